@@ -268,6 +268,16 @@ describeInBrowser("a whole conference", () => {
       await zambia.getByRole("link", { name: /^Conclusions/ }).click();
       await zambia.getByText(FRENCH[1]!).waitFor();
     });
+
+    await step("the secretariat gives the heads of delegation codes for progress reports", async () => {
+      await secretariat.getByRole("link", { name: "Issue codes for one year" }).click();
+      await press(secretariat, "Choose 193 found");
+      const request = secretariat.waitForRequest((one) => one.postData()?.includes("issueAccessCodes") ?? false);
+      await press(secretariat, "Issue 193 codes");
+      await secretariat.getByText("193 badges are ready.").waitFor();
+      const { expiresAt } = (await request).postDataJSON().variables.input as { expiresAt: string };
+      expect(Math.round((Date.parse(expiresAt) - Date.now()) / 86_400_000)).toBe(365);
+    });
     expect(browsers.errors).toEqual([]);
   }, 240_000);
 });

@@ -17,6 +17,13 @@ type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;
 /** Maximum number of access codes in one request. */
 const MAX_CODES = 200;
 
+/** How long access codes for progress reports are valid, in milliseconds: one year. */
+const YEAR = 365 * 86_400_000;
+
+/** Whether a person may report for the country what it does about the conclusions. */
+const mayReport = ({ delegate }: Participant): boolean =>
+  delegate?.function === "HEAD" || delegate?.function === "ALTERNATE";
+
 /** People are sorted by delegation or role, then by name. */
 const placeOf = ({ person, lines }: { readonly person: Participant; readonly lines: readonly string[] }): string =>
   `${lines[0] ?? ""} ${person.displayName}`;
@@ -28,6 +35,8 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   const [search, setSearch] = useState("");
   /** Whether the list shows only people without a valid code. */
   const [isWithoutCode, setWithoutCode] = useState(false);
+  /** Whether the codes are for progress reports after the conference. The page with the conclusions links to this. */
+  const [isForReports, setForReports] = useState(() => new URLSearchParams(location.search).has("reports"));
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const [replace, setReplace] = useState(false);
   const [badges, setBadges] = useState<readonly Badge[] | null>(null);
@@ -35,10 +44,12 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   const shown = described.filter(
     ({ person, lines }) =>
       searchable([person.displayName, ...lines].join(" ")).includes(searchable(search)) &&
-      !(isWithoutCode && person.hasAccessCode),
+      !(isWithoutCode && person.hasAccessCode) &&
+      !(isForReports && !mayReport(person)),
   );
   const print = async (ids: readonly string[]): Promise<void> => {
-    const outcome = await issue.run({ input: { participationIds: [...ids], replace } });
+    const expiresAt = isForReports ? new Date(Date.now() + YEAR).toISOString() : null;
+    const outcome = await issue.run({ input: { participationIds: [...ids], replace, expiresAt } });
     if (outcome?.kind !== "done") return;
     reload();
     const about = new Map(described.map((one) => [one.person.id, one]));
@@ -77,6 +88,17 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       <label className="radio">
         <input type="checkbox" checked={isWithoutCode} onChange={({ target }) => setWithoutCode(target.checked)} />
         {t("badge.withoutCode")}
+      </label>
+      <label className="radio">
+        <input
+          type="checkbox"
+          checked={isForReports}
+          onChange={({ target }) => {
+            setForReports(target.checked);
+            choose(new Set()); // people who are no longer shown would otherwise stay chosen
+          }}
+        />
+        {t("badge.forReports")}
       </label>
       <label className="radio">
         <input type="checkbox" checked={replace} onChange={({ target }) => setReplace(target.checked)} />

@@ -69,6 +69,10 @@ function LoadedConclusions({ conference, plenary }: LoadedConclusionsProps) {
         <Link className="button is-main" href={`/conference/${conference.id}/conclusions`}>
           {t("conclusions.open")}
         </Link>
+        <p>{t("conclusions.reportsWords")}</p>
+        <Link className="button" href={`/conference/${conference.id}/badges?reports`}>
+          {t("conclusions.reports")}
+        </Link>
       </>
     );
   if (endorsed.length === 0) return <p>{t("conclusions.empty")}</p>;
