@@ -48,7 +48,9 @@ describe.each(DOCS)("%s", (doc) => {
   it("mentions only existing npm commands", () => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
     const commands = [...codeOf(doc).matchAll(/\bnpm (?:run (?:--silent )?)?([a-z][\w:-]*)/g)].map(([, name]) => name!);
-    expect(commands.filter((name) => !(name in scripts) && !["run", "ci", "pack", "install"].includes(name))).toEqual([]);
+    expect(commands.filter((name) => !(name in scripts) && !["run", "ci", "pack", "install"].includes(name))).toEqual(
+      [],
+    );
   });
 
   it("has no broken links", () => {

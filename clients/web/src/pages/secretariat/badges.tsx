@@ -85,25 +85,16 @@ export function Badges({ conference }: { readonly conference: Conference }) {
         {t("people.search")}
         <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
       </label>
-      <label className="radio">
-        <input type="checkbox" checked={isWithoutCode} onChange={({ target }) => setWithoutCode(target.checked)} />
-        {t("badge.withoutCode")}
-      </label>
-      <label className="radio">
-        <input
-          type="checkbox"
-          checked={isForReports}
-          onChange={({ target }) => {
-            setForReports(target.checked);
-            choose(new Set()); // people who are no longer shown would otherwise stay chosen
-          }}
-        />
-        {t("badge.forReports")}
-      </label>
-      <label className="radio">
-        <input type="checkbox" checked={replace} onChange={({ target }) => setReplace(target.checked)} />
-        {t("badge.replace")}
-      </label>
+      <Checkbox label={t("badge.withoutCode")} checked={isWithoutCode} onChange={setWithoutCode} />
+      <Checkbox
+        label={t("badge.forReports")}
+        checked={isForReports}
+        onChange={(checked) => {
+          setForReports(checked);
+          choose(new Set()); // people who are no longer shown would otherwise stay chosen
+        }}
+      />
+      <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
       <p className="desk-buttons">
         <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
           {t("badge.chooseAll", { count: Math.min(MAX_CODES, all.length) })}
@@ -213,4 +204,17 @@ function badgeLines(person: Participant, names: Names): readonly string[] {
   if (person.isSecretariat) lines.push(t("role.SECRETARIAT"));
   if (person.isCredentialsOfficer) lines.push(t("role.CREDENTIALS_OFFICER"));
   return lines;
+}
+
+function Checkbox(props: {
+  readonly label: string;
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+}) {
+  return (
+    <label className="radio">
+      <input type="checkbox" checked={props.checked} onChange={({ target }) => props.onChange(target.checked)} />
+      {props.label}
+    </label>
+  );
 }
