@@ -44,6 +44,7 @@ import { CreateConsultation1764000070000 } from "./1764000070000-CreateConsultat
 import { CreateBilateralRequest1764000080000 } from "./1764000080000-CreateBilateralRequest.js";
 import { CreateAction1764000090000 } from "./1764000090000-CreateAction.js";
 import { CreateAgendaConclusion1764000100000 } from "./1764000100000-CreateAgendaConclusion.js";
+import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -93,4 +94,5 @@ export const MIGRATIONS = [
   CreateBilateralRequest1764000080000,
   CreateAction1764000090000,
   CreateAgendaConclusion1764000100000,
+  CreateApiToken1764000120000,
 ];

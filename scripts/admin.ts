@@ -13,7 +13,15 @@ import { loadKeys, makeKeys } from "../src/platform/auth/keys.js";
 import { makeMaster } from "../src/platform/sealing/key-store.js";
 import { isUuid, uuidv7 } from "../src/platform/kernel/ids.js";
 import { normalizeText, textProblem } from "../src/platform/kernel/text.js";
-import { CommandRefused, runCommand, tableOf, UsageError, withInfrastructure } from "./command.js";
+import {
+  CommandRefused,
+  conferenceNamed,
+  runCommand,
+  tableOf,
+  UsageError,
+  wholeNumber,
+  withInfrastructure,
+} from "./command.js";
 
 const USAGE = `Usage: ${commandLine("admin", "COMMAND")}
 
@@ -160,10 +168,8 @@ async function revokeCodes(config: Config, options: OptionValues): Promise<void>
   const { account, count } = await withInfrastructure(config, ({ transactions, codes }) =>
     transactions.run(null, async (tx) => {
       const found = await accountOf(tx, owner);
-      const active = await codes.activeCodes(tx, found.id);
-      for (const id of active) await codes.revoke(tx, id);
       record(tx, events.ACCESS_CODES_REVOKED, found);
-      return { account: found, count: active.length };
+      return { account: found, count: await codes.revokeAll(tx, found.id) };
     }),
   );
   say(`${count === 1 ? "1 code" : `${count} codes`} of ${account.name} (account ${account.id}) revoked.`);
@@ -204,14 +210,8 @@ async function closeTrail(config: Config, options: OptionValues): Promise<void> 
   const { Sequencer } = await import("../src/audit-trail/sequencer.js");
   const { trailTerms } = await import("../src/domain/audit-trail/trail-terms.js");
   const closed = await withInfrastructure(config, async ({ database, keys }) => {
-    const [found]: { id: string }[] = await database.read((tx) =>
-      tx.query(
-        "SELECT c.id FROM conference c JOIN series s ON s.id = c.series_id WHERE s.code || '/' || c.number = $1",
-        [name],
-      ),
-    );
-    if (!found) throw new CommandRefused(`There is no conference ${name}.`);
-    return new Sequencer(database, trailTerms(keys, packageVersion())).close(found.id, null);
+    const id = await conferenceNamed(database, name);
+    return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null);
   });
   if (!closed) throw new CommandRefused(`The audit trail of conference ${name} was closed before.`);
   say(
@@ -233,7 +233,8 @@ async function raiseEpoch(config: Config): Promise<void> {
 async function accountOf(tx: EntityManager, { option, id }: Owner): Promise<Account> {
   const is = option === "account" ? "$1" : "(SELECT account_id FROM participation WHERE id = $1)";
   const [account]: Account[] = await tx.query(
-    `SELECT id, display_name AS name, suspended_at IS NOT NULL AS "isSuspended", conference_id AS "conferenceId" FROM account WHERE id = ${is} FOR UPDATE`,
+    `SELECT id, display_name AS name, suspended_at IS NOT NULL AS "isSuspended", conference_id AS "conferenceId" FROM account
+     WHERE id = ${is} AND NOT EXISTS (SELECT FROM participation WHERE account_id = account.id AND api_token_id IS NOT NULL) FOR UPDATE`,
     [id],
   );
   if (!account) throw new CommandRefused(`There is no ${option} ${id}.`);
@@ -254,11 +255,6 @@ function expiryOf({ days = "14" }: OptionValues): Date {
 
 function required(options: OptionValues, option: Option): string {
   return options[option] ?? fail(`--${option} is missing.`);
-}
-
-function wholeNumber(option: Option, text: string, maximum: number): number {
-  const value = /^\d{1,6}$/.test(text) ? Number(text) : 0;
-  return value >= 1 && value <= maximum ? value : fail(`--${option} must be a whole number from 1 to ${maximum}.`);
 }
 
 function fail(message: string): never {

@@ -2,6 +2,7 @@ import "reflect-metadata";
 import type { Config } from "../src/config.js";
 import { sqlState } from "../src/platform/database/errors.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
+import type { Reader } from "../src/platform/database/database.js";
 
 /** The command failed for a reason that the user can correct. Only its message is printed. Exit code 1. */
 export class CommandRefused extends Error {}
@@ -49,6 +50,27 @@ export async function withInfrastructure<T>(
   } finally {
     await infrastructure.close();
   }
+}
+
+/** Returns the value of an option. Throws `UsageError` unless it is a whole number from 1 to `maximum`. */
+export function wholeNumber(option: string, text: string, maximum: number): number {
+  const value = /^\d{1,6}$/.test(text) ? Number(text) : 0;
+  if (value < 1 || value > maximum) throw new UsageError(`--${option} must be a whole number from 1 to ${maximum}.`);
+  return value;
+}
+
+/** Returns the id of the conference with a name such as HNCB/15. Throws `CommandRefused` if there is none. */
+export async function conferenceNamed(reader: Reader, name: string): Promise<string> {
+  const all: { id: string; name: string }[] = await reader.read((tx) =>
+    tx.query(
+      "SELECT c.id, s.code || '/' || c.number AS name FROM conference c JOIN series s ON s.id = c.series_id ORDER BY c.id",
+    ),
+  );
+  const found = all.find((one) => one.name === name);
+  if (found) return found.id;
+  throw new CommandRefused(
+    `There is no conference ${name}. This server has ${all.map((one) => one.name).join(", ") || "none"}.`,
+  );
 }
 
 function messageOf(error: unknown): string {

@@ -33,7 +33,7 @@ const BUILDS = [
   { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk"] },
 ];
 /** These commands run what is built, so they do not need the devDependencies. */
-const NEED_NO_TOOLS = ["prestart", "preadmin", "preimport", "prerecount", "preaudit"];
+const NEED_NO_TOOLS = ["prestart", "preadmin", "pretoken", "preimport", "prerecount", "preaudit"];
 const LOCK = at("dist/.prepare.lock");
 const INSTALLED = at("node_modules/.rotunda-lock-hash");
 /** Everything is built again if packages, the compiler's options or this program change. */

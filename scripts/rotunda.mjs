@@ -12,6 +12,7 @@ const USAGE = `Usage: rotunda [COMMAND]
                in the folder .data
   import FILE  loads a conference file
   admin        manages keys, administrators and access codes
+  token        creates, lists and revokes API tokens for programs
   recount      counts the ballots of a conference again
   audit        exports and verifies audit trails
   walkthrough  plays a debate and a vote on a running server with demo data
@@ -22,6 +23,7 @@ const PROGRAMS = {
   start: "src/main.js",
   import: "scripts/import.js",
   admin: "scripts/admin.js",
+  token: "scripts/token.js",
   recount: "scripts/recount.js",
   audit: "scripts/audit.js",
   walkthrough: "scripts/walkthrough.js",

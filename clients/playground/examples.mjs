@@ -17,6 +17,7 @@ const GROUPS = {
   plenary: "To the plenary",
   "follow-up": "After the conference",
   administration: "Setting up",
+  "api-tokens": "API tokens",
 };
 
 /**

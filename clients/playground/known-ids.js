@@ -36,6 +36,7 @@ const SOURCES = {
   consultation: "consultationId",
   themes: "themeId",
   conclusions: "conclusionId",
+  apiToken: "apiTokenId",
   myActions: "actionId",
   action: "actionId",
 };
@@ -66,6 +67,7 @@ export const SOURCE_OF = {
   consultationId: "PrepareConsultation or Consultations",
   themeId: "Consultations",
   conclusionId: "FollowUp",
+  apiTokenId: "CreateApiToken",
   actionId: "PlanAction or FollowUp",
 };
 const known = new Map();

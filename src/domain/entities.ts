@@ -1,5 +1,6 @@
 import { AgendaItem } from "./round-table/agenda-item.entity.js";
 import { CalendarFeed } from "./programme/calendar-feed.entity.js";
+import { ApiToken } from "./identity/api-token.entity.js";
 import { Sitting } from "./programme/sitting.entity.js";
 import { HallScreen } from "./round-table/hall-screen.entity.js";
 import { Appointment } from "./round-table/appointment.entity.js";
@@ -59,6 +60,7 @@ import { SpeakersList } from "./speakers-list/speakers-list.entity.js";
  */
 export const ENTITIES = [
   Account,
+  ApiToken,
   AccessCode,
   SignInSession,
   RefreshToken,

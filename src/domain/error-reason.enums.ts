@@ -23,6 +23,7 @@ const REASONS = {
     "Only the speakers of the presentation, the facilitator, a vice-chair or the secretariat may do this.",
   PROPOSER_ONLY: "Only the delegation that proposed or requested this may do it.",
   SECOND_PERSON_NEEDED: "A second person must take this step.",
+  OPERATOR_ONLY: "Only a command on the server can do this.",
   SECRETARIAT_ONLY: "Only the secretariat may do this.",
   SPEAKER_ONLY: "Only the chair and the delegation that was called may do this.",
   SPONSORS_EXCLUDED: "Sponsors cannot explain their vote on their own text.",
@@ -155,6 +156,7 @@ const REASONS = {
   OBSERVERS_CANNOT_VOTE: "Observers have no voting rights.",
   PERSON_HAS_DELEGATION: "The person already belongs to a delegation.",
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
+  TOO_MANY_API_TOKENS: "The conference has the maximum number of valid API tokens.",
   TOO_MANY_ATTEMPTS: "Too many invalid access codes came from this network.",
 
   // Values of the input; `field` names the input field

@@ -16,6 +16,7 @@ import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/e
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
 import { openTransport } from "./transports.js";
+import { ApiTokenService } from "../domain/identity/api-token.service.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */
 export interface Infrastructure {
@@ -35,6 +36,7 @@ export interface Infrastructure {
   readonly transactions: Transactions;
   readonly signIns: SignInService;
   readonly codes: AccessCodeService;
+  readonly apiTokens: ApiTokenService;
   close(): Promise<void>;
 }
 
@@ -78,7 +80,6 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     const transport = await openTransport(config, databaseUrl, keys, options);
     const journal = new Journal(database);
     await journal.checkIdentity();
-    const signIns = new SignInService(database, keys, new AccessTokens(keys));
     return {
       databaseUrl,
       embedded,
@@ -91,8 +92,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       transport,
       journal,
       transactions: new Transactions(database, transport),
-      signIns,
-      codes: new AccessCodeService(keys, signIns),
+      ...identityServices(database, keys),
       close: async () => {
         isClosing = true;
         await transport.close();
@@ -106,4 +106,10 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     await embedded?.stop();
     throw error;
   }
+}
+
+function identityServices(database: Database, keys: Keys): Pick<Infrastructure, "signIns" | "apiTokens" | "codes"> {
+  const signIns = new SignInService(database, keys, new AccessTokens(keys));
+  const apiTokens = new ApiTokenService(keys, signIns);
+  return { signIns, apiTokens, codes: new AccessCodeService(keys, signIns, apiTokens) };
 }

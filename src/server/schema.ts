@@ -4,6 +4,8 @@ import { eventTypes } from "../domain/feed/round-table-event.js";
 import { enforcePolicies } from "../platform/graphql/policy.js";
 import { enforceRowBudget } from "../platform/graphql/row-budget.js";
 import { DateTime } from "../platform/graphql/scalars.js";
+import { enforceScopes } from "../platform/graphql/scopes.js";
+import { MUTATIONS_BY_SCOPE } from "../domain/identity/api-token.enums.js";
 
 /** type-graphql requires a PubSub, but events do not use it (see src/event-log/). */
 const UNUSED_PUB_SUB = {
@@ -27,6 +29,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     validate: false,
   });
   enforcePolicies(schema);
+  enforceScopes(schema, MUTATIONS_BY_SCOPE);
   enforceRowBudget(schema);
   return schema;
 }

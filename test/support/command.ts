@@ -15,7 +15,7 @@ export interface CommandResult {
  */
 export async function runCommand(
   server: Pick<TestServer, "databaseUrl" | "keyDir">,
-  command: "admin" | "audit" | "recount",
+  command: "admin" | "audit" | "recount" | "token",
   args: readonly string[],
   environment: Record<string, string> = {},
 ): Promise<CommandResult> {

@@ -6,7 +6,7 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import * as events from "../conference/delegations/delegation.events.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { requireNotHallScreen } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screen.service.js";
 import { eventInTopics } from "./delegation-access.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
@@ -37,7 +37,7 @@ export class CredentialsOfficerService {
             "Only the secretariat can appoint and dismiss credentials officers.",
           ),
         );
-      if (isCredentialsOfficer) await requireNotHallScreen(tx, id);
+      if (isCredentialsOfficer) await requirePerson(tx, id);
       const person = await tx.findOneOrFail(Participation, { where: { id }, lock: { mode: "pessimistic_write" } });
       if (person.isCredentialsOfficer === isCredentialsOfficer) return person;
       await tx.update(Participation, { id }, { isCredentialsOfficer });

@@ -11,7 +11,7 @@ import * as events from "../conference/delegations/delegation.events.js";
 import { Account } from "../identity/account.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { requireNotHallScreen } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screen.service.js";
 import { mayChangePeople } from "./accreditation.policy.js";
 import { MOST_DELEGATES } from "./enrolment.rules.js";
 import { type DelegationAccess, eventInTopics, lockDelegation, type Permission } from "./delegation-access.js";
@@ -203,7 +203,7 @@ async function participationFor(
   const where = { id: participationId, conferenceId };
   const person = await tx.findOne(Participation, { where, lock: { mode: "pessimistic_write" } });
   if (!person) return refuse(new NotFound());
-  await requireNotHallScreen(tx, participationId);
+  await requirePerson(tx, participationId);
   const existing = await tx.findOneBy(Delegate, { participationId, withdrawnAt: IsNull() });
   if (existing)
     refuse(

@@ -8,6 +8,7 @@ import { importConference } from "./import-conference.js";
 import { importConsultations } from "./import-consultations.js";
 import { importParticipants, type Participant, type Person } from "./import-participants.js";
 import { importProgramme } from "./import-programme.js";
+import { addTokensForAllConferences } from "../identity/api-token.service.js";
 
 export { ConferenceExists } from "./import-conference.js";
 
@@ -100,6 +101,7 @@ export class ConferenceLoader {
     const access = await this.issueAccess(tx, participants.people, options);
     const payload = { people: participants.people.length, roundTables: file.roundTables.length, isDemo };
     tx.publish([{ topicId: imported.conferenceId, kind: CONFERENCE_LOADED, payload }]);
+    await addTokensForAllConferences(tx, imported.conferenceId);
     return { conferenceId: imported.conferenceId, access };
   }
 

@@ -34,7 +34,7 @@ const PARTICIPANTS = `
   FROM participation p
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
   LEFT JOIN delegation o ON o.id = d.delegation_id
-  WHERE p.conference_id = $1 ORDER BY p.id`;
+  WHERE p.conference_id = $1 AND p.api_token_id IS NULL ORDER BY p.id`;
 
 /** Returns the participants of the conferences with this number, with one list per series. */
 export async function participantListsOf(database: Database, number: number): Promise<ParticipantList[]> {

@@ -83,11 +83,9 @@ export class ConferenceAccessCodeService {
 
   /** Revokes all codes of a participant and ends the sign-ins made with them. Returns the number of revoked codes. */
   async revokeAll(viewer: Viewer, participationId: string): Promise<number> {
-    return this.forOwner(viewer, participationId, events.ACCESS_CODES_REVOKED, async (tx, accountId) => {
-      const codeIds = await this.codes.activeCodes(tx, accountId);
-      for (const id of codeIds) await this.codes.revoke(tx, id);
-      return codeIds.length;
-    });
+    return this.forOwner(viewer, participationId, events.ACCESS_CODES_REVOKED, (tx, accountId) =>
+      this.codes.revokeAll(tx, accountId),
+    );
   }
 
   private async forOwner<T>(
@@ -115,7 +113,7 @@ async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly strin
   const actor = await tx.findOneBy(Participation, { accountId: viewer.accountId });
   if (!actor) return refuse(new NotFound());
   const owners = await tx.findBy(Participation, { id: In([...ids]), conferenceId: actor.conferenceId });
-  if (owners.length < ids.length) refuse(new NotFound());
+  if (owners.length < ids.length || owners.some(({ apiTokenId }) => apiTokenId)) refuse(new NotFound());
   if (!mayManage(actor))
     refuse(
       new NotEntitled(
@@ -130,7 +128,8 @@ async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly strin
   return ids.map((id) => byId.get(id)!);
 }
 
-function expiryOrDefault(requested: Date | null | undefined): Date {
+/** Throws `InvalidInput` if the time has passed or is too far away. */
+export function expiryOrDefault(requested: Date | null | undefined): Date {
   const now = Date.now();
   if (!requested) return new Date(now + DEFAULT_DAYS * DAY);
   if (requested.getTime() <= now || requested.getTime() > now + MAXIMUM_DAYS * DAY) {

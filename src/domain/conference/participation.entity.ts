@@ -5,12 +5,14 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Account } from "../identity/account.entity.js";
 import { Conference } from "./conference.entity.js";
+import { ApiToken } from "../identity/api-token.entity.js";
 
 @ObjectType({ implements: Node, description: "The participation of a person in one conference." })
 @guard(inherited)
 @shareable
 @Entity("participation")
 @Unique(["accountId", "conferenceId"])
+@Unique(["apiTokenId", "conferenceId"])
 @Unique(["id", "conferenceId"])
 @ForeignKey(() => Account, ["accountId", "conferenceId"], ["id", "conferenceId"])
 export class Participation {
@@ -37,4 +39,9 @@ export class Participation {
   @Field(() => Boolean, { description: "Whether the person decides on the credentials of delegations." })
   @Column({ type: "boolean", default: false })
   isCredentialsOfficer!: boolean;
+
+  /** Set if this is not a person, but a program. It cannot get an access code or a function. */
+  @ForeignKey(() => ApiToken)
+  @Column({ type: "uuid", nullable: true })
+  apiTokenId!: string | null;
 }

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
+import { readApiToken, type SentApiToken } from "../../platform/auth/api-tokens.js";
 import { FailedAttempts } from "../../platform/auth/failed-attempts.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import type { AccessTokens, TokenClaims } from "../../platform/auth/tokens.js";
@@ -7,6 +8,7 @@ import type { Database, Reader } from "../../platform/database/database.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { accessCodeForms, newRefreshToken } from "./access-codes.rules.js";
+import { authenticateApiToken, findValidApiTokens } from "./api-token-viewers.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
 import {
   type AccountRow,
@@ -41,6 +43,8 @@ export class SignInService {
   private readonly endedListeners: ((sessionIds: readonly string[]) => void)[] = [];
   /** Reads the sessions of all requests that arrive while the previous query runs with one query. Caches nothing. */
   private readonly sessions: BatchQueue<string, Viewer | null>;
+  /** The same for each API token, so that a program with many requests uses only one connection to the database here. */
+  private readonly apiTokens: BatchQueue<SentApiToken, Viewer | null>;
 
   /** Access tokens whose first use is recorded, as the objects that `AccessTokens.verify` returns. */
   private readonly received = new WeakSet<TokenClaims>();
@@ -54,6 +58,13 @@ export class SignInService {
     this.sessions = new BatchQueue(
       async (_key, ids) => {
         const viewers = await this.loadViewers(ids);
+        return viewers.map((value) => ({ value }));
+      },
+      { maximumBatchSize: MAX_BATCH },
+    );
+    this.apiTokens = new BatchQueue(
+      async (_hash, sent) => {
+        const viewers = await database.transaction((tx) => authenticateApiToken(tx, sent));
         return viewers.map((value) => ({ value }));
       },
       { maximumBatchSize: MAX_BATCH },
@@ -124,14 +135,17 @@ export class SignInService {
 
   /**
    * Returns the account that an access token was issued for; null if the token is not of this server. The token may have
-   * expired and its session may have ended, so this proves nothing. It decides only with whom a client waits.
+   * expired and its session may have ended, so this proves nothing. It decides only with whom a client waits. For an
+   * API token, it returns the id of the token.
    */
   async accountOf(token: string): Promise<string | null> {
-    return (await this.tokens.verifyIssuer(token))?.accountId ?? null;
+    return readApiToken(this.keys, token)?.id ?? (await this.tokens.verifyIssuer(token))?.accountId ?? null;
   }
 
-  /** Returns the viewer of an access token; null if the token is invalid or its session has ended. */
+  /** Returns the viewer of an access token or API token; null if the token is invalid or its session has ended. */
   async authenticate(token: string): Promise<Viewer | null> {
+    const apiToken = readApiToken(this.keys, token);
+    if (apiToken) return this.apiTokens.run(apiToken.hash.toString("hex"), apiToken);
     const claims = await this.tokens.verify(token);
     if (!claims) return null;
     this.recordReceipt(claims);
@@ -145,7 +159,10 @@ export class SignInService {
     const [id, ...others] = sessionIds;
     const isAlone = id !== undefined && others.length === 0 && !snapshot;
     const viewers = isAlone ? [await this.sessions.run("", id)] : await this.loadViewers(sessionIds, snapshot);
-    return sessionIds.filter((_, index) => viewers[index] === null);
+    const missing = sessionIds.filter((_, index) => viewers[index] === null);
+    if (missing.length === 0) return [];
+    const apiTokenIds = await (snapshot ?? this.database).read((tx) => findValidApiTokens(tx, missing));
+    return missing.filter((one) => !apiTokenIds.has(one));
   }
 
   /** Calls the listener after a commit with the ids of the sessions that this node has ended. */
@@ -176,7 +193,8 @@ export class SignInService {
     return sessionIds.map((id) => viewers.get(id) ?? null);
   }
 
-  private announceEnd(sessionIds: readonly string[]): void {
+  /** Calls the listeners of `onSessionsEnded`. */
+  announceEnd(sessionIds: readonly string[]): void {
     for (const listener of this.endedListeners) listener(sessionIds);
   }
 

@@ -10,7 +10,7 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockRow, requireChair, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { requireNotHallScreen } from "../round-table/hall-screen.service.js";
+import { requirePerson } from "../round-table/hall-screen.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Presentation, type PresentationForm, PresentationSpeaker } from "./presentation.entity.js";
 import { PRESENTATION_CHANGED } from "./presentation.events.js";
@@ -134,7 +134,7 @@ async function requireParticipants(
   for (const { participationId: id } of speakers) {
     if (id === null) continue;
     if (!(await tx.existsBy(Participation, { id, conferenceId }))) refuse(new NotFound());
-    await requireNotHallScreen(tx, id);
+    await requirePerson(tx, id);
   }
 }
 

@@ -14,6 +14,7 @@ import { findAdmission, lockRow } from "../round-table/access.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
 import { requireMayRun } from "./presentation.policy.js";
 import { publishChange } from "./presentation.service.js";
+import { ApiTokenScope } from "../identity/api-token.enums.js";
 
 const MAX_BYTES = 10 * 1024 * 1024;
 /** Enough for the largest file with 1 Mbit/s, because the Wi-Fi of a conference can be slow. */
@@ -43,6 +44,7 @@ export class SlidesService {
       path: PATH,
       access: "token",
       parallelRequests: 4,
+      scope: ApiTokenScope.PROGRAMME,
       requestTimeout: UPLOAD_MS,
       handle: (request, response) => this.upload(request, response),
     },

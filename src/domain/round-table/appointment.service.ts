@@ -12,7 +12,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot } from "./access.js";
-import { requireNotHallScreen, revokeHallScreens } from "./hall-screen.service.js";
+import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, presenceEvents } from "./record-presence.js";
 import * as events from "./round-table.events.js";
@@ -44,7 +44,7 @@ export class AppointmentService {
         refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can appoint people."));
       const person = await tx.findOneBy(Participation, { id: personId, conferenceId: roundTable.conferenceId });
       if (!person) return refuse(new NotFound());
-      await requireNotHallScreen(tx, personId);
+      await requirePerson(tx, personId);
       const existing: Appointment[] = await tx.query(
         "SELECT id FROM appointment WHERE round_table_id = $1 AND participation_id = $2 AND role = $3 AND ended_at IS NULL",
         [id, personId, role],

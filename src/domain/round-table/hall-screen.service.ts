@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import {
@@ -63,8 +63,9 @@ export class HallScreenService {
   }
 }
 
-/** Throws `InvalidState` if the participation belongs to hall screens. They must not get functions that are for people. */
-export async function requireNotHallScreen(tx: EntityManager, participationId: string): Promise<void> {
+/** Throws `InvalidState` for hall screens and `NotFound` for programs. They must not get functions that are for people. */
+export async function requirePerson(tx: EntityManager, participationId: string): Promise<void> {
+  if ((await tx.findOneBy(Participation, { id: participationId }))?.apiTokenId) refuse(new NotFound());
   const screen = await tx.findOneBy(HallScreen, { participationId });
   if (screen)
     refuse(

@@ -7,6 +7,8 @@ import { NotShareable } from "./sharing.js";
 export interface Principal {
   readonly accountId: string;
   readonly sessionId: string;
+  /** Only for programs. */
+  readonly apiToken?: { readonly id: string; readonly scopes: readonly string[] };
 }
 
 /** Returns services by class. Needed in the `subscribe` functions of subscriptions, which are not methods of an instance. */

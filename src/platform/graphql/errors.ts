@@ -34,13 +34,13 @@ export class RequestError extends GraphQLError {
 export function invalidToken(): RequestError {
   return new RequestError(
     "UNAUTHENTICATED",
-    "The token does not work or has expired. Use refreshSession, or sign in again with your access code.",
+    "The token does not work or has expired. Use refreshSession, or sign in again with your access code. A program needs a valid API token for this conference.",
     { http: { status: 401 } },
   );
 }
 
 const TOO_MANY_TOKENS = /^Syntax Error: Document contains more tha[nt] (\d+) tokens/;
-const PUBLIC_KEYS = new Set(["earliest", "head", "retryAfterSeconds", "limit"]);
+const PUBLIC_KEYS = new Set(["earliest", "head", "retryAfterSeconds", "limit", "requiredScope"]);
 
 export interface MaskOptions {
   /** Called for each masked error, with the id that the client receives instead. */

@@ -8,6 +8,7 @@ import { Refusal } from "../kernel/refusal.js";
 import { FairQueue } from "../kernel/fair-queue.js";
 import { Semaphore } from "../kernel/semaphore.js";
 import type { HttpConnections } from "./http-connections.js";
+import { requireScope } from "../graphql/scopes.js";
 
 /** An address outside of GraphQL, for example for files. A module of the domain declares it and handles its requests. */
 export interface HttpRoute {
@@ -22,6 +23,8 @@ export interface HttpRoute {
    * their bodies yet.
    */
   readonly parallelRequests: number;
+  /** The scope that an API token needs for a PUT. Without it, only people can send one. */
+  readonly scope?: string;
   /** How many milliseconds a client may take to send a request. Without it, the limit of the server applies. */
   readonly requestTimeout?: number;
   /** Sends the response. Can throw a `RequestError` or a domain error instead, which the client receives as JSON. */
@@ -68,6 +71,7 @@ export function routeHandler(
     if (!route) return false;
     try {
       const principal = route.access === "token" ? await signedInAccount(options, request) : null;
+      if (route.method !== "GET") requireScope(principal, route.scope);
       if (route.requestTimeout) options.connections.allowSlowRequest(request, route.requestTimeout);
       const parameters = { ...route.path.exec(path)!.groups };
       await queues.get(route)!(request, principal, () =>

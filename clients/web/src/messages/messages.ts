@@ -1,4 +1,5 @@
 import { i18n } from "@lingui/core";
+import type tokens from "../../messages/tokens/en.json";
 import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
@@ -25,6 +26,7 @@ export type Part =
   | "hall"
   | "secretariat"
   | "texts"
+  | "tokens"
   | "conclusions"
   | "conference"
   | "consultation"
@@ -39,6 +41,7 @@ export type Key = keyof (typeof shell &
   typeof hall &
   typeof secretariat &
   typeof texts &
+  typeof tokens &
   typeof conclusions &
   typeof conference &
   typeof consultation &

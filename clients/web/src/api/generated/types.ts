@@ -153,6 +153,17 @@ export type AnswerPollInput = {
   words?: Array<string> | null | undefined;
 };
 
+/** What an API token may change. Only people can vote, propose texts, preside and issue access codes. */
+export type ApiTokenScope =
+  /** Allows `postComment`, `withdrawComment`. */
+  | "COMMENTS"
+  /** Allows `enrolDelegates`, `withdrawDelegate`. */
+  | "DELEGATES"
+  /** Allows `changeProgramme`, `changeAgenda`, `setPresentation` and the upload of slides. */
+  | "PROGRAMME"
+  /** Allows `fileTranslation`, `fileAmendmentTranslation`. */
+  | "TRANSLATIONS";
+
 /** Input for appointing a person to a function at a round table. */
 export type AppointInput = {
   /** The person's participation in the same conference. */
@@ -567,6 +578,18 @@ export type CountryAnswerInput = {
   text: string;
 };
 
+/** Input for creating an API token. */
+export type CreateApiTokenInput = {
+  /** The conference that the token opens. */
+  conferenceId: string;
+  /** When it stops working: by default in 14 days, at most in 366. */
+  expiresAt?: string | null | undefined;
+  /** Name of the program, up to 100 characters. */
+  name: string;
+  /** What the program may change. By default nothing. */
+  scopes?: Array<ApiTokenScope>;
+};
+
 /** Input for creating a calendar. */
 export type CreateCalendarInput = {
   /** The conference. */
@@ -891,6 +914,8 @@ export type ErrorReason =
   | "OBSERVERS_CANNOT_VOTE"
   /** Observers may not do this. */
   | "OBSERVERS_EXCLUDED"
+  /** Only a command on the server can do this. */
+  | "OPERATOR_ONLY"
   /** Nobody may decide on the credentials of their own delegation. */
   | "OWN_CREDENTIALS"
   /** Only the author may withdraw a question. */
@@ -973,6 +998,8 @@ export type ErrorReason =
   | "TOO_MANY_ACTIONS"
   /** The recommendation has the maximum number of amendments. */
   | "TOO_MANY_AMENDMENTS"
+  /** The conference has the maximum number of valid API tokens. */
+  | "TOO_MANY_API_TOKENS"
   /** Too many invalid access codes came from this network. */
   | "TOO_MANY_ATTEMPTS"
   /** The delegation has the maximum number of requests with the priority MUST. */
@@ -1843,6 +1870,12 @@ export type ReviseRecommendationInput = {
   title?: string | null | undefined;
 };
 
+/** Input for revoking an API token. */
+export type RevokeApiTokenInput = {
+  /** The API token. */
+  apiTokenId: string;
+};
+
 /** The kind of a round table. */
 export type RoundTableKind =
   /** A group of delegations that prepares a text. */
@@ -2278,6 +2311,278 @@ export type WithdrawRequestInput = {
 export type WithdrawSponsorshipInput = {
   /** The recommendation. */
   recommendationId: string;
+};
+
+export type SecretariatApiTokensQueryVariables = Exact<{
+  id: string;
+}>;
+
+export type SecretariatApiTokensQuery = {
+  __typename: "Query";
+  serverTime: string;
+  conference: {
+    __typename: "Conference";
+    id: string;
+    apiTokens: {
+      __typename: "ApiTokenConnection";
+      nodes: Array<{
+        __typename: "ApiToken";
+        id: string;
+        name: string;
+        scopes: Array<ApiTokenScope>;
+        isForAllConferences: boolean;
+        expiresAt: string;
+        revokedAt: string | null;
+        lastUsedAt: string | null;
+        creator: { __typename: "Participation"; id: string; displayName: string } | null;
+      }>;
+    } | null;
+  } | null;
+};
+
+export type SecretariatCreateApiTokenMutationVariables = Exact<{
+  input: CreateApiTokenInput;
+}>;
+
+export type SecretariatCreateApiTokenMutation = {
+  __typename: "Mutation";
+  createApiToken:
+    | { __typename: "CreateApiTokenSuccess"; token: string }
+    | {
+        __typename: "InvalidInput";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "InvalidState";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      };
+};
+
+export type SecretariatRevokeApiTokenMutationVariables = Exact<{
+  input: RevokeApiTokenInput;
+}>;
+
+export type SecretariatRevokeApiTokenMutation = {
+  __typename: "Mutation";
+  revokeApiToken:
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "RevokeApiTokenSuccess";
+        apiToken: { __typename: "ApiToken"; id: string; revokedAt: string | null };
+      };
 };
 
 export type BilateralRequestListFragment = {
@@ -32418,6 +32723,7 @@ export const KEYLESS: readonly string[] = [
   "AnnulmentWithdrawnEvent",
   "AnswerBilateralRequestSuccess",
   "AnswerPollSuccess",
+  "ApiTokenConnection",
   "AppointSuccess",
   "ArrangeBilateralMeetingsSuccess",
   "ArrangeConclusionsSuccess",
@@ -32484,6 +32790,7 @@ export const KEYLESS: readonly string[] = [
   "ContradictedPhrase",
   "CountdownStoppedEvent",
   "Country",
+  "CreateApiTokenSuccess",
   "CreateCalendarSuccess",
   "CredentialsDecidedEvent",
   "CredentialsOfficerAppointedEvent",
@@ -32624,6 +32931,7 @@ export const KEYLESS: readonly string[] = [
   "ResumeRoundTableSuccess",
   "ResumeSpeakerSuccess",
   "ReviseRecommendationSuccess",
+  "RevokeApiTokenSuccess",
   "RoundTableCancelledEvent",
   "RoundTableClosedEvent",
   "RoundTableNotOpen",

@@ -26,6 +26,7 @@ const ConsultationDesk = lazy(() =>
   withMessages("consultation", withMessages("planning", import("../consultation/desk.js"))),
 );
 const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
+const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
 
 /** The sub-pages; those that are needed most often come first. */
@@ -39,12 +40,13 @@ const PAGES = {
   list: "desk.list",
   badges: "desk.badges",
   "set-up": "desk.setUp",
+  "api-tokens": "desk.apiTokens",
   rehearsal: "desk.rehearsal",
 } as const satisfies Record<string, Key>;
 type Page = keyof typeof PAGES;
 
 /** Not for credentials officers and administrators, who see the other pages. */
-const SECRETARIAT_ONLY: readonly string[] = ["consultation", "texts", "follow-up"];
+const SECRETARIAT_ONLY: readonly string[] = ["consultation", "texts", "follow-up", "api-tokens"];
 
 const isPage = (page: string): page is Page => page in PAGES;
 
@@ -132,6 +134,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
+            {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
             {current === "set-up" && <SetUp conference={conference} />}
             {current === "delegations" && <Delegations conference={conference} />}
             {current === "list" && <Enrolment conference={conference} />}

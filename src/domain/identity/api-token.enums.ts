@@ -1,0 +1,33 @@
+import { registerEnumType } from "type-graphql";
+
+export enum ApiTokenScope {
+  COMMENTS = "COMMENTS",
+  TRANSLATIONS = "TRANSLATIONS",
+  PROGRAMME = "PROGRAMME",
+  DELEGATES = "DELEGATES",
+}
+
+/**
+ * The only mutations that API tokens can send. Never add one that gives somebody access, or that needs two people: a person
+ * could use a token as the second one.
+ */
+export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[]>> = {
+  COMMENTS: ["postComment", "withdrawComment"],
+  TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
+  PROGRAMME: ["changeProgramme", "changeAgenda", "setPresentation"],
+  DELEGATES: ["enrolDelegates", "withdrawDelegate"],
+};
+
+const allows = (scope: ApiTokenScope): string =>
+  `Allows ${MUTATIONS_BY_SCOPE[scope].map((name) => `\`${name}\``).join(", ")}`;
+
+registerEnumType(ApiTokenScope, {
+  name: "ApiTokenScope",
+  description: "What an API token may change. Only people can vote, propose texts, preside and issue access codes.",
+  valuesConfig: {
+    COMMENTS: { description: `${allows(ApiTokenScope.COMMENTS)}.` },
+    TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)}.` },
+    PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
+    DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },
+  },
+});

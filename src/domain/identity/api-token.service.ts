@@ -1,0 +1,97 @@
+import { CLOSED } from "../../audit-trail/trail-entry.js";
+import { headOf } from "../../audit-trail/store.js";
+import type { Transaction } from "../../event-log/transactions.js";
+import { newApiToken } from "../../platform/auth/api-tokens.js";
+import type { Keys } from "../../platform/auth/keys.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { Conference } from "../conference/conference.entity.js";
+import { Participation } from "../conference/participation.entity.js";
+import { Account } from "./account.entity.js";
+import { VALID_API_TOKEN } from "./api-token-viewers.js";
+import { ApiToken } from "./api-token.entity.js";
+import type { SignInService } from "./sign-in.service.js";
+
+export interface NewApiToken extends Pick<ApiToken, "name" | "scopes" | "expiresAt"> {
+  /** Null for all conferences. */
+  readonly conferenceId: string | null;
+}
+
+/** `token` cannot be read later, because only its hash is stored. */
+export interface CreatedApiToken {
+  readonly apiToken: ApiToken;
+  readonly token: string;
+}
+
+const API_TOKEN_CREATED = "API_TOKEN_CREATED";
+const API_TOKEN_REVOKED = "API_TOKEN_REVOKED";
+
+/** Without this lock, a new token for all conferences could miss a conference that is being imported. */
+const ALL_CONFERENCES = "hashtextextended('API tokens for all conferences', 0)";
+
+/** Creates and revokes API tokens, and records this in the audit trail. Does not check permissions: callers must do this. */
+export class ApiTokenService {
+  constructor(
+    private readonly keys: Keys,
+    private readonly signIns: SignInService,
+  ) {}
+
+  async create(tx: Transaction, { conferenceId, ...values }: NewApiToken): Promise<CreatedApiToken> {
+    const id = uuidv7();
+    const { token, hash: tokenHash } = newApiToken(this.keys, id);
+    const isForAllConferences = conferenceId === null;
+    if (isForAllConferences) await tx.query(`SELECT pg_advisory_xact_lock(${ALL_CONFERENCES})`);
+    await tx.insert(ApiToken, { ...values, id, tokenHash, isForAllConferences, creatorId: tx.actorId });
+    const apiToken = await tx.findOneByOrFail(ApiToken, { id });
+    for (const conference of await tx.findBy(Conference, isForAllConferences ? {} : { id: conferenceId }))
+      await addToConference(tx, apiToken, conference.id);
+    return { apiToken, token };
+  }
+
+  /** Revokes one token, or all that an account has created, and closes their WebSockets. Safe to repeat. */
+  async revoke(tx: Transaction, column: "id" | "creator_id", value: string): Promise<void> {
+    const [rows]: [{ id: string }[], number] = await tx.query(
+      `UPDATE api_token t SET revoked_at = clock_timestamp() WHERE ${column} = $1 AND ${VALID_API_TOKEN} RETURNING id`,
+      [value],
+    );
+    for (const { id } of rows) {
+      const apiToken = await tx.findOneByOrFail(ApiToken, { id });
+      for (const participation of await tx.findBy(Participation, { apiTokenId: id }))
+        await record(tx, API_TOKEN_REVOKED, apiToken, participation);
+      tx.afterCommit(() => this.signIns.announceEnd([id]));
+    }
+  }
+}
+
+/** Lets the tokens for all conferences open a new conference. */
+export async function addTokensForAllConferences(tx: Transaction, conferenceId: string): Promise<void> {
+  await tx.query(`SELECT pg_advisory_xact_lock_shared(${ALL_CONFERENCES})`);
+  const query = tx.createQueryBuilder(ApiToken, "t").where(`t.is_for_all_conferences AND ${VALID_API_TOKEN}`);
+  for (const apiToken of await query.getMany()) await addToConference(tx, apiToken, conferenceId);
+}
+
+async function addToConference(tx: Transaction, apiToken: ApiToken, conferenceId: string): Promise<void> {
+  const { id: apiTokenId, name: displayName } = apiToken;
+  const accountId = uuidv7();
+  await tx.insert(Account, { id: accountId, conferenceId, displayName });
+  await tx.insert(Participation, {
+    id: uuidv7(),
+    accountId,
+    conferenceId,
+    displayName,
+    isSecretariat: true,
+    apiTokenId,
+  });
+  await record(tx, API_TOKEN_CREATED, apiToken, { accountId, conferenceId });
+}
+
+/** Records nothing in a closed audit trail, because its verification would report the event as a fault. */
+async function record(
+  tx: Transaction,
+  kind: string,
+  { id: apiTokenId, scopes, isForAllConferences, expiresAt }: ApiToken,
+  { accountId, conferenceId }: Pick<Participation, "accountId" | "conferenceId">,
+): Promise<void> {
+  if ((await headOf(tx, conferenceId))?.kind === CLOSED) return;
+  const payload = { apiTokenId, accountId, scopes, isForAllConferences, expiresAt: expiresAt.toISOString() };
+  tx.publish([{ topicId: conferenceId, kind, payload }]);
+}
