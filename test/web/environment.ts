@@ -8,7 +8,9 @@ import type { Client } from "../support/client.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { openNetwork, type Network } from "./network.js";
 
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
+/** Opens pages three times as fast as the complete browser, which also draws its toolbars for each window. */
+const HEADLESS_SHELL = "/usr/bin/chromium-headless-shell";
+const CHROMIUM = process.env["CHROMIUM"] ?? (existsSync(HEADLESS_SHELL) ? HEADLESS_SHELL : "/usr/bin/chromium");
 const FLAGS = [
   "--no-sandbox",
   "--headless",
@@ -27,6 +29,8 @@ if (!hasBrowser) console.warn(`SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM
  * error.
  */
 export const describeInBrowser = hasBrowser ? describe : describe.skip;
+
+export const launchBrowser = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
 
 export interface Visit {
   readonly language?: "ar" | "en" | "fr" | "es";
@@ -56,7 +60,7 @@ export interface Browsers {
 }
 
 export async function openBrowsers(origin: string): Promise<Browsers> {
-  const browser = await chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+  const browser = await launchBrowser();
   const errors: string[] = [];
   return {
     errors,

@@ -1,34 +1,17 @@
-import { existsSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { type Browser, chromium, type Page } from "playwright-core";
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";
 import { contractOperation } from "../support/contract.js";
-import { takePicture } from "./environment.js";
+import { takePicture, describeInBrowser, launchBrowser } from "./environment.js";
 import { PlaygroundPage } from "./playground-page.js";
 
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
-const FLAGS = [
-  "--no-sandbox",
-  "--headless",
-  "--disable-gpu",
-  "--disable-background-networking",
-  "--no-first-run",
-  "--disable-sync",
-];
-const hasBrowser = existsSync(CHROMIUM);
-if (!hasBrowser && process.env["REQUIRE_SERVICES"] === "1") throw new Error(`no Chromium at ${CHROMIUM}`);
-if (!hasBrowser)
-  console.warn(
-    `SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM): the built playground is not tested with the real server`,
-  );
-
-(hasBrowser ? describe : describe.skip)("the built playground with the real server", () => {
+describeInBrowser("the built playground with the real server", () => {
   const server = useServer({ DEMO: "on" });
   let browser: Browser;
   let page: Page;
   const errors: string[] = [];
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+    browser = await launchBrowser();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("console", (line) => line.type() === "error" && errors.push(line.text()));

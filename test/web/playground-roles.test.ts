@@ -1,23 +1,18 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
-import { type Browser, chromium, type Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
+import type { Browser, Page } from "playwright-core";
 import { readRoles } from "../../clients/playground/roles.mjs";
 import { exampleOperations } from "../support/operations.js";
 import { eventually, PlaygroundPage } from "./playground-page.js";
 import { type PlaygroundServer, startPlaygroundServer } from "../support/playground-server.js";
+import { describeInBrowser, launchBrowser } from "./environment.js";
 
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
-const FLAGS = ["--no-sandbox", "--headless", "--disable-gpu", "--disable-background-networking", "--no-first-run"];
 const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
-
-const hasBrowser = existsSync(CHROMIUM);
-if (!hasBrowser && process.env["REQUIRE_SERVICES"] === "1") throw new Error(`no Chromium at ${CHROMIUM}`);
-if (!hasBrowser) console.warn(`SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM): roles are not tested in a browser`);
 
 it("every role has four to seven different tabs, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(5);
@@ -29,7 +24,7 @@ it("every role has four to seven different tabs, and the build fails without the
   expect(() => readRoles(lacking)).toThrow(/no example/);
 });
 
-(hasBrowser ? describe : describe.skip)("choosing a role in a browser", () => {
+describeInBrowser("choosing a role in a browser", () => {
   let directory: string;
   let server: PlaygroundServer;
   let browser: Browser;
@@ -41,7 +36,7 @@ it("every role has four to seven different tabs, and the build fails without the
     directory = mkdtempSync(join(tmpdir(), "rotunda-playground-"));
     execFileSync(process.execPath, ["clients/playground/build.mjs", directory]);
     server = await startPlaygroundServer(directory);
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, "--disable-sync"] });
+    browser = await launchBrowser();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     ide = new PlaygroundPage(page, server.origin);
     page.on("pageerror", (error) => errors.push(error.message));

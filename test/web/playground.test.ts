@@ -1,24 +1,15 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import { parse } from "graphql";
-import { type Browser, chromium, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { eventually, PlaygroundPage } from "./playground-page.js";
 import { type PlaygroundServer, startPlaygroundServer } from "../support/playground-server.js";
+import { describeInBrowser, launchBrowser } from "./environment.js";
 
-const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
-const QUIET = ["--no-sandbox", "--headless", "--disable-gpu", "--disable-background-networking", "--no-first-run"];
-const FLAGS = [...QUIET, "--disable-component-update", "--disable-sync"];
 const PATIENCE = 30_000;
-
-const hasBrowser = existsSync(CHROMIUM);
-if (!hasBrowser) {
-  const message = `no Chromium at ${CHROMIUM} (set CHROMIUM to its path): the playground is NOT tested in a browser`;
-  if (process.env["REQUIRE_SERVICES"] === "1") throw new Error(message);
-  console.warn(`SKIPPED: ${message}`);
-}
 
 let directory: string;
 let server: PlaygroundServer;
@@ -34,14 +25,14 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-(hasBrowser ? describe : describe.skip)("the playground in a browser", () => {
+describeInBrowser("the playground in a browser", () => {
   let browser: Browser;
   let page: Page;
   let ide: PlaygroundPage;
   const errors: string[] = [];
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+    browser = await launchBrowser();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     ide = new PlaygroundPage(page, server.origin);
