@@ -37,6 +37,11 @@ function chunkFileNames({ facadeModuleId }) {
   return part ? `assets/messages.${part}.${language}-[hash].js` : "assets/[name]-[hash].js";
 }
 
+/** What the sign-in page imports is needed on every page. In one file it compresses better than in many small ones. */
+const codeSplitting = {
+  groups: [{ name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) }],
+};
+
 /**
  * The development server serves the web app at `/` and forwards API requests to a Rotunda server on port 4000. That
  * server rejects WebSockets from other origins, so the `origin` header is replaced.
@@ -45,7 +50,10 @@ const API = "http://127.0.0.1:4000";
 const server = {
   port: 4040,
   strictPort: true,
-  proxy: { "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } } },
+  proxy: {
+    "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
+    "/single-sign-on": API,
+  },
 };
 
 /** Preact replaces React, which would add 58 KB to each page: docs/decisions/0024-preact.md. */
@@ -75,6 +83,6 @@ export default ({ command }) => ({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { output: { chunkFileNames } },
+    rolldownOptions: { output: { chunkFileNames, codeSplitting } },
   },
 });
