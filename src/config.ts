@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { z } from "zod";
+import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
 
@@ -9,6 +10,8 @@ const wholeNumber = (what: string, least: number, most: number) =>
     .int(`must be ${what}`)
     .min(least, `must be ${what}`)
     .max(most, `must be ${what}`);
+
+const SECURE_URL = "must be an https URL without a password, ? or #; http is allowed only for this machine";
 
 /** All environment variables of the server with their defaults. `.env.example` explains them. */
 const Environment = z.object({
@@ -29,6 +32,11 @@ const Environment = z.object({
   DEMO: z.enum(["auto", "on", "off"]).default("auto"),
   TRUST_PROXY: flag.default("off"),
   ALLOWED_ORIGINS: z.string().default(""),
+  OIDC_ISSUER: z.string().refine(isSecureUrl, SECURE_URL).optional(),
+  OIDC_CLIENT_ID: z.string().optional(),
+  OIDC_CLIENT_SECRET: z.string().optional(),
+  OIDC_REDIRECT_URI: z.string().refine(isSecureUrl, SECURE_URL).optional(),
+  OIDC_NAME: z.string().max(60, "must have at most 60 characters").optional(),
   INTROSPECTION: flag.optional(),
   PLAYGROUND: flag.optional(),
   WEB: flag.default("on"),
@@ -65,6 +73,8 @@ export interface Config {
   readonly trustProxy: boolean;
   /** Further origins whose pages may open a WebSocket. */
   readonly allowedOrigins: readonly string[];
+  /** Null while single sign-on is off. */
+  readonly identityProvider: ProviderSettings | null;
   readonly introspection: boolean;
   readonly playground: boolean;
   /** Serve the web app at `/`. */
@@ -127,6 +137,7 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
     allowedOrigins: env.ALLOWED_ORIGINS.split(",")
       .map((origin) => origin.trim())
       .filter((origin) => origin !== ""),
+    identityProvider: providerSettings(env),
     introspection: env.INTROSPECTION ? env.INTROSPECTION === "on" : !production,
     web: env.WEB === "on",
     sharedReads: env.SHARED_READS === "on",
@@ -135,6 +146,33 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
     drainSeconds: env.DRAIN_SECONDS,
     logLevel: env.LOG_LEVEL,
   });
+}
+
+function isSecureUrl(text: string): boolean {
+  if (!URL.canParse(text) || /[?#]/.test(text)) return false;
+  const { protocol, hostname, username, password } = new URL(text);
+  const isLocal = protocol === "http:" && isLoopback(hostname.replaceAll(/[[\]]/g, ""));
+  return (protocol === "https:" || isLocal) && !username && !password;
+}
+
+function providerSettings(env: z.infer<typeof Environment>): ProviderSettings | null {
+  const required = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_REDIRECT_URI"] as const;
+  const missing = required.filter((name) => !env[name]);
+  if (missing.length === required.length) return null;
+  if (missing.length > 0) throw new ConfigError(`Single sign-on also needs ${missing.join(", ")}.`);
+  const issuer = new URL(env.OIDC_ISSUER!);
+  const redirect = new URL(env.OIDC_REDIRECT_URI!);
+  if (issuer.pathname.includes("/.well-known/"))
+    throw new ConfigError("OIDC_ISSUER must be the issuer itself, without /.well-known/openid-configuration.");
+  if (env.WEB === "on" && redirect.pathname !== "/")
+    throw new ConfigError(`OIDC_REDIRECT_URI must be the address of the web app without a path: ${redirect.origin}/`);
+  return {
+    issuer: issuer.href,
+    clientId: env.OIDC_CLIENT_ID!,
+    clientSecret: env.OIDC_CLIENT_SECRET!,
+    redirectUri: redirect.href,
+    name: env.OIDC_NAME ?? issuer.hostname,
+  };
 }
 
 /** Several nodes can share a PostgreSQL server, but not the embedded database. */

@@ -46,6 +46,7 @@ import { Presentation, PresentationSpeaker, Slides } from "./presentations/prese
 import { AccessCode } from "./identity/access-code.entity.js";
 import { Account } from "./identity/account.entity.js";
 import { ClientMutation } from "./identity/client-mutation.entity.js";
+import { OneTimeCode } from "./identity/one-time-code.entity.js";
 import { RefreshToken, SignInSession } from "./identity/sign-in-session.entity.js";
 import { ParagraphOrigin, RecommendationOrigin } from "./recommendation/forwarding/lineage.entity.js";
 import { ParagraphText, RecommendationParagraph } from "./recommendation/paragraph.entity.js";
@@ -62,6 +63,7 @@ export const ENTITIES = [
   Account,
   ApiToken,
   AccessCode,
+  OneTimeCode,
   SignInSession,
   RefreshToken,
   ClientMutation,

@@ -152,10 +152,12 @@ const REASONS = {
   DELEGATION_HAS_HEAD: "The delegation already has a head.",
   HAS_FACILITATOR: "The round table already has a facilitator.",
   HEAD_MISSING: "The delegation has no head.",
+  IDENTITY_IN_USE: "Two people of the conference would have the same identity for single sign-on.",
   IS_HALL_SCREEN: "This account belongs to a hall screen.",
   OBSERVERS_CANNOT_VOTE: "Observers have no voting rights.",
   PERSON_HAS_DELEGATION: "The person already belongs to a delegation.",
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
+  SINGLE_SIGN_ON_OFF: "Single sign-on is not set up on this server.",
   TOO_MANY_API_TOKENS: "The conference has the maximum number of valid API tokens.",
   TOO_MANY_ATTEMPTS: "Too many invalid access codes came from this network.",
 

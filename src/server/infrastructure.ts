@@ -7,6 +7,7 @@ import { SignInService } from "../domain/identity/sign-in.service.js";
 import { Journal } from "../event-log/journal.js";
 import { Transactions } from "../event-log/transactions.js";
 import type { Transport } from "../event-log/transport.js";
+import { IdentityProvider } from "../platform/auth/identity-provider.js";
 import { KeyBinding } from "../platform/auth/key-binding.js";
 import { type Keys, loadKeys } from "../platform/auth/keys.js";
 import { type KeyStore, openKeyStore } from "../platform/sealing/key-store.js";
@@ -29,6 +30,8 @@ export interface Infrastructure {
   /** The keys of secret ballots; null if the key directory cannot store any. */
   readonly keyStore: KeyStore | null;
   readonly keyBinding: KeyBinding;
+  /** Null while single sign-on is off. */
+  readonly identityProvider: IdentityProvider | null;
   /** True: secret ballots are allowed only if the database never loses committed data. */
   readonly isDurable: boolean;
   readonly transport: Transport;
@@ -88,6 +91,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       keys,
       keyStore,
       keyBinding,
+      identityProvider: config.identityProvider && new IdentityProvider(config.identityProvider, keys),
       isDurable: config.isDurable,
       transport,
       journal,

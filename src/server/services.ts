@@ -32,6 +32,8 @@ import { RehearsalResolver } from "../domain/rehearsal/rehearsal.resolver.js";
 import { type RehearsalRunner, RehearsalService } from "../domain/rehearsal/rehearsal.service.js";
 import { roundTableResolvers } from "../domain/round-table/resolvers.js";
 import { RoundTableState } from "../domain/round-table/round-table.entity.js";
+import { singleSignOnResolvers } from "../domain/single-sign-on/resolvers.js";
+import { singleSignOnRoutes } from "../domain/single-sign-on/single-sign-on.route.js";
 import { clearFloorOfItem, clearFloorOfSitting, restoreFloorOfItem } from "../domain/speakers-list/clear-floor.js";
 import { speakersListResolvers } from "../domain/speakers-list/resolvers.js";
 import type { Transaction } from "../event-log/transactions.js";
@@ -66,16 +68,6 @@ export function createServices(
   const secretVoting = new SecretVotingService(transactions, keys, sealing);
   const calendars = new CalendarService(transactions, keys);
   const loader = new ConferenceLoader(transactions, codes);
-  const hooks = {
-    onSittingEnd: async (tx: Transaction, roundTableId: string, state: RoundTableState): Promise<void> => {
-      const isOver = state !== RoundTableState.SUSPENDED;
-      await clearFloorOfSitting(tx, roundTableId, isOver);
-      if (isOver) await closePollsOf(tx, roundTableId);
-      if (state === RoundTableState.CANCELLED) await cancelSittingsOf(tx, roundTableId);
-    },
-    onItemEnd: clearFloorOfItem,
-    onItemReopen: restoreFloorOfItem,
-  };
   return {
     resolvers: [
       new IdentityResolver(infrastructure.signIns),
@@ -86,6 +78,7 @@ export function createServices(
       ...consultationResolvers(infrastructure),
       ...bilateralResolvers(infrastructure),
       ...accreditationResolvers(infrastructure),
+      ...singleSignOnResolvers(infrastructure),
       ...recommendationResolvers(infrastructure),
       ...followUpResolvers(infrastructure),
       new ConferenceImportResolver(transactions),
@@ -99,7 +92,11 @@ export function createServices(
       new NodeResolver(),
       new DomainErrorResolver(),
     ],
-    routes: [calendarRoute(calendars), ...new SlidesService(transactions).routes],
+    routes: [
+      calendarRoute(calendars),
+      ...new SlidesService(transactions).routes,
+      ...singleSignOnRoutes(infrastructure, log),
+    ],
     closing,
     sealing,
     wiping: new KeyCleanupService(transactions, keyStore, log),
@@ -110,3 +107,15 @@ export function createServices(
     },
   };
 }
+
+/** What later modules do when a sitting or an agenda item ends. */
+const hooks = {
+  onSittingEnd: async (tx: Transaction, roundTableId: string, state: RoundTableState): Promise<void> => {
+    const isOver = state !== RoundTableState.SUSPENDED;
+    await clearFloorOfSitting(tx, roundTableId, isOver);
+    if (isOver) await closePollsOf(tx, roundTableId);
+    if (state === RoundTableState.CANCELLED) await cancelSittingsOf(tx, roundTableId);
+  },
+  onItemEnd: clearFloorOfItem,
+  onItemReopen: restoreFloorOfItem,
+};

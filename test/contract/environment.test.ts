@@ -92,6 +92,29 @@ describe("the configuration", () => {
     expect(readConfig(production)).toMatchObject({ playground: true, introspection: true });
   });
 
+  it("accepts only complete and secure settings for single sign-on", () => {
+    const valid = {
+      OIDC_ISSUER: "https://login.example.org",
+      OIDC_CLIENT_ID: "rotunda",
+      OIDC_CLIENT_SECRET: "secret",
+      OIDC_REDIRECT_URI: "https://rotunda.example.org",
+    };
+    expect(readConfig({}).identityProvider).toBeNull();
+    expect(readConfig(valid).identityProvider).toMatchObject({
+      name: "login.example.org",
+      redirectUri: "https://rotunda.example.org/",
+    });
+    for (const [name, value] of [
+      ["OIDC_CLIENT_SECRET", ""],
+      ["OIDC_ISSUER", "login.example.org"],
+      ["OIDC_ISSUER", "http://login.example.org"],
+      ["OIDC_ISSUER", "https://login.example.org/.well-known/openid-configuration"],
+      ["OIDC_REDIRECT_URI", "http://rotunda.example.org/"],
+      ["OIDC_REDIRECT_URI", "https://rotunda.example.org/callback"],
+    ] as const)
+      expect(errorFor({ ...valid, [name]: value })).toContain(name);
+  });
+
   it("stores the keys in the data directory unless KEY_DIR is set", () => {
     expect(readConfig({ DATA_DIR: "somewhere" }).keyDir).toBe(resolve("somewhere/keys"));
     expect(readConfig({ DATA_DIR: "somewhere", KEY_DIR: "elsewhere" }).keyDir).toBe(resolve("elsewhere"));

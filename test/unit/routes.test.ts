@@ -42,6 +42,7 @@ const routes: HttpRoute[] = [
 ];
 const server = createServer({ headersTimeout: 200, requestTimeout: 200, connectionsCheckingInterval: 50 });
 const handle = routeHandler(routes, {
+  clientAddressOf: () => "127.0.0.1",
   authenticate: async (token) =>
     token === "valid"
       ? { accountId: "ann", sessionId: "1" }

@@ -3,9 +3,10 @@ import "./style/base.css";
 import { createRoot } from "react-dom/client";
 import { WebApp } from "./app.js";
 import { Session } from "./api/session.js";
-import { languageOfPath, takeCode } from "./routes.js";
+import { languageOfPath, takeCode, takeProviderResponse } from "./routes.js";
 import { setLanguage } from "./messages/messages.js";
 
+takeProviderResponse();
 await setLanguage(languageOfPath(location.pathname));
 const session = new Session();
 // This must happen before the first render: the code is removed from the URL, and a link with a code replaces the

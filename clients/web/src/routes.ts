@@ -35,3 +35,17 @@ export function takeCode(): string | null {
   if (code !== null) history.replaceState(null, "", location.pathname + location.search);
   return code;
 }
+
+/** Keys in sessionStorage: the page on which single sign-on began, and the query string with which the provider responded. */
+export const RETURN_PATH_KEY = "rotunda.sso-path";
+export const RESPONSE_KEY = "rotunda.sso-response";
+
+/**
+ * If the identity provider has sent the browser back, moves its response out of the address bar and returns to the page on
+ * which this tab began. Nothing in the address decides where the user goes.
+ */
+export function takeProviderResponse(): void {
+  if (location.pathname !== "/" || !new URLSearchParams(location.search).has("state")) return;
+  sessionStorage.setItem(RESPONSE_KEY, location.search);
+  history.replaceState(null, "", sessionStorage.getItem(RETURN_PATH_KEY) ?? "/");
+}

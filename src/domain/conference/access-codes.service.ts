@@ -109,7 +109,7 @@ export class ConferenceAccessCodeService {
  * `ids`. Rejects the request unless the viewer belongs to the secretariat of their conference. Administrators of the server
  * take part in no conference, so they can never issue codes.
  */
-async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly string[]): Promise<Participation[]> {
+export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly string[]): Promise<Participation[]> {
   const actor = await tx.findOneBy(Participation, { accountId: viewer.accountId });
   if (!actor) return refuse(new NotFound());
   const owners = await tx.findBy(Participation, { id: In([...ids]), conferenceId: actor.conferenceId });
@@ -118,7 +118,7 @@ async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly strin
     refuse(
       new NotEntitled(
         ErrorReason.SECRETARIAT_ONLY,
-        "Only the secretariat of the conference may issue and revoke access codes.",
+        "Only the secretariat of the conference may issue and revoke access codes and identity links.",
       ),
     );
   // In ascending order, so that two requests for the same people cannot deadlock.
@@ -129,9 +129,9 @@ async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonly strin
 }
 
 /** Throws `InvalidInput` if the time has passed or is too far away. */
-export function expiryOrDefault(requested: Date | null | undefined): Date {
+export function expiryOrDefault(requested: Date | null | undefined, defaultDays = DEFAULT_DAYS): Date {
   const now = Date.now();
-  if (!requested) return new Date(now + DEFAULT_DAYS * DAY);
+  if (!requested) return new Date(now + defaultDays * DAY);
   if (requested.getTime() <= now || requested.getTime() > now + MAXIMUM_DAYS * DAY) {
     return refuse(
       new InvalidInput(

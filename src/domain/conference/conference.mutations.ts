@@ -99,7 +99,7 @@ class IssueAccessCodesInput {
   @Field(() => Boolean, {
     defaultValue: false,
     description:
-      "True: the new codes replace all existing codes of these people, and their sign-ins end. If you are one of them, the sign-in that sends this request continues. False: the existing codes remain valid.",
+      "True: the new codes replace all existing codes and identity links of these people, and their sign-ins end. If you are one of them, the sign-in that sends this request continues. False: the existing codes remain valid.",
   })
   replace!: boolean;
 
@@ -201,7 +201,7 @@ export class ConferenceMutations {
 
   @mutation(
     ReissueAccessCode,
-    "Replaces all access codes of a participant with a new one and ends the person's sign-ins, except the one that sends this request. Only the secretariat may do this.",
+    "Replaces all access codes and the identity link of a participant with a new code and ends the person's sign-ins, except the one that sends this request. Only the secretariat may do this.",
   )
   async reissueAccessCode(
     @input(ReissueAccessCodeInput) { participationId, expiresAt }: ReissueAccessCodeInput,
@@ -212,7 +212,7 @@ export class ConferenceMutations {
 
   @mutation(
     RevokeAccessCodes,
-    "Revokes all access codes of a participant and ends the person's sign-ins. Only the secretariat may do this.",
+    "Revokes all access codes and the identity link of a participant and ends the person's sign-ins. Only the secretariat may do this.",
   )
   async revokeAccessCodes(
     @input(RevokeAccessCodesInput) { participationId }: RevokeAccessCodesInput,

@@ -64,7 +64,7 @@ export class CountryResolver {
   }
 }
 
-const secretariatOnly: Policy<Participation> = {
+export const secretariatOnly: Policy<Participation> = {
   name: "maySeeAccessCodes",
   otherwise: "null",
   check: async (context, { conferenceId }) => mayManage(await participationIn(context, conferenceId)),

@@ -1,11 +1,15 @@
-import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Account } from "./account.entity.js";
 
 /**
  * A personal access code. Only a keyed hash of it is stored. Its owner can use it on several devices until it expires.
+ *
+ * A row with an `issuer` is an identity link for single sign-on. Its hash is random, so no code matches it. Links are in this
+ * table so that everything that revokes or reports the codes of a person also covers them.
  */
 @Entity("access_code")
 @Unique(["codeHash"])
+@Check("access_code_identity", "(issuer IS NULL) = (subject IS NULL AND email IS NULL)")
 export class AccessCode {
   @PrimaryColumn({ type: "uuid" })
   id!: string;
@@ -31,4 +35,17 @@ export class AccessCode {
 
   @Column({ type: "timestamptz", nullable: true })
   revokedAt!: Date | null;
+
+  /** The OpenID Connect provider of an identity link. */
+  @Column({ type: "text", nullable: true })
+  issuer!: string | null;
+
+  /** A link by email address gets its subject at the first sign-in. It never changes after that. */
+  @Index()
+  @Column({ type: "text", nullable: true })
+  subject!: string | null;
+
+  @Index()
+  @Column({ type: "text", nullable: true })
+  email!: string | null;
 }

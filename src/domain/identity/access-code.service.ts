@@ -78,7 +78,7 @@ export class AccessCodeService {
     return ids.length;
   }
 
-  /** Returns the ids of the valid codes of an account. */
+  /** Returns the ids of the valid codes of an account, and of its identity link. */
   async activeCodes(tx: EntityManager, accountId: string): Promise<string[]> {
     const rows: { id: string }[] = await tx.query(
       "SELECT id FROM access_code WHERE account_id = $1 AND revoked_at IS NULL AND expires_at > now() ORDER BY id",

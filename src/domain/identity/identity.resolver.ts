@@ -24,7 +24,8 @@ import { ViewerObject } from "./viewer.types.js";
 @InputType({ description: "Input for signing in with a personal access code." })
 class SignInInput {
   @Field(() => String, {
-    description: "The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter.",
+    description:
+      "The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. Also accepts a one-time code from single sign-on, exactly as it was received.",
   })
   accessCode!: string;
 }
@@ -38,7 +39,10 @@ class RefreshSessionInput {
   refreshToken!: string;
 }
 
-@ObjectType({ description: "An access code that was issued to the signed-in person." })
+@ObjectType({
+  description:
+    "An access code that was issued to the signed-in person, or an identity that was linked for single sign-on.",
+})
 @guard(inherited)
 class NewAccessCode {
   @Field(() => Date, { description: "When the code was issued." })
@@ -49,6 +53,12 @@ class NewAccessCode {
     description: "Name of the person who issued the code; null if a command on the server did.",
   })
   issuedBy!: string | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The email address or subject that was linked for single sign-on; null for an access code.",
+  })
+  identity!: string | null;
 }
 
 @successType("The sign-in continues with new tokens.")

@@ -15,6 +15,8 @@ export interface NewCode {
   readonly issuedAt: Date;
   /** Name of the person who issued the code; null if a command on the server did. */
   readonly issuedBy: string | null;
+  /** For an identity link, its email address or else its subject. */
+  readonly identity: string | null;
 }
 
 export interface OpenedSession {
@@ -79,7 +81,8 @@ const openStatement = (ifLocked: IfLocked): string => `
 const PEOPLE_WITH_NEW_CODES = `
   SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, (
     SELECT coalesce(jsonb_agg(n ORDER BY n."issuedAt" DESC), '[]') FROM (
-      SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy" FROM access_code c LEFT JOIN account i ON i.id = c.created_by
+      SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity
+      FROM access_code c LEFT JOIN account i ON i.id = c.created_by
       WHERE c.account_id = a.id
         AND c.created_at > coalesce((SELECT max(created_at) FROM sign_in_session WHERE access_code_id = s.access_code_id AND id <> ALL($1)), '-infinity')
         AND (c.revoked_at IS NULL OR EXISTS (SELECT FROM sign_in_session u WHERE u.access_code_id = c.id))
@@ -92,7 +95,7 @@ interface PersonRow extends AccountRow {
   session_id: string;
   account_id: string;
   access_code_id: string;
-  new_codes: { id: string; issuedAt: string; issuedBy: string | null }[];
+  new_codes: { id: string; issuedAt: string; issuedBy: string | null; identity: string | null }[];
 }
 
 /**
@@ -132,7 +135,7 @@ export async function isValidCode(tx: EntityManager, codeHash: Buffer): Promise<
 /** Returns no codes if the person has only the one that was used. */
 function newCodesOf({ access_code_id: usedCodeId, new_codes: codes }: PersonRow): NewCode[] {
   if (codes.every(({ id }) => id === usedCodeId)) return [];
-  return codes.map(({ issuedAt, issuedBy }) => ({ issuedAt: new Date(issuedAt), issuedBy }));
+  return codes.map(({ issuedAt, issuedBy, identity }) => ({ issuedAt: new Date(issuedAt), issuedBy, identity }));
 }
 
 const RENEW = `

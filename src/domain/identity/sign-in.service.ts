@@ -10,6 +10,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { accessCodeForms, newRefreshToken } from "./access-codes.rules.js";
 import { authenticateApiToken, findValidApiTokens } from "./api-token-viewers.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import { isOneTimeCode, redeemOneTimeCode } from "./one-time-codes.js";
 import {
   type AccountRow,
   ACTIVE_SESSION,
@@ -87,8 +88,11 @@ export class SignInService {
     const refreshToken = newRefreshToken();
     const refreshTokenHash = this.refreshTokenHash(refreshToken);
     let opened: OpenedSession | null = null;
-    for (const form of accessCodeForms(accessCode))
-      opened ??= await this.openSession({ secretHash: this.keys.hash("access-code", form), refreshTokenHash });
+    if (isOneTimeCode(accessCode))
+      opened = await this.database.transaction((tx) => redeemOneTimeCode(tx, this.keys, accessCode, refreshTokenHash));
+    else
+      for (const form of accessCodeForms(accessCode))
+        opened ??= await this.openSession({ secretHash: this.keys.hash("access-code", form), refreshTokenHash });
     if (!opened) {
       const wait = await this.failures.recordFailure(source);
       return refuse(wait > 0 ? new TooManyAttempts(wait) : new AccessCodeRejected());

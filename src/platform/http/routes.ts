@@ -13,11 +13,11 @@ import { requireScope } from "../graphql/scopes.js";
 /** An address outside of GraphQL, for example for files. A module of the domain declares it and handles its requests. */
 export interface HttpRoute {
   /** GET also stands for HEAD. */
-  readonly method: "GET" | "PUT";
+  readonly method: "GET" | "POST" | "PUT";
   /** Matches the whole path. Its named groups are the parameters. */
   readonly path: RegExp;
   /** With `token`, clients must send an access token. With `secret`, the path itself contains a secret. */
-  readonly access: "token" | "secret";
+  readonly access: "token" | "secret" | "public";
   /**
    * How many requests are handled at the same time, but only one of each person. Others wait, and the server does not read
    * their bodies yet.
@@ -35,13 +35,15 @@ export interface RouteRequest {
   readonly message: IncomingMessage;
   /** The named groups of the path. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** The account of the access token; null for a route with a secret. */
+  /** The account of the access token; null for a route that needs none. */
   readonly principal: Principal | null;
+  readonly clientAddress: string;
 }
 
 interface RouteOptions {
   readonly authenticate: (token: string) => Promise<Principal | null>;
   readonly connections: HttpConnections;
+  readonly clientAddressOf: (request: IncomingMessage) => string;
 }
 
 /** How long a request waits for its turn. */
@@ -75,7 +77,10 @@ export function routeHandler(
       if (route.requestTimeout) options.connections.allowSlowRequest(request, route.requestTimeout);
       const parameters = { ...route.path.exec(path)!.groups };
       await queues.get(route)!(request, principal, () =>
-        route.handle({ message: request, parameters, principal }, response),
+        route.handle(
+          { message: request, parameters, principal, clientAddress: options.clientAddressOf(request) },
+          response,
+        ),
       );
     } catch (error) {
       if (response.headersSent) throw error;

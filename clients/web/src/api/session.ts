@@ -15,6 +15,8 @@ export interface NewCode {
   readonly issuedAt: string;
   /** Null if a command on the server issued it. */
   readonly issuedBy: string | null;
+  /** The email address or subject, if it is a link for single sign-on. */
+  readonly identity: string | null;
 }
 
 const STORAGE_KEY = "rotunda.tokens";

@@ -6,6 +6,7 @@ import type consultation from "../../messages/consultation/en.json";
 import type delegate from "../../messages/delegate/en.json";
 import type facilitator from "../../messages/facilitator/en.json";
 import type hall from "../../messages/hall/en.json";
+import type identity from "../../messages/identity/en.json";
 import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type programme from "../../messages/programme/en.json";
@@ -24,6 +25,7 @@ export type Part =
   | "facilitator"
   | "delegate"
   | "hall"
+  | "identity"
   | "secretariat"
   | "texts"
   | "tokens"
@@ -39,6 +41,7 @@ export type Key = keyof (typeof shell &
   typeof facilitator &
   typeof delegate &
   typeof hall &
+  typeof identity &
   typeof secretariat &
   typeof texts &
   typeof tokens &

@@ -66,13 +66,13 @@ export const SecretariatParticipantsDocument = /* @__PURE__ */ gql<
   Types.SecretariatParticipantsQuery,
   Types.SecretariatParticipantsQueryVariables
 >(
-  "query SecretariatParticipants($id:ID!$first:Int!$after:String){conference(id:$id){id participants(first:$first after:$after){edges{node{id displayName isSecretariat isCredentialsOfficer hasAccessCode delegate{id function delegation{id}}appointments{id role roundTable{id}}}}pageInfo{hasNextPage endCursor}}}}",
+  "query SecretariatParticipants($id:ID!$first:Int!$after:String){conference(id:$id){id participants(first:$first after:$after){edges{node{id displayName isSecretariat isCredentialsOfficer hasAccessCode identityLink{email subject}delegate{id function delegation{id}}appointments{id role roundTable{id}}}}pageInfo{hasNextPage endCursor}}}}",
 );
 export const SecretariatBadgeNamesDocument = /* @__PURE__ */ gql<
   Types.SecretariatBadgeNamesQuery,
   Types.SecretariatBadgeNamesQueryVariables
 >(
-  "query SecretariatBadgeNames($id:ID!){conference(id:$id){id title delegations{id organisation country{code names{locale name}}}roundTables{id title state}}}",
+  "query SecretariatBadgeNames($id:ID!){conference(id:$id){id hasSingleSignOn title delegations{id organisation country{code names{locale name}}}roundTables{id title state}}}",
 );
 export const SecretariatIssueAccessCodesDocument = /* @__PURE__ */ gql<
   Types.SecretariatIssueAccessCodesMutation,

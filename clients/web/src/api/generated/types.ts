@@ -864,6 +864,8 @@ export type ErrorReason =
   | "HEAD_VOTED"
   /** The idempotency key was already used with other input. */
   | "IDEMPOTENCY_CONFLICT"
+  /** Two people of the conference would have the same identity for single sign-on. */
+  | "IDENTITY_IN_USE"
   /** The delegation has already recorded its intention. */
   | "INTENTION_RECORDED"
   /** The intervention is in a state that does not allow this. */
@@ -966,6 +968,8 @@ export type ErrorReason =
   | "SECOND_PERSON_NEEDED"
   /** Only the secretariat may do this. */
   | "SECRETARIAT_ONLY"
+  /** Single sign-on is not set up on this server. */
+  | "SINGLE_SIGN_ON_OFF"
   /** Sittings need the same meeting room, round table or people at the same time. */
   | "SITTINGS_CLASH"
   /** All delegations on the speakers' list are absent. */
@@ -1141,6 +1145,16 @@ export type HideQuestionInput = {
   questionId: string;
 };
 
+/** A participant and either an email address or a subject at the identity provider. */
+export type IdentityLinkInput = {
+  /** An email address that the provider has verified. The link belongs to the first subject that signs in with this address. */
+  email?: string | null | undefined;
+  /** The participation of the person. */
+  participationId: string;
+  /** The claim `sub` of the provider. Capitals matter. */
+  subject?: string | null | undefined;
+};
+
 /** Input for importing a conference file. */
 export type ImportConferenceInput = {
   /** If true, the import is tried and rolled back. The result then has only a preview. */
@@ -1189,8 +1203,16 @@ export type IssueAccessCodesInput = {
   expiresAt?: string | null | undefined;
   /** The participations of 1 to 200 people. Each may occur once. */
   participationIds: Array<string>;
-  /** True: the new codes replace all existing codes of these people, and their sign-ins end. If you are one of them, the sign-in that sends this request continues. False: the existing codes remain valid. */
+  /** True: the new codes replace all existing codes and identity links of these people, and their sign-ins end. If you are one of them, the sign-in that sends this request continues. False: the existing codes remain valid. */
   replace?: boolean;
+};
+
+/** Input for letting participants use single sign-on. */
+export type LinkIdentitiesInput = {
+  /** When new links expire, at most 366 days from now. Defaults to 365 days from now. */
+  expiresAt?: string | null | undefined;
+  /** 1 to 500 people. Each may occur once. */
+  links: Array<IdentityLinkInput>;
 };
 
 /** A working language. */
@@ -2026,7 +2048,7 @@ export type ShowQuestionInput = {
 
 /** Input for signing in with a personal access code. */
 export type SignInInput = {
-  /** The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. */
+  /** The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. Also accepts a one-time code from single sign-on, exactly as it was received. */
   accessCode: string;
 };
 
@@ -2228,6 +2250,12 @@ export type TranslationInput = {
 export type UndoRoundTableOpeningInput = {
   /** The round table. It must be OPEN. */
   roundTableId: string;
+};
+
+/** Input for ending the single sign-on of a participant. */
+export type UnlinkIdentityInput = {
+  /** The participation of the person. */
+  participationId: string;
 };
 
 /** Until when a delegation may change its recorded vote. */
@@ -24138,6 +24166,248 @@ export type HallPresentationQuery = {
   } | null;
 };
 
+export type SecretariatLinkIdentitiesMutationVariables = Exact<{
+  input: LinkIdentitiesInput;
+}>;
+
+export type SecretariatLinkIdentitiesMutation = {
+  __typename: "Mutation";
+  linkIdentities:
+    | {
+        __typename: "InvalidInput";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "InvalidState";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | { __typename: "LinkIdentitiesSuccess"; linkedCount: number }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      };
+};
+
+export type SecretariatUnlinkIdentityMutationVariables = Exact<{
+  input: UnlinkIdentityInput;
+}>;
+
+export type SecretariatUnlinkIdentityMutation = {
+  __typename: "Mutation";
+  unlinkIdentity:
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | { __typename: "UnlinkIdentitySuccess" };
+};
+
 export type ProgrammePlanQueryVariables = Exact<{
   id: string;
   locale: Locale;
@@ -28599,6 +28869,7 @@ export type SecretariatParticipantsQuery = {
           isSecretariat: boolean;
           isCredentialsOfficer: boolean;
           hasAccessCode: boolean | null;
+          identityLink: { __typename: "IdentityLink"; email: string | null; subject: string | null } | null;
           delegate: {
             __typename: "Delegate";
             id: string;
@@ -28627,6 +28898,7 @@ export type SecretariatBadgeNamesQuery = {
   conference: {
     __typename: "Conference";
     id: string;
+    hasSingleSignOn: boolean;
     title: string;
     delegations: Array<{
       __typename: "Delegation";
@@ -31688,7 +31960,12 @@ export type WebSignInMutation = {
         accessToken: string;
         refreshToken: string;
         viewer: { __typename: "Viewer"; id: string };
-        newAccessCodes: Array<{ __typename: "NewAccessCode"; issuedAt: string; issuedBy: string | null }>;
+        newAccessCodes: Array<{
+          __typename: "NewAccessCode";
+          issuedAt: string;
+          issuedBy: string | null;
+          identity: string | null;
+        }>;
       }
     | {
         __typename: "TooManyAttempts";
@@ -32836,6 +33113,7 @@ export const KEYLESS: readonly string[] = [
   "HeadMissing",
   "HideQuestionSuccess",
   "IdempotencyConflict",
+  "IdentityLink",
   "ImportConferenceSuccess",
   "InterventionRestoredEvent",
   "InvalidInput",
@@ -32844,6 +33122,7 @@ export const KEYLESS: readonly string[] = [
   "IssuedAccess",
   "IssuedAccessCode",
   "LanguageGateClosed",
+  "LinkIdentitiesSuccess",
   "ListedDelegate",
   "LocalizedName",
   "LockBallotSuccess",
@@ -32998,6 +33277,7 @@ export const KEYLESS: readonly string[] = [
   "UndoRoundTableOpeningSuccess",
   "UnknownCountry",
   "UnknownFunction",
+  "UnlinkIdentitySuccess",
   "VersionLanguage",
   "VoteCastEvent",
   "VoteChangedEvent",

@@ -1,4 +1,5 @@
 import { useMemo, useState } from "react";
+import { Link } from "wouter";
 import { SecretariatIssueAccessCodesDocument, SecretariatBadgeNamesDocument } from "../../api/generated/secretariat.js";
 import type { SecretariatBadgeNamesQuery } from "../../api/generated/types.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -79,8 +80,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
     );
   return (
     <>
-      <h1>{t("desk.badges")}</h1>
-      <p>{t("badge.words")}</p>
+      <Introduction conference={names} />
       <label className="search">
         {t("people.search")}
         <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
@@ -95,6 +95,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
         }}
       />
       <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
+      {replace && names.hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
       <p className="desk-buttons">
         <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
           {t("badge.chooseAll", { count: Math.min(MAX_CODES, all.length) })}
@@ -123,8 +124,22 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   );
 }
 
+function Introduction({ conference }: { readonly conference: Names }) {
+  return (
+    <>
+      <h1>{t("desk.badges")}</h1>
+      <p>{t("badge.words")}</p>
+      {conference.hasSingleSignOn && (
+        <Link className="button" href={`/conference/${conference.id}/badges/single-sign-on`}>
+          {t("badge.singleSignOn")}
+        </Link>
+      )}
+    </>
+  );
+}
+
 /** Loads all people with the lines on their badges, in the order of the list. */
-function useDescribedPeople(conferenceId: string) {
+export function useDescribedPeople(conferenceId: string) {
   const { participants, ...loading } = useParticipants(conferenceId);
   const [{ data, error }, refetch] = useQuery({
     query: SecretariatBadgeNamesDocument,

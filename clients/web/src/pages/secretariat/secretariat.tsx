@@ -18,6 +18,7 @@ import { SetUp } from "./set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
+const IdentityLinks = lazy(() => withMessages("identity", import("../identity-links/identity-links.js")));
 const Texts = lazy(() => withMessages("texts", import("../texts/texts.js")));
 const ProgrammeEditor = lazy(() =>
   withMessages("programme", withMessages("planning", import("../planning/programme-editor.js"))),
@@ -138,7 +139,8 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "set-up" && <SetUp conference={conference} />}
             {current === "delegations" && <Delegations conference={conference} />}
             {current === "list" && <Enrolment conference={conference} />}
-            {current === "badges" && <Badges conference={conference} />}
+            {current === "badges" &&
+              (path === "single-sign-on" ? <IdentityLinks id={id} /> : <Badges conference={conference} />)}
             {current === "rehearsal" && conference.isDemo && <Rehearsal />}
           </Suspense>
         </ErrorBoundary>

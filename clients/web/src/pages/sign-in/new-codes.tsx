@@ -15,13 +15,14 @@ export function NewCodes({ session }: { readonly session: Session }) {
         <h1>{t("newCodes.title")}</h1>
         <p>{t("newCodes.words")}</p>
         <ul>
-          {session.newCodes.map(({ issuedAt, issuedBy }) => {
+          {session.newCodes.map(({ issuedAt, issuedBy, identity }) => {
             const time = times.moment(issuedAt);
             return (
               <li key={issuedAt}>
                 {issuedBy === null
                   ? t("newCodes.issuedByServer", { time })
                   : t("newCodes.issuedBy", { time, name: issuedBy })}
+                {identity && <p>{t("newCodes.identity", { identity })}</p>}
               </li>
             );
           })}

@@ -1,9 +1,9 @@
-import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import type { SignInResult, Session } from "../../api/session.js";
 import { errorMessage } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
-import { t } from "../../messages/messages.js";
+import { t, withMessages } from "../../messages/messages.js";
 
 /** Codes from links that were already used. Without this, signing out would sign the user in again. */
 const usedCodes = new Set<string>();
@@ -25,6 +25,7 @@ export function SignIn({ session, code: fromLink, typed: code, onType }: SignInP
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const times = useTimes();
+  const singleSignOn = useSingleSignOn(session);
   const label = useId();
   const field = useRef<HTMLInputElement>(null);
   const signIn = async (accessCode: string): Promise<void> => {
@@ -81,8 +82,24 @@ export function SignIn({ session, code: fromLink, typed: code, onType }: SignInP
             {isBusy ? t("signIn.busy") : t("signIn.enter")}
           </button>
         </form>
+        {singleSignOn}
         <Languages />
       </div>
     </main>
   );
+}
+
+/** Returns the button for single sign-on, if the server offers it. Access codes work even if it cannot be loaded. */
+function useSingleSignOn(session: Session): ReactNode {
+  const [button, setButton] = useState<ReactNode>(null);
+  useEffect(() => {
+    const load = async (): Promise<void> => {
+      const { provider } = (await (await fetch("/single-sign-on")).json()) as { provider: string | null };
+      if (!provider) return;
+      const { SingleSignOn } = await withMessages("identity", import("./single-sign-on.js"));
+      setButton(<SingleSignOn session={session} provider={provider} />);
+    };
+    load().catch(() => undefined);
+  }, [session]);
+  return button;
 }

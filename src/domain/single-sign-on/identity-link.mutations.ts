@@ -1,0 +1,90 @@
+import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import {
+  InvalidInput,
+  InvalidState,
+  NotEntitled,
+  NotFound,
+  successType,
+} from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { Participation } from "../conference/participation.entity.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import type { IdentityLinkService } from "./identity-link.service.js";
+
+@InputType({ description: "A participant and either an email address or a subject at the identity provider." })
+class IdentityLinkInput {
+  @Field(() => ID, { description: "The participation of the person." })
+  participationId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "An email address that the provider has verified. The link belongs to the first subject that signs in with this address.",
+  })
+  email?: string | null;
+
+  @Field(() => String, { nullable: true, description: "The claim `sub` of the provider. Capitals matter." })
+  subject?: string | null;
+}
+
+@InputType({ description: "Input for letting participants use single sign-on." })
+class LinkIdentitiesInput {
+  @Field(() => [IdentityLinkInput], { description: "1 to 500 people. Each may occur once." })
+  links!: IdentityLinkInput[];
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When new links expire, at most 366 days from now. Defaults to 365 days from now.",
+  })
+  expiresAt?: Date | null;
+}
+
+@successType("The people can use single sign-on.")
+class LinkIdentitiesSuccess {
+  @Field(() => Int, { description: "The number of new links. Those that existed already are unchanged." })
+  linkedCount: number;
+  constructor(linkedCount: number) {
+    this.linkedCount = linkedCount;
+  }
+}
+
+const LinkIdentities = resultOf("linkIdentities", LinkIdentitiesSuccess, [
+  NotFound,
+  NotEntitled,
+  InvalidInput,
+  InvalidState,
+]);
+
+@InputType({ description: "Input for ending the single sign-on of a participant." })
+class UnlinkIdentityInput {
+  @Field(() => ID, { description: "The participation of the person." })
+  participationId!: string;
+}
+
+const UnlinkIdentity = mutationResult("unlinkIdentity", "The person has no identity link.", {
+  participation: [Participation, "The participation of the person."],
+});
+
+@Resolver()
+export class IdentityLinkMutations {
+  constructor(private readonly links: IdentityLinkService) {}
+
+  @mutation(
+    LinkIdentities,
+    "Links participants to identities at the OpenID Connect provider, which can then act in their names. A link to another identity is replaced, and its sign-ins end. If one person cannot be linked, nobody is. Safe to repeat. Only the secretariat may do this.",
+  )
+  async linkIdentities(@input(LinkIdentitiesInput) input: LinkIdentitiesInput, @currentViewer viewer: Viewer) {
+    return new LinkIdentitiesSuccess(await this.links.link(viewer, input));
+  }
+
+  @mutation(
+    UnlinkIdentity,
+    "Removes the identity link of a participant, ends the sign-ins made with it and closes their WebSockets. Also revokes the API tokens that the person has created. Access codes remain valid. Only the secretariat may do this.",
+  )
+  async unlinkIdentity(
+    @input(UnlinkIdentityInput) { participationId }: UnlinkIdentityInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return UnlinkIdentity.success({ participation: await this.links.unlink(viewer, participationId) });
+  }
+}

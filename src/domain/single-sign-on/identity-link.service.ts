@@ -1,0 +1,160 @@
+import { randomBytes } from "node:crypto";
+import { type EntityManager, In } from "typeorm";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireDistinct, requireId } from "../../platform/graphql/input.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { expiryOrDefault, lockOwners } from "../conference/access-codes.service.js";
+import { accessCodeEvent } from "../conference/conference.events.js";
+import type { Participation } from "../conference/participation.entity.js";
+import { ErrorReason } from "../error-reason.enums.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
+import type { ApiTokenService } from "../identity/api-token.service.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { requirePerson } from "../round-table/hall-screen.service.js";
+import { IDENTITY_LINKED, IDENTITY_UNLINKED } from "./identity-link.events.js";
+import { ACTIVE_LINK } from "./identity-link.loaders.js";
+import { type IdentityName, namesLink, requireIdentityName } from "./identity-name.js";
+
+const MAXIMUM_LINKS = 500;
+const DEFAULT_DAYS = 365;
+
+export interface LinkRequest {
+  readonly links: readonly (Partial<IdentityName> & { readonly participationId: string })[];
+  readonly expiresAt?: Date | null;
+}
+
+interface NewLink extends IdentityName {
+  readonly accountId: string;
+  readonly participationId: string;
+  readonly issuer: string;
+}
+
+interface Link extends NewLink {
+  readonly id: string;
+}
+
+/** The secretariat links participants to their identities at the provider. A participant has at most one link. */
+export class IdentityLinkService {
+  /** `issuer` is null while single sign-on is off. */
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly codes: AccessCodeService,
+    private readonly apiTokens: ApiTokenService,
+    private readonly issuer: string | null,
+  ) {}
+
+  /** Links all of these people or none. Returns how many links are new. */
+  async link(viewer: Viewer, request: LinkRequest): Promise<number> {
+    const ids = request.links.map(({ participationId }) => requireId(participationId));
+    if (ids.length === 0) refuse(new NotFound());
+    requireDistinct("links", ids, "Name each person only once.");
+    if (ids.length > MAXIMUM_LINKS)
+      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "links", `Name at most ${MAXIMUM_LINKS} people.`));
+    return this.transactions.run(viewer, async (tx) => {
+      const owners = await lockLinks(tx, viewer, ids);
+      const { conferenceId } = owners[0]!;
+      const names = request.links.map(requireIdentityName);
+      const expiresAt = expiryOrDefault(request.expiresAt, DEFAULT_DAYS);
+      const issuer = this.requireIssuer();
+      const screen = await tx.findOneBy(HallScreen, { participationId: In(ids) });
+      if (screen) await requirePerson(tx, screen.participationId);
+
+      const wanted = owners.map(({ id, accountId }, index) => ({
+        ...names[index]!,
+        issuer,
+        accountId,
+        participationId: id,
+      }));
+      const existing = await linksOf(tx, conferenceId);
+      const added = wanted.filter(
+        (one) => !existing.some((link) => link.accountId === one.accountId && isSame(one, link)),
+      );
+      const changed = new Set(added.map(({ accountId }) => accountId));
+      const kept = existing.filter(({ accountId }) => !changed.has(accountId));
+      requireUnused(added, kept);
+
+      for (const link of existing) if (changed.has(link.accountId)) await this.revoke(tx, conferenceId, link);
+      await insertLinks(tx, added, expiresAt, viewer);
+      tx.publish(added.map(({ accountId }) => accessCodeEvent(conferenceId, IDENTITY_LINKED, accountId)));
+      return added.length;
+    });
+  }
+
+  /** Removes the link of a participant, if there is one, and ends the sign-ins made with it. */
+  async unlink(viewer: Viewer, participationId: string): Promise<Participation> {
+    const id = requireId(participationId);
+    return this.transactions.run(viewer, async (tx) => {
+      const owner = (await lockLinks(tx, viewer, [id]))[0]!;
+      for (const link of await linksOf(tx, owner.conferenceId))
+        if (link.accountId === owner.accountId) await this.revoke(tx, owner.conferenceId, link);
+      return owner;
+    });
+  }
+
+  private async revoke(tx: Transaction, conferenceId: string, link: Link): Promise<void> {
+    await this.codes.revoke(tx, link.id);
+    // If the wrong identity was linked, its owner could have created them.
+    await this.apiTokens.revoke(tx, "creator_id", link.accountId);
+    tx.publish([accessCodeEvent(conferenceId, IDENTITY_UNLINKED, link.accountId)]);
+  }
+
+  private requireIssuer(): string {
+    const message = "Single sign-on is not set up on this server. Ask its operator, or issue access codes.";
+    return this.issuer ?? refuse(new InvalidState(ErrorReason.SINGLE_SIGN_ON_OFF, "OFF", message));
+  }
+}
+
+const isSame = (one: NewLink, link: NewLink): boolean => one.issuer === link.issuer && namesLink(one, link);
+
+/**
+ * Like `lockOwners`, and nobody else adds a link in this conference until the transaction ends. That lock must come first: a new
+ * link refers to the viewer's account, which a waiting request could otherwise have locked.
+ */
+async function lockLinks(tx: EntityManager, viewer: Viewer, ids: readonly string[]): Promise<Participation[]> {
+  await tx.query(
+    `SELECT pg_advisory_xact_lock(hashtextextended('identity links ' || conference_id, 0))
+     FROM participation WHERE account_id = $1 AND is_secretariat`,
+    [viewer.accountId],
+  );
+  return lockOwners(tx, viewer, ids);
+}
+
+async function linksOf(tx: EntityManager, conferenceId: string): Promise<Link[]> {
+  return tx.query(
+    `SELECT c.id, c.account_id AS "accountId", p.id AS "participationId", c.issuer, c.subject, c.email
+     FROM access_code c JOIN participation p ON p.account_id = c.account_id WHERE p.conference_id = $1 AND ${ACTIVE_LINK}`,
+    [conferenceId],
+  );
+}
+
+/** Without this check, a mistake in a list would let one person vote for two delegations. */
+function requireUnused(added: readonly NewLink[], kept: readonly Link[]): void {
+  const all = [...kept, ...added];
+  for (const one of added) {
+    const other = all.find((link) => link !== one && isSame(one, link));
+    if (!other) continue;
+    const message = "Two people of the conference would have the same identity. Correct or unlink one of them.";
+    refuse(new InvalidInput(ErrorReason.IDENTITY_IN_USE, "links", message), [
+      { id: one.participationId },
+      { id: other.participationId },
+    ]);
+  }
+}
+
+async function insertLinks(
+  tx: EntityManager,
+  links: readonly NewLink[],
+  expiresAt: Date,
+  viewer: Viewer,
+): Promise<void> {
+  const rows = links.map((link) => ({ ...link, id: uuidv7(), hash: randomBytes(32).toString("hex") }));
+  await tx.query(
+    `INSERT INTO access_code (id, account_id, code_hash, issuer, subject, email, expires_at, created_by, created_at)
+     SELECT id, "accountId", decode(hash, 'hex'), issuer, subject, email, $2, $3, clock_timestamp()
+     FROM jsonb_to_recordset($1) AS r(id uuid, "accountId" uuid, hash text, issuer text, subject text, email text)`,
+    [JSON.stringify(rows), expiresAt, viewer.accountId],
+  );
+}
