@@ -126,7 +126,8 @@ export const createCache = () =>
   cacheExchange({
     possibleTypes: POSSIBLE_TYPES,
     keys: {
-      ...Object.fromEntries(KEYLESS.map((type) => [type, () => null])),
+      // The list only prevents warnings during development, so the built app does without it. Jest has no `env`.
+      ...Object.fromEntries((import.meta.env?.PROD ? [] : KEYLESS).map((type) => [type, () => null])),
       // The pages load these only together with their parent objects.
       Paragraph: () => null,
       Vote: () => null,
