@@ -44,6 +44,7 @@ import { CreateConsultation1764000070000 } from "./1764000070000-CreateConsultat
 import { CreateBilateralRequest1764000080000 } from "./1764000080000-CreateBilateralRequest.js";
 import { CreateAction1764000090000 } from "./1764000090000-CreateAction.js";
 import { CreateAgendaConclusion1764000100000 } from "./1764000100000-CreateAgendaConclusion.js";
+import { CreateSummaryNote1764000110000 } from "./1764000110000-CreateSummaryNote.js";
 import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 
@@ -95,6 +96,7 @@ export const MIGRATIONS = [
   CreateBilateralRequest1764000080000,
   CreateAction1764000090000,
   CreateAgendaConclusion1764000100000,
+  CreateSummaryNote1764000110000,
   CreateApiToken1764000120000,
   LinkIdentities1764000140000,
 ];

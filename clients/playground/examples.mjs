@@ -15,6 +15,7 @@ const GROUPS = {
   consultation: "Consultations",
   bilaterals: "Bilateral meetings",
   plenary: "To the plenary",
+  files: "Files and records",
   "follow-up": "After the conference",
   administration: "Setting up",
   "api-tokens": "API tokens",

@@ -52,6 +52,7 @@ const server = {
   strictPort: true,
   proxy: {
     "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
+    "/files/": API,
     "/single-sign-on": API,
   },
 };

@@ -38,6 +38,7 @@ import { CredentialDecision } from "./conference/delegations/credential-decision
 import { Delegate } from "./conference/delegations/delegate.entity.js";
 import { Delegation } from "./conference/delegations/delegation.entity.js";
 import { VotingRightRecord } from "./conference/delegations/voting-right-record.entity.js";
+import { SummaryNote } from "./documents/summary-record/summary-note.entity.js";
 import { AgendaConclusion } from "./follow-up/agenda-conclusion.entity.js";
 import { Action, ProgressReport } from "./follow-up/action.entity.js";
 import { AudienceQuestion, QuestionSupport } from "./presentations/audience-question.entity.js";
@@ -132,6 +133,7 @@ export const ENTITIES = [
   ConclusionItem,
   Action,
   AgendaConclusion,
+  SummaryNote,
   ProgressReport,
   Comment,
   SpeakersList,

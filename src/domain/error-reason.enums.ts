@@ -22,6 +22,7 @@ const REASONS = {
   PRESENTERS_ONLY:
     "Only the speakers of the presentation, the facilitator, a vice-chair or the secretariat may do this.",
   PROPOSER_ONLY: "Only the delegation that proposed or requested this may do it.",
+  RAPPORTEUR_ONLY: "Only the rapporteur or the secretariat may do this.",
   SECOND_PERSON_NEEDED: "A second person must take this step.",
   OPERATOR_ONLY: "Only a command on the server can do this.",
   SECRETARIAT_ONLY: "Only the secretariat may do this.",

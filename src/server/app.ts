@@ -8,6 +8,7 @@ import type { Infrastructure } from "./infrastructure.js";
 import { deleteOldRequests } from "../domain/bilaterals/delete-old-requests.js";
 import { managesConference } from "../domain/conference/conference.policy.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
+import { FileService } from "../domain/documents/file.service.js";
 import { FeedService } from "../domain/feed/feed.service.js";
 import type { Viewer } from "../domain/identity/viewer.policy.js";
 import { trailTerms } from "../domain/audit-trail/trail-terms.js";
@@ -100,7 +101,7 @@ export async function createApp(
   const handle = requestHandler({
     ...common,
     apollo,
-    ...pagesAndFiles(config, infrastructure, services),
+    ...pagesAndFiles(config, infrastructure, services, common),
     connections: new HttpConnections(server, config.maxSockets),
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
     metrics: metricsFor(config, infrastructure, { hub, sockets, sharedReads, trail: sequencer }),
@@ -139,10 +140,12 @@ function pagesAndFiles(
   config: Config,
   { database }: Infrastructure,
   { routes }: ServerServices,
+  { schema, makeContext }: CommonOptions,
 ): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
+  const files = new FileService(schema, (principal) => makeContext(principal, "", "file"));
   return {
-    routes,
+    routes: [...routes, files.route],
     webApp: config.web ? loadWebApp(join(built, "web")) : null,
     playground: config.playground ? loadPlayground(join(built, "playground"), () => hasDemo(database)) : null,
   };

@@ -15,6 +15,7 @@ import { ConferenceImportService } from "../domain/conference-import/conference-
 import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { conferenceResolvers } from "../domain/conference/resolvers.js";
 import { consultationResolvers } from "../domain/consultation/resolvers.js";
+import { documentResolvers } from "../domain/documents/resolvers.js";
 import { FeedResolver } from "../domain/feed/feed.resolver.js";
 import { FeedService } from "../domain/feed/feed.service.js";
 import { followUpResolvers } from "../domain/follow-up/resolvers.js";
@@ -85,6 +86,7 @@ export function createServices(
       new ConferenceImportMutations(new ConferenceImportService(transactions, loader)),
       ...ballotResolvers({ transactions, keys, sealing, closing, voting, secretVoting }),
       ...speakersListResolvers(infrastructure),
+      ...documentResolvers(infrastructure),
       new TrailResolver(new HeadSigner(keys)),
       new ConferenceTrailResolver(),
       ...(rehearsals ? [new RehearsalResolver(new RehearsalService(database, rehearsals))] : []),

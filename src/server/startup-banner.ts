@@ -1,5 +1,6 @@
 import type { Config } from "../config.js";
 import { isEmpty } from "../domain/conference-import/demo-data.js";
+import { PDF_FONTS, PDF_MISSING } from "../domain/documents/available-files.js";
 import { commandLine } from "../platform/package-root.js";
 import { Refusal } from "../platform/kernel/refusal.js";
 import type { Infrastructure } from "./infrastructure.js";
@@ -26,6 +27,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     `  Rotunda is ready at ${address}/graphql   (started in ${(milliseconds / 1000).toFixed(1)} s; data in ${data})`,
     "",
   ];
+  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING}`, "");
   if (config.web) lines.push(`  Web app     ${address}/   (sign in with an access code)`, "");
   if (!demo) {
     if (config.playground) lines.push(`  Playground  ${address}/graphql`, "");

@@ -6,6 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { Client } from "../support/client.js";
+import { download } from "../support/files.js";
 
 const folder = mkdtempSync(join(tmpdir(), "rotunda-package-"));
 chmodSync(folder, 0o755); // PostgreSQL does not run as root, and another user must be able to read its programs
@@ -66,14 +68,19 @@ describe("the npm package rotunda", () => {
     ]);
     expect(output).toContain("rotunda walkthrough");
     expect(output).not.toContain("EBADENGINE");
-    const query = `mutation { signIn(input: { accessCode: "demo-delegate-zm" }) { __typename } }`;
+    const query = `mutation { signIn(input: { accessCode: "demo-delegate-zm" }) { ... on SignInSuccess { accessToken } } }`;
     const headers = { "content-type": "application/json" };
     const response = await fetch(`http://127.0.0.1:${port}/graphql`, {
       method: "POST",
       headers,
       body: JSON.stringify({ query }),
     });
-    expect(await response.json()).toEqual({ data: { signIn: { __typename: "SignInSuccess" } } });
+    const client = new Client(response.url, ((await response.json()) as any).data.signIn.accessToken);
+    const { data } = await client.send("{ conferences(first: 1) { nodes { roundTables { id } } } }");
+    for (const format of ["pdf", "docx", "csv"]) {
+      const path = `/files/attendance/${data.conferences.nodes[0].roundTables[0].id}/ar.${format}`;
+      expect([format, (await download(client, path, "HEAD")).status]).toEqual([format, 200]);
+    }
     expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(200);
     expect(readdirSync(empty)).toEqual([".data"]);
 

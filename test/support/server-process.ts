@@ -25,17 +25,15 @@ export async function freePort(): Promise<number> {
 }
 
 /** Starts a server without waiting for it. Variables of the surrounding run that would affect it are removed. */
-export function spawnServer(environment: Record<string, string>): ServerProcess {
+export function spawnServer(environment: Record<string, string>, root = packageRoot()): ServerProcess {
   const inherited = Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !["NODE_ENV", "DATABASE_URL", "NODE_OPTIONS", "DEMO", "HOST", "PORT"].includes(name),
     ),
   );
-  const child: ChildProcess = spawn(
-    process.execPath,
-    ["--enable-source-maps", join(packageRoot(), "dist", "src", "main.js")],
-    { env: { DRAIN_SECONDS: "0", ...inherited, ...environment } },
-  );
+  const child: ChildProcess = spawn(process.execPath, ["--enable-source-maps", join(root, "dist", "src", "main.js")], {
+    env: { DRAIN_SECONDS: "0", ...inherited, ...environment },
+  });
   let printed = "";
   for (const stream of [child.stdout!, child.stderr!])
     stream.on("data", (chunk: Buffer) => (printed += chunk.toString()));
@@ -50,8 +48,8 @@ export function spawnServer(environment: Record<string, string>): ServerProcess 
 }
 
 /** Starts a server and waits until it accepts requests. Rejects with its output if it ends before. */
-export async function startServer(environment: Record<string, string>): Promise<ServerProcess> {
-  const server = spawnServer(environment);
+export async function startServer(environment: Record<string, string>, root?: string): Promise<ServerProcess> {
+  const server = spawnServer(environment, root);
   let ended = false;
   void server.exited.then(() => (ended = true));
   for (let attempt = 0; attempt < 2_400; attempt += 1) {

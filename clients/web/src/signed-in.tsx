@@ -13,7 +13,7 @@ import { language, t, withMessages } from "./messages/messages.js";
 
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
-const ResultSheet = lazy(() => import("./pages/result-sheet/result-sheet.js"));
+const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {
   const page = withMessages("planning", import("./pages/planning/agenda-page.js"));

@@ -8,6 +8,7 @@ import { AgendaItem } from "./agenda-item.entity.js";
 import { Appointment } from "./appointment.entity.js";
 import { PRESENT_SEAT, presentDelegationsOf, type QuorumStatus, quorumStatusesOf } from "./quorum-status.js";
 import { RoundTable } from "./round-table.entity.js";
+import { PresenceRecord } from "./presence-record.entity.js";
 import { Seat } from "./seat.entity.js";
 
 export const roundTableById = rowBy(RoundTable, "id");
@@ -45,6 +46,9 @@ export const seatsOf = rowsBy(Seat, "roundTableId", {
 });
 
 export const seatById = rowBy(Seat, "id");
+
+/** The earliest check-in at each seat. Of several rows, the last one counts. */
+export const firstCheckInOf = rowBy(PresenceRecord, "seatId", { where: "number = 1", orderBy: "at DESC" });
 
 export async function seatPresence(reader: Reader, seatIds: readonly string[]): Promise<boolean[]> {
   const rows: { id: string; present: boolean }[] = await reader.read((tx) =>

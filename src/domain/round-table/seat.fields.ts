@@ -25,6 +25,15 @@ export class SeatResolver {
   }
 
   @shareable
+  @FieldResolver(() => Date, {
+    nullable: true,
+    description: "When the delegation first checked in at this round table; null if it never did.",
+  })
+  async firstCheckedInAt(@Root() seat: Seat, @Ctx() context: Context): Promise<Date | null> {
+    return (await context.load(load.firstCheckInOf, seat.id))?.at ?? null;
+  }
+
+  @shareable
   @FieldResolver(() => Delegation, { description: "The delegation that has this seat." })
   async delegation(@Root() seat: Seat, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, seat.delegationId))!;

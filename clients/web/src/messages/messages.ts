@@ -5,6 +5,7 @@ import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
 import type delegate from "../../messages/delegate/en.json";
 import type facilitator from "../../messages/facilitator/en.json";
+import type files from "../../messages/files/en.json";
 import type hall from "../../messages/hall/en.json";
 import type identity from "../../messages/identity/en.json";
 import type planning from "../../messages/planning/en.json";
@@ -24,6 +25,7 @@ export type Part =
   | "shell"
   | "facilitator"
   | "delegate"
+  | "files"
   | "hall"
   | "identity"
   | "secretariat"
@@ -40,6 +42,7 @@ export type Part =
 export type Key = keyof (typeof shell &
   typeof facilitator &
   typeof delegate &
+  typeof files &
   typeof hall &
   typeof identity &
   typeof secretariat &

@@ -189,7 +189,7 @@ export class ConclusionsItemResolver {
 }
 
 /** The secretariat can see the draft. All participants can see the published document. */
-function maySeeConclusions(
+export function maySeeConclusions(
   participation: Participation | null,
   { publishedAt }: Pick<Conclusions, "publishedAt">,
 ): boolean {

@@ -6,7 +6,7 @@ export const ConclusionsSheetDocument = /* @__PURE__ */ gql<
   Types.ConclusionsSheetQuery,
   Types.ConclusionsSheetQueryVariables
 >(
-  "query ConclusionsSheet($id:ID!$locale:Locale!){conference(id:$id){id title city timeZone startsOn endsOn conclusionsDocument{publishedAt hash preamble(locale:$locale)items{number symbol title(locale:$locale)origins paragraphs(locale:$locale){kind number text}original:paragraphs{text}}}}}",
+  "query ConclusionsSheet($id:ID!$locale:Locale!){conference(id:$id){id title city timeZone startsOn endsOn files(locale:$locale){kind format path}conclusionsDocument{publishedAt hash preamble(locale:$locale)items{number symbol title(locale:$locale)origins paragraphs(locale:$locale){kind number text}original:paragraphs{text}}}}}",
 );
 export const ConclusionsDraftDocument = /* @__PURE__ */ gql<
   Types.ConclusionsDraftQuery,

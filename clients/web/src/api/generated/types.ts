@@ -946,6 +946,8 @@ export type ErrorReason =
   | "QUESTION_STATE"
   /** Too few delegations are present. */
   | "QUORUM_NOT_MET"
+  /** Only the rapporteur or the secretariat may do this. */
+  | "RAPPORTEUR_ONLY"
   /** The read-in vote is already confirmed or rejected. */
   | "READ_IN_SETTLED"
   /** The recommendation is in a state that does not allow this. */
@@ -1084,6 +1086,30 @@ export type FileAmendmentTranslationInput = {
   /** The whole new text in this language, up to 20,000 characters, without blank lines. For REPLACE, it must differ from the current translation in the same way as in the original language. */
   text: string;
 };
+
+/** The format of a file. */
+export type FileFormat =
+  /** For spreadsheets and programs. Columns and codes are the same in all languages. */
+  | "CSV"
+  /** For word processors. */
+  | "DOCX"
+  /** For reading and printing. A server without the optional PDF packages does not offer it. */
+  | "PDF";
+
+/** What a file contains. */
+export type FileKind =
+  /** Which delegations attended a round table. */
+  | "ATTENDANCE"
+  /** The result of a ballot, with the vote of each delegation unless it is secret. */
+  | "BALLOT_RESULT"
+  /** The conclusions of a conference. */
+  | "CONCLUSIONS"
+  /** The answers, totals and themes of a consultation. Only as CSV. */
+  | "CONSULTATION"
+  /** The actions of countries, each with its newest progress report. Only as CSV. */
+  | "FOLLOW_UP"
+  /** The summary record of a round table. */
+  | "SUMMARY_RECORD";
 
 /** Input for filing the themes of a consultation. */
 export type FileThemesInput = {
@@ -1972,6 +1998,20 @@ export type SaveAnswerPartInput = {
   questionNumber: number;
   /** For TEXT, the answer, up to 5,000 characters. If empty or omitted, the answer is removed. */
   text?: string | null | undefined;
+};
+
+/** Input for adding prose to a section of the summary record. */
+export type SaveSummaryNoteInput = {
+  /** The agenda item of the section. Omit it for the first section. */
+  agendaItemId?: string | null | undefined;
+  /** `SummarySection.noteVersion` in this language as the client knows it. If the note has changed since, the mutation returns `StaleVersion`. */
+  expectedVersion: number;
+  /** The language of the text. A section has one note in each language. */
+  locale: Locale;
+  /** The round table. */
+  roundTableId: string;
+  /** Plain text of at most 10,000 characters. An empty text removes the note. */
+  text: string;
 };
 
 /** Why a secret ballot cannot accept votes or cannot be counted. */
@@ -3831,6 +3871,7 @@ export type ConclusionsSheetQuery = {
     timeZone: string;
     startsOn: string;
     endsOn: string;
+    files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
     conclusionsDocument: {
       __typename: "Conclusions";
       publishedAt: string | null;
@@ -21456,6 +21497,358 @@ export type FacilitatorOpenHallScreenMutation = {
     | { __typename: "OpenHallScreenSuccess"; accessCode: string; expiresAt: string };
 };
 
+export type FilesPageQueryVariables = Exact<{
+  id: string;
+  locale: Locale;
+}>;
+
+export type FilesPageQuery = {
+  __typename: "Query";
+  viewer: { __typename: "Viewer"; id: string; displayName: string };
+  conference: {
+    __typename: "Conference";
+    id: string;
+    title: string;
+    files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
+    followUp: Array<{ __typename: "FollowUpEdition"; number: number }>;
+    roundTables: Array<{
+      __typename: "RoundTable";
+      id: string;
+      title: string;
+      files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
+    }>;
+    consultations: Array<{
+      __typename: "Consultation";
+      id: string;
+      title: string;
+      files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
+    }>;
+  } | null;
+};
+
+export type RecordPageQueryVariables = Exact<{
+  id: string;
+  locale: Locale;
+}>;
+
+export type RecordPageQuery = {
+  __typename: "Query";
+  viewer: { __typename: "Viewer"; id: string; displayName: string };
+  roundTable: {
+    __typename: "RoundTable";
+    id: string;
+    state: RoundTableState;
+    title: string;
+    conference: { __typename: "Conference"; id: string; title: string; city: string; timeZone: string };
+    files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
+    summaryRecord: {
+      __typename: "SummaryRecord";
+      mayWriteNotes: boolean;
+      sections: Array<{
+        __typename: "SummarySection";
+        title: string;
+        noteVersion: number;
+        agendaItem: { __typename: "AgendaItem"; id: string } | null;
+        note: { __typename: "SummaryNote"; locale: Locale; text: string } | null;
+        sentences: Array<{
+          __typename: "SummarySentence";
+          text: string;
+          source:
+            | { __typename: "Action"; id: string }
+            | { __typename: "AgendaItem"; id: string }
+            | { __typename: "Amendment"; id: string; recommendation: { __typename: "Recommendation"; id: string } }
+            | { __typename: "AnswerPart"; id: string }
+            | { __typename: "Appointment"; id: string }
+            | { __typename: "AttendanceCall"; id: string }
+            | { __typename: "AudienceQuestion"; id: string }
+            | { __typename: "Ballot"; id: string }
+            | { __typename: "Comment"; id: string }
+            | { __typename: "Conference"; id: string }
+            | { __typename: "Consultation"; id: string }
+            | { __typename: "CredentialDecision"; id: string }
+            | { __typename: "Delegate"; id: string }
+            | { __typename: "Delegation"; id: string }
+            | { __typename: "Intervention"; id: string }
+            | { __typename: "Participation"; id: string }
+            | { __typename: "Poll"; id: string }
+            | { __typename: "Presentation"; id: string }
+            | { __typename: "ReadIn"; id: string }
+            | { __typename: "Recommendation"; id: string }
+            | { __typename: "RecommendationVersion"; id: string }
+            | { __typename: "Region"; id: string }
+            | { __typename: "RoundTable"; id: string }
+            | { __typename: "RuleSet"; id: string }
+            | { __typename: "Seat"; id: string }
+            | { __typename: "Series"; id: string }
+            | { __typename: "Sitting"; id: string }
+            | { __typename: "Viewer"; id: string }
+            | { __typename: "VotingRightRecord"; id: string };
+        }>;
+      }>;
+    };
+  } | null;
+};
+
+export type RecordFieldsFragment = {
+  __typename: "SummaryRecord";
+  mayWriteNotes: boolean;
+  sections: Array<{
+    __typename: "SummarySection";
+    title: string;
+    noteVersion: number;
+    agendaItem: { __typename: "AgendaItem"; id: string } | null;
+    note: { __typename: "SummaryNote"; locale: Locale; text: string } | null;
+    sentences: Array<{
+      __typename: "SummarySentence";
+      text: string;
+      source:
+        | { __typename: "Action"; id: string }
+        | { __typename: "AgendaItem"; id: string }
+        | { __typename: "Amendment"; id: string; recommendation: { __typename: "Recommendation"; id: string } }
+        | { __typename: "AnswerPart"; id: string }
+        | { __typename: "Appointment"; id: string }
+        | { __typename: "AttendanceCall"; id: string }
+        | { __typename: "AudienceQuestion"; id: string }
+        | { __typename: "Ballot"; id: string }
+        | { __typename: "Comment"; id: string }
+        | { __typename: "Conference"; id: string }
+        | { __typename: "Consultation"; id: string }
+        | { __typename: "CredentialDecision"; id: string }
+        | { __typename: "Delegate"; id: string }
+        | { __typename: "Delegation"; id: string }
+        | { __typename: "Intervention"; id: string }
+        | { __typename: "Participation"; id: string }
+        | { __typename: "Poll"; id: string }
+        | { __typename: "Presentation"; id: string }
+        | { __typename: "ReadIn"; id: string }
+        | { __typename: "Recommendation"; id: string }
+        | { __typename: "RecommendationVersion"; id: string }
+        | { __typename: "Region"; id: string }
+        | { __typename: "RoundTable"; id: string }
+        | { __typename: "RuleSet"; id: string }
+        | { __typename: "Seat"; id: string }
+        | { __typename: "Series"; id: string }
+        | { __typename: "Sitting"; id: string }
+        | { __typename: "Viewer"; id: string }
+        | { __typename: "VotingRightRecord"; id: string };
+    }>;
+  }>;
+};
+
+export type RecordSaveNoteMutationVariables = Exact<{
+  input: SaveSummaryNoteInput;
+  locale: Locale;
+}>;
+
+export type RecordSaveNoteMutation = {
+  __typename: "Mutation";
+  saveSummaryNote:
+    | {
+        __typename: "InvalidInput";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "SaveSummaryNoteSuccess";
+        roundTable: {
+          __typename: "RoundTable";
+          id: string;
+          summaryRecord: {
+            __typename: "SummaryRecord";
+            mayWriteNotes: boolean;
+            sections: Array<{
+              __typename: "SummarySection";
+              title: string;
+              noteVersion: number;
+              agendaItem: { __typename: "AgendaItem"; id: string } | null;
+              note: { __typename: "SummaryNote"; locale: Locale; text: string } | null;
+              sentences: Array<{
+                __typename: "SummarySentence";
+                text: string;
+                source:
+                  | { __typename: "Action"; id: string }
+                  | { __typename: "AgendaItem"; id: string }
+                  | {
+                      __typename: "Amendment";
+                      id: string;
+                      recommendation: { __typename: "Recommendation"; id: string };
+                    }
+                  | { __typename: "AnswerPart"; id: string }
+                  | { __typename: "Appointment"; id: string }
+                  | { __typename: "AttendanceCall"; id: string }
+                  | { __typename: "AudienceQuestion"; id: string }
+                  | { __typename: "Ballot"; id: string }
+                  | { __typename: "Comment"; id: string }
+                  | { __typename: "Conference"; id: string }
+                  | { __typename: "Consultation"; id: string }
+                  | { __typename: "CredentialDecision"; id: string }
+                  | { __typename: "Delegate"; id: string }
+                  | { __typename: "Delegation"; id: string }
+                  | { __typename: "Intervention"; id: string }
+                  | { __typename: "Participation"; id: string }
+                  | { __typename: "Poll"; id: string }
+                  | { __typename: "Presentation"; id: string }
+                  | { __typename: "ReadIn"; id: string }
+                  | { __typename: "Recommendation"; id: string }
+                  | { __typename: "RecommendationVersion"; id: string }
+                  | { __typename: "Region"; id: string }
+                  | { __typename: "RoundTable"; id: string }
+                  | { __typename: "RuleSet"; id: string }
+                  | { __typename: "Seat"; id: string }
+                  | { __typename: "Series"; id: string }
+                  | { __typename: "Sitting"; id: string }
+                  | { __typename: "Viewer"; id: string }
+                  | { __typename: "VotingRightRecord"; id: string };
+              }>;
+            }>;
+          };
+        };
+      }
+    | {
+        __typename: "StaleVersion";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      };
+};
+
 export type FollowUpPageQueryVariables = Exact<{
   id: string;
   locale: Locale;
@@ -28429,6 +28822,7 @@ export type ResultSheetQuery = {
     version: number;
     cancelReason: string | null;
     localQuestion: string;
+    files: Array<{ __typename: "DocumentFile"; kind: FileKind; format: FileFormat; path: string }>;
     recommendation: {
       __typename: "Recommendation";
       id: string;
@@ -33090,6 +33484,7 @@ export const KEYLESS: readonly string[] = [
   "DeletePollSuccess",
   "Disclosure",
   "DisclosureRule",
+  "DocumentFile",
   "DraftRecommendationSuccess",
   "EditionExists",
   "EndAppointmentSuccess",
@@ -33224,6 +33619,7 @@ export const KEYLESS: readonly string[] = [
   "RuleOnPointOfOrderSuccess",
   "RuleSetForbids",
   "SaveAnswerPartSuccess",
+  "SaveSummaryNoteSuccess",
   "SealFaultFoundEvent",
   "SealFaultGoneEvent",
   "SealedBox",
@@ -33259,6 +33655,10 @@ export const KEYLESS: readonly string[] = [
   "StopCountdownSuccess",
   "StopRehearsalSuccess",
   "SubmitAnswerSuccess",
+  "SummaryNote",
+  "SummaryRecord",
+  "SummarySection",
+  "SummarySentence",
   "SupportQuestionSuccess",
   "SuspendAgendaItemSuccess",
   "SuspendRoundTableSuccess",

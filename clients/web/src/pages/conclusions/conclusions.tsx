@@ -9,6 +9,7 @@ import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
 import { MissingPage } from "../../parts/missing-page.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Downloads } from "../files/downloads.js";
 
 type Conference = NonNullable<ConclusionsSheetQuery["conference"]>;
 type Document = NonNullable<Conference["conclusionsDocument"]>;
@@ -52,6 +53,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
           {t("sheet.print")}
         </button>
       </div>
+      <Downloads kind="CONCLUSIONS" files={conference.files} />
       {!document.publishedAt && <p className="notice is-warning">{t("conclusionsDocument.draft")}</p>}
       <header>
         <p>

@@ -16,7 +16,9 @@ import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** They come last in their list, so that no link moves when they have loaded. */
-const LaterLinks = lazy(() => withMessages("conclusions", withMessages("consultation", import("./later-links.js"))));
+const LaterLinks = lazy(() =>
+  withMessages("conclusions", withMessages("consultation", withMessages("files", import("./later-links.js")))),
+);
 
 type Participation = LobbyQuery["viewer"]["participations"][number];
 type RoundTable = Participation["conference"]["roundTables"][number];

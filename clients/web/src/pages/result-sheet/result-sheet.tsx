@@ -10,6 +10,7 @@ import { CHOICES } from "../../parts/ballot/tally-bars.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Downloads } from "../files/downloads.js";
 
 type Ballot = NonNullable<ResultSheetQuery["ballot"]>;
 
@@ -47,6 +48,7 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
           {t("sheet.print")}
         </button>
       </p>
+      <Downloads kind="BALLOT_RESULT" files={ballot.files} />
       <header>
         <p>
           {roundTable.conference.title} · {roundTable.title}

@@ -1,0 +1,65 @@
+import "./files.css";
+import { useState } from "react";
+import type { FileFormat, FileKind } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+import { Problem } from "../../parts/problem.js";
+
+interface DownloadsProps {
+  readonly kind: FileKind;
+  /** Files of other kinds are ignored. */
+  readonly files: readonly { readonly kind: FileKind; readonly format: FileFormat; readonly path: string }[];
+}
+
+/** One button for each format of a document. A link would not send the access token. */
+export function Downloads({ kind, files }: DownloadsProps) {
+  const { session } = useApp();
+  const [running, setRunning] = useState<readonly string[]>([]);
+  const [hasFailed, setFailed] = useState(false);
+  const download = async (path: string): Promise<void> => {
+    if (running.includes(path)) return;
+    setRunning((paths) => [...paths, path]);
+    setFailed(false);
+    try {
+      await save(await session.fetch(path, { signal: AbortSignal.timeout(120_000) }));
+    } catch {
+      setFailed(true);
+    }
+    setRunning((paths) => paths.filter((one) => one !== path));
+  };
+  const formats = files.filter((file) => file.kind === kind);
+  if (formats.length === 0) return null;
+  const name = t(`fileKind.${kind}`);
+  return (
+    <div className="downloads">
+      <span>
+        {name}{" "}
+        <span className="small quiet" role="status">
+          {running.length > 0 && t("page.loading")}
+        </span>
+      </span>
+      <span className="row-of-buttons">
+        {formats.map(({ format, path }) => (
+          <button
+            key={format}
+            type="button"
+            className="button is-small"
+            aria-label={t("files.download", { name, format })}
+            onClick={() => void download(path)}
+          >
+            {format}
+          </button>
+        ))}
+      </span>
+      {hasFailed && <Problem message={t("files.failed")} />}
+    </div>
+  );
+}
+
+async function save(response: Response): Promise<void> {
+  if (!response.ok) throw new Error(String(response.status));
+  const [, name = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
+  const address = URL.createObjectURL(await response.blob());
+  Object.assign(document.createElement("a"), { href: address, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+}

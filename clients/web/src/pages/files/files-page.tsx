@@ -1,0 +1,60 @@
+import { Link } from "wouter";
+import { FilesPageDocument } from "../../api/generated/files.js";
+import { locale, t } from "../../messages/messages.js";
+import { Languages } from "../../parts/languages.js";
+import { MissingPage } from "../../parts/missing-page.js";
+import { PageStrip } from "../../parts/page-strip.js";
+import { useQuery } from "../../parts/use-query.js";
+import { Downloads } from "./downloads.js";
+
+/** The files of a conference in the language of the page. */
+export default function FilesPage({ id }: { readonly id: string }) {
+  const [{ data, fetching, error }] = useQuery({
+    query: FilesPageDocument,
+    variables: { id, locale: locale() },
+    requestPolicy: "network-only",
+  });
+  const conference = data?.conference;
+  if (!conference)
+    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  const files = conference.files.filter(({ kind }) => kind !== "FOLLOW_UP" || conference.followUp.length > 0);
+  return (
+    <div>
+      <PageStrip title={conference.title} who={data.viewer.displayName} />
+      <main className="page files">
+        <h1>{t("files.title")}</h1>
+        <p className="quiet">{t("files.words")}</p>
+        <Languages />
+        {files.length > 0 && (
+          <section className="panel" aria-labelledby={id}>
+            <h2 id={id}>
+              <bdi>{conference.title}</bdi>
+            </h2>
+            <Downloads kind="CONCLUSIONS" files={files} />
+            <Downloads kind="FOLLOW_UP" files={files} />
+          </section>
+        )}
+        {conference.roundTables.map((roundTable) => (
+          <section key={roundTable.id} className="panel" aria-labelledby={roundTable.id}>
+            <h2 id={roundTable.id}>
+              <bdi>{roundTable.title}</bdi>
+            </h2>
+            <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
+            <Downloads kind="ATTENDANCE" files={roundTable.files} />
+            <p>
+              <Link href={`/conference/${id}/record/${roundTable.id}`}>{t("files.openRecord")}</Link>
+            </p>
+          </section>
+        ))}
+        {conference.consultations.map((consultation) => (
+          <section key={consultation.id} className="panel" aria-labelledby={consultation.id}>
+            <h2 id={consultation.id}>
+              <bdi>{consultation.title}</bdi>
+            </h2>
+            <Downloads kind="CONSULTATION" files={consultation.files} />
+          </section>
+        ))}
+      </main>
+    </div>
+  );
+}

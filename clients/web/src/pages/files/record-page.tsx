@@ -1,0 +1,91 @@
+import { useState } from "react";
+import { Link } from "wouter";
+import { RecordPageDocument } from "../../api/generated/files.js";
+import type { RecordPageQuery } from "../../api/generated/types.js";
+import { locale, t } from "../../messages/messages.js";
+import { TimesProvider } from "../../parts/app-context.js";
+import { MissingPage } from "../../parts/missing-page.js";
+import { PageStrip } from "../../parts/page-strip.js";
+import { useQuery } from "../../parts/use-query.js";
+import { Downloads } from "./downloads.js";
+import { Note, NoteEditor, type Section } from "./note.js";
+
+type RoundTable = NonNullable<RecordPageQuery["roundTable"]>;
+
+/** The summary record of a round table. The rapporteur adds prose here. */
+export default function RecordPage({ id }: { readonly id: string }) {
+  const [{ data, fetching, error }, execute] = useQuery({
+    query: RecordPageDocument,
+    variables: { id, locale: locale() },
+    requestPolicy: "cache-and-network",
+  });
+  const roundTable = data?.roundTable;
+  if (!roundTable)
+    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  return (
+    <TimesProvider conference={roundTable.conference}>
+      <div className="record">
+        <PageStrip title={roundTable.conference.title} who={data.viewer.displayName} />
+        <main className="page files">
+          <p className="row-of-buttons">
+            <Link className="button" href={`/conference/${roundTable.conference.id}/files`}>
+              {t("files.title")}
+            </Link>
+            <button type="button" className="button" onClick={() => print()}>
+              {t("sheet.print")}
+            </button>
+          </p>
+          <h1>
+            <bdi>{roundTable.title}</bdi>
+          </h1>
+          <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
+          {roundTable.state !== "CLOSED" && <p className="quiet">{t("record.provisional")}</p>}
+          <Sections roundTable={roundTable} reload={() => execute({ requestPolicy: "network-only" })} />
+        </main>
+      </div>
+    </TimesProvider>
+  );
+}
+
+function Sections({ roundTable, reload }: { readonly roundTable: RoundTable; readonly reload: () => void }) {
+  // Only one form is open at a time, so that the page has one filled button.
+  const [openId, setOpenId] = useState("");
+  const { sections, mayWriteNotes } = roundTable.summaryRecord;
+  return sections.map((section, index) => {
+    const { id } = section.agendaItem ?? roundTable;
+    const start = sections.slice(0, index).reduce((sum, { sentences }) => sum + sentences.length, 1);
+    return (
+      <section key={id} className="panel" aria-labelledby={id}>
+        <h2 id={id}>{section.title}</h2>
+        <ol start={start}>
+          {section.sentences.map(({ text, source }, place) => (
+            <li key={place}>
+              {text}{" "}
+              <Link className="small" href={pageOf(source, roundTable)}>
+                {t(source.__typename === "Ballot" ? "sheet.link" : "record.source")}
+              </Link>
+            </li>
+          ))}
+        </ol>
+        {section.note && <Note note={section.note} />}
+        {mayWriteNotes && (
+          <NoteEditor
+            roundTableId={roundTable.id}
+            section={section}
+            isOpen={openId === id}
+            setOpen={(isOpen) => setOpenId(isOpen ? id : "")}
+            reload={reload}
+          />
+        )}
+      </section>
+    );
+  });
+}
+
+function pageOf(source: Section["sentences"][number]["source"], { id, conference }: RoundTable): string {
+  if (source.__typename === "Ballot") return `/ballot/${source.id}`;
+  if (source.__typename === "Recommendation") return `/table/${id}/text/${source.id}`;
+  if (source.__typename === "Amendment") return `/table/${id}/text/${source.recommendation.id}`;
+  if (source.__typename === "Sitting") return `/conference/${conference.id}/programme`;
+  return `/table/${id}`;
+}

@@ -1,0 +1,81 @@
+import { parse } from "graphql";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { type Block, type Document, optionalBlock } from "../document.js";
+import { Wording } from "../wording.js";
+import {
+  DELEGATION,
+  delegationCells,
+  nameOf,
+  pagesOf,
+  type Query,
+  referenceOf,
+  ROUND_TABLE,
+  type RoundTableData,
+  sortByName,
+  type WithDelegation,
+} from "./query.js";
+
+/** Lists delegations and not people, because the API does not show who of a delegation is present. */
+export async function readAttendance(query: Query, locale: Locale): Promise<Document> {
+  const roundTable = await query<RoundTable>(ATTENDANCE);
+  const wording = new Wording(locale, roundTable.conference.timeZone);
+  const seats = sortByName(roundTable.seats, wording);
+  const members = seats.filter(({ delegation }) => delegation.kind === "MEMBER");
+  const observers = seats.filter(({ delegation }) => delegation.kind !== "MEMBER");
+  const attended = members.filter((seat) => seat.firstCheckedInAt).length;
+  return {
+    reference: `${referenceOf(roundTable.conference)}/${roundTable.code}`,
+    pages: pagesOf(wording, wording.text("attendance.title"), roundTable, [
+      ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
+      { kind: "paragraph", text: wording.text("attendance.count", { attended, members: members.length }) },
+      ...roundTable.attendanceCalls.toReversed().map((call): Block => ({
+        kind: "paragraph",
+        text: wording.text("attendance.call", { ...call, at: wording.time(call.at) }),
+      })),
+      ...listOf(wording.text("attendance.MEMBER"), members, wording),
+      ...listOf(wording.text("attendance.OBSERVER"), observers, wording),
+    ]),
+    data: {
+      columns: ["round_table", "country_code", "delegation", "kind", "attended", "first_checked_in_at", "is_present"],
+      rows: seats.map((seat) => ({
+        round_table: roundTable.code,
+        ...delegationCells(seat),
+        kind: seat.delegation.kind,
+        attended: seat.firstCheckedInAt !== null,
+        first_checked_in_at: seat.firstCheckedInAt,
+        is_present: seat.isPresent,
+      })),
+    },
+  };
+}
+
+function listOf(heading: string, seats: RoundTable["seats"], wording: Wording): Block[] {
+  if (seats.length === 0) return [];
+  const header = [
+    wording.text("delegation"),
+    wording.text("attendance.attended"),
+    wording.text("attendance.firstCheckIn"),
+  ];
+  const rows = seats.map(({ firstCheckedInAt: at, ...seat }) => [
+    nameOf(seat),
+    wording.text(at ? "yes" : "no"),
+    at ? wording.time(at) : "",
+  ]);
+  return [
+    { kind: "heading", text: heading },
+    { kind: "table", widths: [46, 16, 38], header, rows },
+  ];
+}
+
+const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
+  roundTable(id: $id) {
+    ${ROUND_TABLE}
+    seats { isPresent firstCheckedInAt ${DELEGATION} }
+    attendanceCalls { at present: presentCount members: memberCount }
+  }
+}`);
+
+interface RoundTable extends RoundTableData {
+  seats: (WithDelegation & { isPresent: boolean; firstCheckedInAt: string | null })[];
+  attendanceCalls: { at: string; present: number; members: number }[];
+}

@@ -1,0 +1,183 @@
+import { parse } from "graphql";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { BallotMode, type BallotState, type VoteChoice } from "../../ballot/ballot.enums.js";
+import { type Block, type DataTable, type Document, optionalBlock } from "../document.js";
+import { isMessageKey, type MessageKey, type Result, Wording } from "../wording.js";
+import {
+  DELEGATION,
+  delegationCells,
+  nameOf,
+  pagesOf,
+  type Query,
+  ROUND_TABLE,
+  type RoundTableData,
+  sortByName,
+  type WithDelegation,
+} from "./query.js";
+
+export async function readBallotResult(query: Query, locale: Locale): Promise<Document> {
+  const ballot = await query<Ballot>(BALLOT);
+  const { roundTable, decision } = ballot;
+  const wording = new Wording(locale, roundTable.conference.timeZone);
+  const votes = sortByName(votesOf(ballot), wording);
+  const { symbol } = ballot.amendment ?? ballot.recommendation;
+  return {
+    reference: ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol,
+    pages: pagesOf(wording, wording.text("ballot.title"), roundTable, [
+      { kind: "heading", text: ballot.question },
+      { kind: "small", text: wording.list([symbol]) },
+      ...optionalBlock("strong", !ballot.declaredAt && wording.text("ballot.notAnnounced")),
+      ...optionalBlock("strong", decision && wording.result(ballot.mode, decision)),
+      ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
+      factsOf(ballot, wording),
+      ...votesByChoice(votes, wording),
+      ...statementsOf(ballot, wording),
+      ...optionalBlock(
+        "small",
+        decision?.proof?.hash && `${wording.text("ballot.hash")}\n${wording.list([decision.proof.hash])}`,
+      ),
+    ]),
+    data: dataOf(ballot, symbol, votes),
+  };
+}
+
+type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" };
+
+/** Returns nothing if the viewer may not see the votes, because a hidden vote must not be listed as a missing one. */
+function votesOf({ mode, votes, eligibleDelegations }: Ballot): Vote[] {
+  if (!votes || mode === BallotMode.CONSENSUS) return [];
+  return eligibleDelegations.map(({ delegation, vote }) => ({ delegation, choice: vote?.choice ?? "NOT_VOTED" }));
+}
+
+function votesByChoice(votes: readonly Vote[], wording: Wording): Block[] {
+  return (["FOR", "AGAINST", "ABSTAIN", "NOT_VOTED"] as const).flatMap((choice): Block[] => {
+    const names = votes.filter((vote) => vote.choice === choice).map(nameOf);
+    if (names.length === 0) return [];
+    return [
+      { kind: "heading", text: `${wording.text(`choice.${choice}`)} (${names.length})` },
+      { kind: "paragraph", text: wording.list(names) },
+    ];
+  });
+}
+
+function statementsOf({ objections, intentions }: Ballot, wording: Wording): Block[] {
+  const list = (heading: MessageKey, widths: number[], rows: string[][]): Block[] =>
+    rows.length === 0
+      ? []
+      : [
+          { kind: "heading", text: wording.text(heading) },
+          { kind: "table", widths, rows },
+        ];
+  const objected = objections.map((one) => [nameOf(one), one.remark ?? ""]);
+  const intended = (intentions ?? []).map((one) => [
+    nameOf(one),
+    wording.text(`choice.${one.choice}`),
+    one.remark ?? "",
+  ]);
+  return [...list("ballot.objections", [40, 60], objected), ...list("ballot.intentions", [30, 15, 55], intended)];
+}
+
+function factsOf(ballot: Ballot, wording: Wording): Block {
+  const facts: [MessageKey, string | number | null | undefined][] = [
+    ["ballot.state", wording.text(`ballotState.${ballot.state}`)],
+    ["ballot.mode", wording.text(`mode.${ballot.mode}`)],
+    ["ballot.majority", majorityOf(ballot, wording)],
+    ["ballot.threshold", ballot.majorityRule && ballot.decision?.threshold],
+    ["ballot.eligible", ballot.eligibleDelegations.length],
+    ["ballot.opened", wording.time(ballot.openedAt)],
+    ["ballot.closed", ballot.closedAt && wording.time(ballot.closedAt)],
+    ["ballot.announced", ballot.declaredAt && wording.time(ballot.declaredAt)],
+  ];
+  const rows = facts.flatMap(([key, value]) => (value == null ? [] : [[wording.text(key), String(value)]]));
+  return { kind: "table", widths: [40, 60], rows };
+}
+
+/** Returns the name of a standard majority, or the fraction that the rule set defines. */
+function majorityOf({ majority, majorityRule }: Ballot, wording: Wording): string {
+  const key = `majority.${majority}`;
+  if (isMessageKey(key)) return wording.text(key);
+  const { isStrict, numerator, denominator, base } = majorityRule!;
+  const values = { share: `${numerator}/${denominator}`, base: wording.text(`majorityBase.${base}`) };
+  return wording.text(isStrict ? "majority.moreThan" : "majority.atLeast", values);
+}
+
+function quorumSentence(decision: Decision, wording: Wording): string {
+  const { presentCountAtClose: present, quorumBase: base, quorum: required, quorumCount: count } = decision;
+  return decision.quorumMeasure === "PRESENCE" || count === null
+    ? wording.text("decision.quorum", { present, base, required })
+    : wording.text("decision.quorumOfVotes", { count, required });
+}
+
+function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[]): DataTable {
+  const { id, question, mode, state, decision, objections, intentions } = ballot;
+  const common = { ballot_id: id, symbol, mode, state };
+  const rowsOf = (record: string, rows: readonly (WithDelegation & { choice?: string; remark?: string | null })[]) =>
+    rows.map((row) => ({ record, ...common, ...delegationCells(row), choice: row.choice, text: row.remark }));
+  const tally = mode === BallotMode.CONSENSUS ? null : decision?.tally;
+  return {
+    columns: "record symbol country_code delegation choice outcome for against abstain text mode state ballot_id".split(
+      " ",
+    ),
+    rows: [
+      { record: "RESULT", ...common, text: question, outcome: decision?.outcome, ...tally },
+      ...rowsOf("VOTE", votes),
+      ...rowsOf("OBJECTION", objections),
+      ...rowsOf("INTENTION", intentions ?? []),
+    ],
+  };
+}
+
+const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
+  ballot(id: $id) {
+    id question(locale: $locale) mode state round majority openedAt closedAt declaredAt
+    majorityRule { isStrict numerator denominator base }
+    roundTable { ${ROUND_TABLE} }
+    recommendation { symbol }
+    amendment { symbol }
+    decision {
+      outcome objectionCount threshold quorum quorumBase quorumCount quorumMeasure presentCountAtClose
+      tally { for against abstain }
+      proof { hash }
+    }
+    votes { __typename }
+    eligibleDelegations { vote { choice } ${DELEGATION} }
+    objections { remark: reason ${DELEGATION} }
+    intentions { choice remark: statement ${DELEGATION} }
+  }
+}`);
+
+interface Ballot {
+  id: string;
+  question: string;
+  mode: BallotMode;
+  state: BallotState;
+  round: number;
+  majority: string;
+  openedAt: string;
+  closedAt: string | null;
+  declaredAt: string | null;
+  majorityRule: {
+    isStrict: boolean;
+    numerator: number;
+    denominator: number;
+    base: "CAST" | "CAST_WITH_ABSTENTIONS" | "MEMBERS" | "PRESENT";
+  } | null;
+  roundTable: RoundTableData;
+  recommendation: { symbol: string };
+  amendment: { symbol: string } | null;
+  decision: Decision | null;
+  votes: unknown[] | null;
+  eligibleDelegations: (WithDelegation & { vote: { choice: VoteChoice } | null })[];
+  objections: (WithDelegation & { remark: string | null })[];
+  intentions: (Vote & { remark: string | null })[] | null;
+}
+
+interface Decision extends Result {
+  threshold: number | null;
+  quorum: number;
+  quorumBase: number;
+  quorumCount: number | null;
+  quorumMeasure: string;
+  presentCountAtClose: number;
+  proof: { hash: string | null } | null;
+}

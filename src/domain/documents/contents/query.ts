@@ -1,0 +1,74 @@
+import type { DocumentNode } from "graphql";
+import type { Block, DataRow, Pages } from "../document.js";
+import { isolate } from "../text-direction.rules.js";
+import type { Wording } from "../wording.js";
+
+/**
+ * Runs a GraphQL query as the viewer, in one snapshot, and returns its only root field. Throws `NotFound` if that is null. The
+ * variables `$id` and `$locale` come from the address of the file.
+ */
+export type Query = <Root>(document: DocumentNode, variables?: object) => Promise<Root>;
+
+export const CONFERENCE = "number title city startsOn endsOn timeZone series { code }";
+
+export interface ConferenceData {
+  readonly number: number;
+  readonly title: string;
+  readonly city: string;
+  readonly startsOn: string;
+  readonly endsOn: string;
+  readonly timeZone: string;
+  readonly series: { readonly code: string };
+}
+
+export const ROUND_TABLE = `code state title(locale: $locale) conference { ${CONFERENCE} }`;
+
+export interface RoundTableData {
+  readonly code: string;
+  readonly state: string;
+  readonly title: string;
+  readonly conference: ConferenceData;
+}
+
+export const DELEGATION = "delegation { kind organisation country { code name(locale: $locale) } }";
+
+export interface WithDelegation {
+  readonly delegation: {
+    readonly kind: string;
+    readonly organisation: string | null;
+    readonly country: { readonly code: string; readonly name: string } | null;
+  };
+}
+
+export const nameOf = ({ delegation }: WithDelegation): string => delegation.country?.name ?? delegation.organisation!;
+
+export const delegationCells = (row: WithDelegation): DataRow => ({
+  country_code: row.delegation.country?.code,
+  delegation: nameOf(row),
+});
+
+export function sortByName<Row extends WithDelegation>(rows: readonly Row[], { language }: Wording): Row[] {
+  const collator = new Intl.Collator(language);
+  return rows.toSorted((a, b) => collator.compare(nameOf(a), nameOf(b)));
+}
+
+export const referenceOf = ({ series, number }: ConferenceData): string => `${series.code}/${number}`;
+
+/** Puts the name of the conference, the title, and the name of the round table if there is one, above the blocks. */
+export function pagesOf(
+  wording: Wording,
+  title: string,
+  { conference, title: roundTable }: { readonly conference: ConferenceData; readonly title?: string },
+  blocks: readonly Block[],
+): Pages {
+  const { language } = wording;
+  const { city, startsOn, endsOn, timeZone } = conference;
+  const days = [...new Set([startsOn, endsOn])].map((day) => wording.day(day)).join(" – ");
+  const head: Block[] = [
+    { kind: "strong", text: isolate(conference.title, language) },
+    { kind: "small", text: [isolate(city, language), days, wording.text("timeZone", { timeZone })].join(" | ") },
+    { kind: "title", text: title },
+  ];
+  if (roundTable) head.push({ kind: "strong", text: isolate(roundTable, language) });
+  return { language, title, blocks: [...head, ...blocks] };
+}

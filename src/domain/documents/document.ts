@@ -1,0 +1,48 @@
+/** The content of a file in any format. All texts are plain text: no format may read them as markup. */
+export interface Document {
+  /** The end of the file's name, such as the symbol of a text. */
+  readonly reference: string;
+  /** What PDF and DOCX show. Documents that exist only as CSV have none. */
+  readonly pages?: Pages;
+  /** What CSV contains. */
+  readonly data: DataTable;
+}
+
+export interface Pages {
+  /** A language tag, such as `ar`. */
+  readonly language: string;
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export type Block = TextBlock | TableBlock;
+
+export interface TextBlock {
+  /** A `note` is set apart by a line at its side, so that readers cannot take it for a generated sentence. */
+  readonly kind: "title" | "heading" | "paragraph" | "strong" | "small" | "note";
+  readonly text: string;
+  /** Stands in front of the indented text. */
+  readonly number?: string | number | null;
+}
+
+export interface TableBlock {
+  readonly kind: "table";
+  /** The width of each column in percent. */
+  readonly widths: readonly number[];
+  /** Is repeated on each page. */
+  readonly header?: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export interface DataTable {
+  /** The same in all languages and for all viewers. */
+  readonly columns: readonly string[];
+  readonly rows: readonly DataRow[];
+}
+
+/** Values by column. Missing values are empty cells. */
+export type DataRow = Readonly<Record<string, string | number | boolean | null | undefined>>;
+
+/** Returns one block, or none if there is no text. */
+export const optionalBlock = (kind: TextBlock["kind"], text: string | false | null | undefined): Block[] =>
+  text ? [{ kind, text }] : [];

@@ -1,0 +1,37 @@
+import { registerEnumType } from "type-graphql";
+
+export enum FileKind {
+  CONCLUSIONS = "CONCLUSIONS",
+  SUMMARY_RECORD = "SUMMARY_RECORD",
+  BALLOT_RESULT = "BALLOT_RESULT",
+  ATTENDANCE = "ATTENDANCE",
+  FOLLOW_UP = "FOLLOW_UP",
+  CONSULTATION = "CONSULTATION",
+}
+registerEnumType(FileKind, {
+  name: "FileKind",
+  description: "What a file contains.",
+  valuesConfig: {
+    CONCLUSIONS: { description: "The conclusions of a conference." },
+    SUMMARY_RECORD: { description: "The summary record of a round table." },
+    BALLOT_RESULT: { description: "The result of a ballot, with the vote of each delegation unless it is secret." },
+    ATTENDANCE: { description: "Which delegations attended a round table." },
+    FOLLOW_UP: { description: "The actions of countries, each with its newest progress report. Only as CSV." },
+    CONSULTATION: { description: "The answers, totals and themes of a consultation. Only as CSV." },
+  },
+});
+
+export enum FileFormat {
+  PDF = "PDF",
+  DOCX = "DOCX",
+  CSV = "CSV",
+}
+registerEnumType(FileFormat, {
+  name: "FileFormat",
+  description: "The format of a file.",
+  valuesConfig: {
+    PDF: { description: "For reading and printing. A server without the optional PDF packages does not offer it." },
+    DOCX: { description: "For word processors." },
+    CSV: { description: "For spreadsheets and programs. Columns and codes are the same in all languages." },
+  },
+});

@@ -1,0 +1,92 @@
+import { Args, ArgsType, Ctx, Field, FieldResolver, ObjectType, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { Ballot } from "../ballot/ballot.entity.js";
+import { Conference } from "../conference/conference.entity.js";
+import { participationIn } from "../conference/conference.loaders.js";
+import { Consultation } from "../consultation/consultation.entity.js";
+import { maySeeConclusions } from "../recommendation/conclusions/conclusions.fields.js";
+import { documentOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { formatsOf, pathSegment } from "./available-files.js";
+import { FileFormat, FileKind } from "./file.enums.js";
+
+@guard(inherited)
+@ObjectType({
+  description:
+    "A file to download. It is written when it is requested, and contains only what the API shows to the same viewer.",
+})
+class DocumentFile {
+  @Field(() => FileKind, { description: "What the file contains." })
+  kind!: FileKind;
+
+  @Field(() => FileFormat, { description: "The format." })
+  format!: FileFormat;
+
+  @Field(() => String, {
+    description:
+      "The address of the file on this server. GET downloads it, with the access token in the header `Authorization`.",
+  })
+  path!: string;
+}
+
+@ArgsType()
+class FilesArgs {
+  @Field(() => Locale, { defaultValue: Locale.EN, description: "The language of the files." })
+  locale!: Locale;
+}
+
+@Resolver(() => Conference)
+export class ConferenceFilesResolver {
+  @FieldResolver(() => [DocumentFile], {
+    description: "The conclusions, if the viewer may see them, and the follow-up as files.",
+  })
+  async files(
+    @Root() { id }: Conference,
+    @Args(() => FilesArgs) { locale }: FilesArgs,
+    @Ctx() context: Context,
+  ): Promise<DocumentFile[]> {
+    const document = await context.load(documentOf, id);
+    const hasConclusions = document && maySeeConclusions(await participationIn(context, id), document.conclusions);
+    return filesOf([...(hasConclusions ? [FileKind.CONCLUSIONS] : []), FileKind.FOLLOW_UP], id, locale);
+  }
+}
+
+@Resolver(() => RoundTable)
+export class RoundTableFilesResolver {
+  @shareable
+  @FieldResolver(() => [DocumentFile], { description: "The summary record and the attendance as files." })
+  files(@Root() { id }: RoundTable, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.SUMMARY_RECORD, FileKind.ATTENDANCE], id, locale);
+  }
+}
+
+@Resolver(() => Ballot)
+export class BallotFilesResolver {
+  @shareable
+  @FieldResolver(() => [DocumentFile], { description: "The result as files." })
+  files(@Root() { id }: Ballot, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.BALLOT_RESULT], id, locale);
+  }
+}
+
+@Resolver(() => Consultation)
+export class ConsultationFilesResolver {
+  @shareable
+  @FieldResolver(() => [DocumentFile], { description: "The answers, totals and themes as a file." })
+  files(@Root() { id }: Consultation, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.CONSULTATION], id, locale);
+  }
+}
+
+function filesOf(kinds: readonly FileKind[], id: string, locale: Locale): DocumentFile[] {
+  return kinds.flatMap((kind) =>
+    formatsOf(kind).map((format) => ({
+      kind,
+      format,
+      path: `/files/${pathSegment(kind)}/${id}/${pathSegment(locale)}.${pathSegment(format)}`,
+    })),
+  );
+}

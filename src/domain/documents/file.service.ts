@@ -1,0 +1,119 @@
+import type { ServerResponse } from "node:http";
+import { finished } from "node:stream/promises";
+import { execute, type GraphQLSchema } from "graphql";
+import type { Context, Principal } from "../../platform/graphql/context.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { RequestError } from "../../platform/graphql/errors.js";
+import { requireId } from "../../platform/graphql/input.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { Semaphore } from "../../platform/kernel/semaphore.js";
+import { formatsOf, pathSegment, PDF_FONTS, PDF_MISSING } from "./available-files.js";
+import { readAttendance } from "./contents/attendance.js";
+import { readBallotResult } from "./contents/ballot-result.js";
+import { readConclusions } from "./contents/conclusions.js";
+import { readConsultation } from "./contents/consultation.js";
+import { readFollowUp } from "./contents/follow-up.js";
+import type { Query } from "./contents/query.js";
+import { readSummaryRecord } from "./contents/summary-record.js";
+import type { Document } from "./document.js";
+import { FileFormat, FileKind } from "./file.enums.js";
+import { Renderer } from "./formats/renderer.js";
+
+const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Document>> = {
+  CONCLUSIONS: readConclusions,
+  SUMMARY_RECORD: readSummaryRecord,
+  BALLOT_RESULT: readBallotResult,
+  ATTENDANCE: readAttendance,
+  FOLLOW_UP: readFollowUp,
+  CONSULTATION: readConsultation,
+};
+
+const MEDIA_TYPES: Record<FileFormat, string> = {
+  PDF: "application/pdf",
+  DOCX: "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+  CSV: "text/csv; charset=utf-8",
+};
+
+/** How long a client may take to read a file. */
+const DOWNLOAD_MS = 60_000;
+
+/**
+ * Serves documents as files. It has no access to the database: it reads through the GraphQL schema as the viewer, so a file cannot
+ * show more than the API.
+ */
+export class FileService {
+  private readonly renderer = new Renderer();
+  /** Few files are read at the same time, so that votes find free connections when a whole conference downloads. */
+  private readonly reading = new Semaphore(2, 30_000);
+
+  constructor(
+    private readonly schema: GraphQLSchema,
+    private readonly contextFor: (principal: Principal) => Context,
+  ) {}
+
+  readonly route: HttpRoute = {
+    method: "GET",
+    path: /^\/files\/(?<kind>[^/]+)\/(?<id>[^/]+)\/(?<language>[^/.]+)\.(?<format>[^/.]+)$/,
+    access: "token",
+    parallelRequests: 200,
+    handle: (request, response) => this.download(request, response),
+  };
+
+  private async download({ parameters, principal }: RouteRequest, response: ServerResponse): Promise<void> {
+    const kind = requireSegment(parameters, "kind", Object.values(FileKind));
+    const locale = requireSegment(parameters, "language", Object.values(Locale));
+    if (parameters["format"] === "pdf" && !PDF_FONTS) throw new RequestError("BAD_REQUEST", PDF_MISSING);
+    const format = requireSegment(parameters, "format", formatsOf(kind));
+    const query = this.queryAs(principal!, { id: requireId(parameters["id"]!), locale });
+    const document = await CONTENTS[kind](query, locale);
+    const content = await this.renderer.render(
+      format === FileFormat.CSV ? { format, data: document.data } : { format, pages: document.pages! },
+    );
+    const name = [pathSegment(kind), document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
+    response.writeHead(200, {
+      "Content-Type": MEDIA_TYPES[format],
+      "Content-Length": content.length,
+      "Content-Disposition": `attachment; filename="${name}.${pathSegment(format)}"`,
+      "Content-Security-Policy": "default-src 'none'; sandbox",
+      "X-Content-Type-Options": "nosniff",
+      "Cross-Origin-Resource-Policy": "same-origin",
+      "Cache-Control": "private, no-store",
+    });
+    // Waiting limits a person who does not read to one file in memory. It fails if the client has disconnected.
+    const signal = AbortSignal.timeout(DOWNLOAD_MS);
+    await finished(response.end(content), { signal }).catch(() => response.destroy());
+  }
+
+  private queryAs(principal: Principal, common: object): Query {
+    return (document, variables) =>
+      this.reading.run(async () => {
+        const contextValue = this.contextFor(principal);
+        contextValue.useSnapshot();
+        try {
+          const variableValues = { ...common, ...variables };
+          const { data, errors } = await execute({ schema: this.schema, document, contextValue, variableValues });
+          if (errors?.[0]) throw errors[0].originalError ?? errors[0];
+          const [root] = Object.values(data!);
+          // Some scalars become strings only in JSON.
+          return root ? (JSON.parse(JSON.stringify(root)) as never) : refuse(new NotFound());
+        } finally {
+          await contextValue.release();
+        }
+      });
+  }
+}
+
+function requireSegment<Value extends string>(
+  parameters: RouteRequest["parameters"],
+  name: string,
+  values: readonly Value[],
+): Value {
+  const found = values.find((value) => pathSegment(value) === parameters[name]);
+  if (found) return found;
+  throw new RequestError(
+    "BAD_REQUEST",
+    `The ${name} of this file must be one of: ${values.map(pathSegment).join(", ")}.`,
+  );
+}

@@ -1,0 +1,121 @@
+import type { Context } from "../../../platform/graphql/context.js";
+import { textIn } from "../../../platform/graphql/locale.js";
+import type { Ballot } from "../../ballot/ballot.entity.js";
+import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
+import { ballotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
+import { maySeeDecision } from "../../ballot/ballot.policy.js";
+import { tallyOf } from "../../ballot/proof.js";
+import { participationById } from "../../conference/conference.loaders.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { presentationOfItem, speakersOf } from "../../presentations/presentation.loaders.js";
+import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
+import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
+import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
+import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
+import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import type { Intervention } from "../../speakers-list/intervention.entity.js";
+import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
+import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
+import { speechesOf } from "./summary-record.loaders.js";
+import type { SummarySentence } from "./summary-record.types.js";
+
+/** Returns the sentences about an agenda item: its presentation, then texts, speakers and decisions by time, then what became of them. */
+export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {
+  const writer = new SentenceWriter(context, wording);
+  const speeches = await context.load(speechesOf, item.id);
+  const texts = (await context.load(recommendationsOfItem, item.id)).filter(
+    ({ state }) => state !== RecommendationState.DRAFT,
+  );
+  const timed = await Promise.all([
+    ...texts.map((one) => writer.text(one)),
+    ...speeches.map((one) => writer.speech(one)),
+  ]);
+  return [
+    ...(await writer.presentation(item)),
+    ...timed.flat().sort((a, b) => a.at.getTime() - b.at.getTime()),
+    ...texts.flatMap((text) => writer.finalState(text, text.symbol)),
+    { source: item, text: wording.text(`item.${item.state}`) },
+  ];
+}
+
+type TimedSentence = SummarySentence & { readonly at: Date };
+
+const SPEECHES: Record<InterventionKind, MessageKey> = {
+  STATEMENT: "record.statement",
+  QUESTION: "record.question",
+  POINT_OF_ORDER: "record.pointOfOrder",
+  RIGHT_OF_REPLY: "record.reply",
+  EXPLANATION_OF_VOTE_BEFORE: "record.explanation",
+  EXPLANATION_OF_VOTE_AFTER: "record.explanation",
+};
+
+class SentenceWriter {
+  constructor(
+    private readonly context: Context,
+    private readonly wording: Wording,
+  ) {}
+
+  async presentation(item: AgendaItem): Promise<SummarySentence[]> {
+    const { context, wording } = this;
+    const source = await context.load(presentationOfItem, item.id);
+    const speakers = source ? await context.load(speakersOf, source.id) : [];
+    if (!source || speakers.length === 0) return [];
+    const names = await Promise.all(
+      speakers.map(
+        async (one) => one.name ?? (await context.load(participationById, one.participationId!))!.displayName,
+      ),
+    );
+    return [{ source, text: wording.text("record.presentation", { names: wording.list(names) }) }];
+  }
+
+  async speech(source: Intervention): Promise<TimedSentence> {
+    const text = this.wording.text(SPEECHES[source.kind], { name: await this.nameOf(source.delegationId) });
+    return { source, text, at: source.startedAt ?? source.requestedAt };
+  }
+
+  async text(source: Recommendation): Promise<TimedSentence[]> {
+    const { context, wording } = this;
+    const { id, symbol, proposedAt: at } = source;
+    const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(ballotsOf, id)]);
+    const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
+    const others = await Promise.all([
+      ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
+      ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
+    ]);
+    const title = textIn(wording.locale, source.title, source.titleTranslations);
+    return [{ source, at, text: wording.text("record.text", { symbol, title }) }, ...others.flat()];
+  }
+
+  /** Only states that no ballot explains have a sentence, such as WITHDRAWN. */
+  finalState(source: Recommendation | Amendment, symbol: string): SummarySentence[] {
+    const key = `record.${source.state}`;
+    return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol }) }] : [];
+  }
+
+  private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {
+    const { proposedById, proposedAt, settledAt } = source;
+    const text = this.wording.text("record.amendment", { symbol, name: await this.nameOf(proposedById) });
+    const settled = this.finalState(source, symbol).map((one) => ({ ...one, at: settledAt ?? proposedAt }));
+    return [{ source, text, at: proposedAt }, ...settled];
+  }
+
+  /** Everybody reads the same record, so it contains only what the role with the fewest rights may see. */
+  private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
+    if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
+    const { context, wording } = this;
+    const decision = (await context.load(decisionOf, source.id))!;
+    const result = wording.result(source.mode, {
+      outcome: source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome,
+      tally: tallyOf(decision),
+      objectionCount: decision.objections,
+    });
+    const text = wording.text("record.decision", { symbol, mode: wording.text(`mode.${source.mode}`), result });
+    return [{ source, text, at: source.closedAt! }];
+  }
+
+  private async nameOf(delegationId: string): Promise<string> {
+    const { countryNames, organisation } = (await this.context.load(delegationById, delegationId))!;
+    return organisation ?? countryNames![this.wording.language]!;
+  }
+}

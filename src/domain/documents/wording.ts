@@ -1,0 +1,69 @@
+import { languageTag, type Locale } from "../../platform/graphql/locale.js";
+import { BallotMode, type Outcome } from "../ballot/ballot.enums.js";
+import { isolate } from "./text-direction.rules.js";
+import { ar } from "./wording.ar.js";
+import { en } from "./wording.en.js";
+import { es } from "./wording.es.js";
+import { fr } from "./wording.fr.js";
+
+export type MessageKey = keyof typeof en;
+
+export interface Result {
+  readonly outcome: Outcome;
+  /** Null if the counts of a secret ballot are withheld. */
+  readonly tally: { readonly for: number; readonly against: number; readonly abstain: number } | null;
+  readonly objectionCount: number;
+}
+
+/** Writes sentences in one language, and times as the clocks of a conference show them. */
+export class Wording {
+  readonly language: keyof typeof MESSAGES;
+
+  constructor(
+    readonly locale: Locale,
+    private readonly timeZone: string,
+  ) {
+    this.language = languageTag(locale);
+  }
+
+  text(key: MessageKey, values: Readonly<Record<string, string | number>> = {}): string {
+    return MESSAGES[this.language][key].replace(/\{(\w+)\}/g, (_, name: string) =>
+      isolate(String(values[name]), this.language),
+    );
+  }
+
+  result(mode: BallotMode, { outcome: code, tally, objectionCount: objections }: Result): string {
+    const outcome = this.text(`outcome.${code}`);
+    if (mode === BallotMode.CONSENSUS) return this.text("decision.consensus", { outcome, objections });
+    return this.text(tally ? "decision.counted" : "decision.withheld", { outcome, ...tally });
+  }
+
+  time(at: Date | string): string {
+    const options = { dateStyle: "long", timeStyle: "short", hourCycle: "h23", timeZone: this.timeZone } as const;
+    return dateFormat(TAGS[this.language], options).format(new Date(at));
+  }
+
+  /** `day` has the form 2019-04-09. */
+  day(day: string): string {
+    return dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: "UTC" }).format(new Date(day));
+  }
+
+  list(names: readonly string[]): string {
+    return names.map((name) => isolate(name, this.language)).join(this.language === "ar" ? "، " : ", ");
+  }
+}
+
+export const isMessageKey = (key: string): key is MessageKey => key in en;
+
+const MESSAGES = { ar, en, es, fr };
+/** Digits are 0-9 also in Arabic, as in the web app. */
+const TAGS = { ar: "ar-u-nu-latn", en: "en-GB", es: "es", fr: "fr" };
+
+/** Creating a format takes much longer than using it. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
+function dateFormat(tag: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = JSON.stringify([tag, options]);
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(tag, options));
+  return formats.get(key)!;
+}
