@@ -112,8 +112,9 @@ describe("a round table that does not admit the viewer", () => {
     await Promise.all(
       queries.map(async (root) => documents.set(root.name, await documentsForEverything(observer, root, 4))),
     );
-    // The only fields that are one step further away.
+    // The only fields that are one step further away, or whose type is an interface.
     for (const [query, selection] of [
+      ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
       ["recommendation", "{ currentVersion { languages { outdated { pieces { op text } } } } }"],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
