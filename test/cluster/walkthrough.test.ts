@@ -1,5 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { promisify } from "node:util";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -97,5 +100,30 @@ describe("npm run walkthrough", () => {
     await empty.close();
     expect(code).toBe(1);
     expect(err).toMatch(/^The server at \S+ has no demo data .*npm start\.\n$/);
+  });
+});
+
+describe("docs/first-steps.md", () => {
+  const server = useServer({ DEMO: "on" });
+
+  it("has commands that work after the walkthrough", async () => {
+    await walkthrough(["--url", server.url]);
+    const blocks = readFileSync(join(packageRoot(), "docs/first-steps.md"), "utf8").matchAll(
+      /^```sh\n([\s\S]*?)^```$/gm,
+    );
+    const script = [...blocks]
+      .map(([, text]) => text)
+      .join("")
+      .replace("127.0.0.1:4000", new URL(server.url).host);
+    const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
+    try {
+      const { stdout } = await promisify(execFile)("bash", ["-ec", script], { cwd });
+      expect(stdout).not.toContain('"message"');
+      expect(stdout).toMatch(/Regional round table: Africa.*"choice":"AGAINST".*"symbol".*Zambia can host/s);
+      expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,/gm)).toHaveLength(24);
+      expect(readFileSync(join(cwd, "record.pdf"), "latin1")).toMatch(/^%PDF/);
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
   });
 });
