@@ -45,6 +45,7 @@ import { CreateBilateralRequest1764000080000 } from "./1764000080000-CreateBilat
 import { CreateAction1764000090000 } from "./1764000090000-CreateAction.js";
 import { CreateAgendaConclusion1764000100000 } from "./1764000100000-CreateAgendaConclusion.js";
 import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
+import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -96,5 +97,6 @@ export const MIGRATIONS = [
   CreateAction1764000090000,
   CreateAgendaConclusion1764000100000,
   CreateApiToken1764000120000,
+  CreateWebhook1764000130000,
   LinkIdentities1764000140000,
 ];

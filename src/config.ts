@@ -41,6 +41,15 @@ const Environment = z.object({
   PLAYGROUND: flag.optional(),
   WEB: flag.default("on"),
   SHARED_READS: flag.default("on"),
+  WEBHOOKS: flag.default("off"),
+  WEBHOOK_ALLOWED_NETWORKS: z
+    .string()
+    .default("")
+    .transform((text) => text.split(/[\s,]+/).filter((network) => network !== ""))
+    .refine(
+      (networks) => networks.every((network) => z.cidrv4().or(z.cidrv6()).safeParse(network).success),
+      "must be networks such as 10.1.0.0/16 or 127.0.0.1/32, separated by commas",
+    ),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
   LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).default("warn"),
@@ -81,6 +90,9 @@ export interface Config {
   readonly web: boolean;
   /** Answer queries that arrive together from one snapshot of the database. */
   readonly sharedReads: boolean;
+  readonly webhooks: boolean;
+  /** Networks in CIDR notation to which webhooks may be sent although they are private, also without TLS. */
+  readonly webhookAllowedNetworks: readonly string[];
   readonly maxSockets: number;
   /** After SIGTERM, /readyz responds with 503 for this time before the server accepts no more connections. */
   readonly drainSeconds: number;
@@ -141,6 +153,8 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
     introspection: env.INTROSPECTION ? env.INTROSPECTION === "on" : !production,
     web: env.WEB === "on",
     sharedReads: env.SHARED_READS === "on",
+    webhooks: env.WEBHOOKS === "on",
+    webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
     drainSeconds: env.DRAIN_SECONDS,

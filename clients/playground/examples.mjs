@@ -16,6 +16,7 @@ const GROUPS = {
   bilaterals: "Bilateral meetings",
   plenary: "To the plenary",
   "follow-up": "After the conference",
+  webhooks: "Webhooks",
   administration: "Setting up",
   "api-tokens": "API tokens",
 };

@@ -55,6 +55,7 @@ import { Recommendation } from "./recommendation/recommendation.entity.js";
 import { Sponsorship } from "./recommendation/sponsorship.entity.js";
 import { Intervention } from "./speakers-list/intervention.entity.js";
 import { SpeakersList } from "./speakers-list/speakers-list.entity.js";
+import { Webhook, WebhookDelivery } from "./webhooks/webhook.entity.js";
 
 /**
  * All entities, parents first. The tables of the event log and of the audit trail are plain SQL and have no entities.
@@ -136,4 +137,6 @@ export const ENTITIES = [
   Comment,
   SpeakersList,
   Intervention,
+  Webhook,
+  WebhookDelivery,
 ];

@@ -143,6 +143,12 @@ const REASONS = {
   TOO_MANY_ACTIONS: "The country has the maximum number of actions for this conclusion.",
   TOO_MANY_REPORTS: "The action has the maximum number of progress reports.",
 
+  // Webhooks
+  TOO_MANY_WEBHOOKS: "The conference has the maximum number of webhooks.",
+  WEBHOOK_URL_INVALID: "The text is not an HTTP or HTTPS URL, or it contains a user name or password.",
+  WEBHOOK_URL_REFUSED: "The URL has a private address or no HTTPS, and the operator has not allowed its network.",
+  WEBHOOKS_OFF: "The operator of the server has not switched webhooks on.",
+
   // People
   ACCESS_CODE_REJECTED: "The access code is unknown, expired or revoked.",
   CREDENTIALS_CHANGED: "The credentials have changed since the viewer read them.",

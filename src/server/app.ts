@@ -37,6 +37,7 @@ import { Sequencer } from "../audit-trail/sequencer.js";
 import { RehearsalProcess } from "./rehearsal-process.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
+import { startWebhookJobs, WEBHOOK_INTERVALS } from "./webhook-jobs.js";
 
 /** The running server. */
 export interface App {
@@ -52,6 +53,7 @@ export interface App {
 /** Intervals and timeouts of the server, in milliseconds. Tests set shorter ones. */
 export const INTERVALS = {
   ...CONNECTION_INTERVALS,
+  ...WEBHOOK_INTERVALS,
   closeDueBallots: 1_000,
   /** Looks for new events even if no other node has sent a hint. */
   pollEvents: 1_000,
@@ -160,16 +162,18 @@ async function stopListening(server: Server): Promise<void> {
 /** Starts the background jobs. */
 function startJobs(
   config: Config,
-  { database }: Infrastructure,
+  infrastructure: Infrastructure,
   { closing, wiping }: ServerServices,
   intervals: typeof INTERVALS,
   onError: (message: string, error: unknown) => void,
 ): { stop(): Promise<void> }[] {
+  const { database } = infrastructure;
   return [
     repeat(intervals.closeDueBallots, () => closing.closeDue(), onError),
     repeat(intervals.deleteBallotKeys, () => wiping.cleanUp(), onError),
     repeat(intervals.pruneEvents, () => pruneEvents(database, config.eventRetentionDays), onError),
     repeat(intervals.deleteBilateralRequests, () => deleteOldRequests(database), onError),
+    ...startWebhookJobs(infrastructure, intervals, onError),
   ];
 }
 

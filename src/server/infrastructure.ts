@@ -4,6 +4,7 @@ import { dataSourceOptions } from "../../ormconfig.js";
 import type { Config } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
 import { SignInService } from "../domain/identity/sign-in.service.js";
+import { Destinations } from "../domain/webhooks/destinations.js";
 import { Journal } from "../event-log/journal.js";
 import { Transactions } from "../event-log/transactions.js";
 import type { Transport } from "../event-log/transport.js";
@@ -34,6 +35,8 @@ export interface Infrastructure {
   readonly identityProvider: IdentityProvider | null;
   /** True: secret ballots are allowed only if the database never loses committed data. */
   readonly isDurable: boolean;
+  /** Where webhooks may be sent; null if they are switched off. */
+  readonly webhookDestinations: Destinations | null;
   readonly transport: Transport;
   readonly journal: Journal;
   readonly transactions: Transactions;
@@ -93,6 +96,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       keyBinding,
       identityProvider: config.identityProvider && new IdentityProvider(config.identityProvider, keys),
       isDurable: config.isDurable,
+      webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
       transport,
       journal,
       transactions: new Transactions(database, transport),

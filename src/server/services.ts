@@ -36,6 +36,7 @@ import { singleSignOnResolvers } from "../domain/single-sign-on/resolvers.js";
 import { singleSignOnRoutes } from "../domain/single-sign-on/single-sign-on.route.js";
 import { clearFloorOfItem, clearFloorOfSitting, restoreFloorOfItem } from "../domain/speakers-list/clear-floor.js";
 import { speakersListResolvers } from "../domain/speakers-list/resolvers.js";
+import { webhookResolvers } from "../domain/webhooks/resolvers.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Services } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
@@ -85,6 +86,7 @@ export function createServices(
       new ConferenceImportMutations(new ConferenceImportService(transactions, loader)),
       ...ballotResolvers({ transactions, keys, sealing, closing, voting, secretVoting }),
       ...speakersListResolvers(infrastructure),
+      ...webhookResolvers(infrastructure),
       new TrailResolver(new HeadSigner(keys)),
       new ConferenceTrailResolver(),
       ...(rehearsals ? [new RehearsalResolver(new RehearsalService(database, rehearsals))] : []),

@@ -8,7 +8,10 @@ import type { Keys } from "./keys.js";
 
 /** For each key its file, and what is lost if another key replaces it. */
 const KEYS = {
-  pepper: { file: "pepper", loss: "All access codes must be issued again, and everyone must sign in again." },
+  pepper: {
+    file: "pepper",
+    loss: "All access codes must be issued again, and everyone must sign in again. Webhooks must be created again.",
+  },
   signingKey: {
     file: "signing-key.pem",
     loss: "Existing receipts and signed heads of audit trails can be verified only with the previous public key.",

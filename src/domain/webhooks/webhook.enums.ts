@@ -1,0 +1,63 @@
+import { registerEnumType } from "type-graphql";
+
+/** Each value is also a kind of event in the event log. Events of other kinds are never sent. */
+export enum WebhookEventType {
+  DECISION_DECLARED = "DECISION_DECLARED",
+  BALLOT_OPENED = "BALLOT_OPENED",
+  BALLOT_CLOSED = "BALLOT_CLOSED",
+  BALLOT_CANCELLED = "BALLOT_CANCELLED",
+  BALLOT_ANNULLED = "BALLOT_ANNULLED",
+  ROUND_TABLE_OPENED = "ROUND_TABLE_OPENED",
+  ROUND_TABLE_OPENING_UNDONE = "ROUND_TABLE_OPENING_UNDONE",
+  ROUND_TABLE_SUSPENDED = "ROUND_TABLE_SUSPENDED",
+  ROUND_TABLE_RESUMED = "ROUND_TABLE_RESUMED",
+  ROUND_TABLE_CLOSED = "ROUND_TABLE_CLOSED",
+  CONCLUSIONS_PUBLISHED = "CONCLUSIONS_PUBLISHED",
+}
+registerEnumType(WebhookEventType, {
+  name: "WebhookEventType",
+  description: "The events that a webhook can receive. docs/webhooks.md describes their payloads.",
+  valuesConfig: {
+    DECISION_DECLARED: { description: "The chair announced a decision. No other event contains a result." },
+    BALLOT_OPENED: { description: "A ballot was opened." },
+    BALLOT_CLOSED: { description: "A ballot was closed." },
+    BALLOT_CANCELLED: { description: "A ballot was cancelled." },
+    BALLOT_ANNULLED: { description: "A ballot was annulled, so its decision no longer applies." },
+    ROUND_TABLE_OPENED: { description: "A round table was opened." },
+    ROUND_TABLE_OPENING_UNDONE: { description: "The opening of a round table was undone." },
+    ROUND_TABLE_SUSPENDED: { description: "A round table was suspended." },
+    ROUND_TABLE_RESUMED: { description: "A round table was resumed." },
+    ROUND_TABLE_CLOSED: { description: "A round table was closed." },
+    CONCLUSIONS_PUBLISHED: { description: "The conclusions of the conference were published." },
+  },
+});
+
+export enum WebhookDeliveryState {
+  PENDING = "PENDING",
+  DELIVERED = "DELIVERED",
+  FAILED = "FAILED",
+}
+registerEnumType(WebhookDeliveryState, {
+  name: "WebhookDeliveryState",
+  description: "The state of a delivery.",
+  valuesConfig: {
+    PENDING: { description: "It is being sent, or waits for its next attempt." },
+    DELIVERED: { description: "The receiver responded with a status from 200 to 299." },
+    FAILED: { description: "The server has stopped trying. `redeliverWebhook` sends it again." },
+  },
+});
+
+export enum WebhookFailure {
+  ADDRESS_REFUSED = "ADDRESS_REFUSED",
+  CONNECTION_FAILED = "CONNECTION_FAILED",
+  TIMED_OUT = "TIMED_OUT",
+}
+registerEnumType(WebhookFailure, {
+  name: "WebhookFailure",
+  description: "Why an attempt to deliver got no response.",
+  valuesConfig: {
+    ADDRESS_REFUSED: { description: "The host has no address, or none to which the server may send." },
+    CONNECTION_FAILED: { description: "The connection was refused or lost, or the TLS certificate is not valid." },
+    TIMED_OUT: { description: "The receiver did not respond within 15 seconds." },
+  },
+});

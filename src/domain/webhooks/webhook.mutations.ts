@@ -1,0 +1,83 @@
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { Conference } from "../conference/conference.entity.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Webhook, WebhookDelivery } from "./webhook.entity.js";
+import { WebhookEventType } from "./webhook.enums.js";
+import { MAXIMUM_WEBHOOKS, type WebhookService } from "./webhook.service.js";
+
+@InputType({ description: "Input for creating a webhook." })
+class CreateWebhookInput extends RetryableInput {
+  @Field(() => ID, { description: "The conference. The webhook receives events of all its round tables." })
+  conferenceId!: string;
+
+  @Field(() => String, {
+    description:
+      "The URL of the receiver, up to 2,000 characters. It needs HTTPS and a public address, unless the operator has allowed its network.",
+  })
+  url!: string;
+
+  @Field(() => [WebhookEventType], { description: "The events to send; at least one." })
+  eventTypes!: WebhookEventType[];
+}
+
+@InputType({ description: "Input for deleting a webhook." })
+class DeleteWebhookInput {
+  @Field(() => ID, { description: "The webhook." })
+  webhookId!: string;
+}
+
+@InputType({ description: "Input for sending a delivery again." })
+class RedeliverWebhookInput {
+  @Field(() => ID, { description: "The delivery." })
+  deliveryId!: string;
+}
+
+const CreateWebhook = mutationResult(
+  "createWebhook",
+  "The webhook was created.",
+  {
+    webhook: [Webhook, "The new webhook."],
+    secret: [String, "The secret with which the receiver verifies signatures. No query returns it."],
+  },
+  [InvalidInput, InvalidState, IdempotencyConflict],
+);
+const DeleteWebhook = mutationResult("deleteWebhook", "The webhook was deleted.", {
+  conference: [Conference, "The conference that had the webhook."],
+});
+const RedeliverWebhook = mutationResult(
+  "redeliverWebhook",
+  "The delivery is due now.",
+  { delivery: [WebhookDelivery, "The delivery."] },
+  [InvalidState],
+);
+
+@Resolver()
+export class WebhookMutations {
+  constructor(private readonly webhooks: WebhookService) {}
+
+  @mutation(
+    CreateWebhook,
+    `Sends future events of a conference to a URL, signed by the Standard Webhooks specification. A conference can have ${MAXIMUM_WEBHOOKS} webhooks. Only the secretariat may do this.`,
+  )
+  async createWebhook(@input(CreateWebhookInput) input: CreateWebhookInput, @currentViewer viewer: Viewer) {
+    return CreateWebhook.success(await this.webhooks.create(viewer, input));
+  }
+
+  @mutation(
+    DeleteWebhook,
+    "Deletes a webhook with all its deliveries, including pending ones. Only the secretariat may do this.",
+  )
+  async deleteWebhook(@input(DeleteWebhookInput) input: DeleteWebhookInput, @currentViewer viewer: Viewer) {
+    return DeleteWebhook.success({ conference: await this.webhooks.delete(viewer, input.webhookId) });
+  }
+
+  @mutation(
+    RedeliverWebhook,
+    "Sends a delivery again now, with the same id and payload. Only the secretariat may do this.",
+  )
+  async redeliverWebhook(@input(RedeliverWebhookInput) input: RedeliverWebhookInput, @currentViewer viewer: Viewer) {
+    return RedeliverWebhook.success({ delivery: await this.webhooks.redeliver(viewer, input.deliveryId) });
+  }
+}

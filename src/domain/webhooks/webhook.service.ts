@@ -1,0 +1,128 @@
+import type { NewEvent } from "../../event-log/journal.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import type { Keys } from "../../platform/auth/keys.js";
+import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { Conference } from "../conference/conference.entity.js";
+import { mayManage } from "../conference/conference.policy.js";
+import { lockConference } from "../conference/lock-conference.js";
+import { Participation } from "../conference/participation.entity.js";
+import { ErrorReason } from "../error-reason.enums.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import type { Destinations } from "./destinations.js";
+import { newestPositions } from "./queue-deliveries.js";
+import { secretOf } from "./signature.js";
+import { Webhook, WebhookDelivery } from "./webhook.entity.js";
+import { WebhookDeliveryState, type WebhookEventType } from "./webhook.enums.js";
+import { WEBHOOK_CREATED, WEBHOOK_DELETED } from "./webhook.events.js";
+
+export const MAXIMUM_WEBHOOKS = 10;
+
+interface NewWebhook {
+  readonly conferenceId: string;
+  readonly url: string;
+  readonly eventTypes: WebhookEventType[];
+  readonly idempotencyKey?: string | null;
+}
+
+/** What the secretariat does with the webhooks of its conference. */
+export class WebhookService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly keys: Keys,
+    /** Null if webhooks are switched off. */
+    private readonly destinations: Destinations | null,
+  ) {}
+
+  /** Creates a webhook for the events from now on. */
+  create(viewer: Viewer, input: NewWebhook): Promise<{ webhook: Webhook; secret: string }> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Creating a webhook");
+      const url = requireUrl(input.url, this.requireEnabled());
+      const values = { conferenceId, url, eventTypes: requireEventTypes(input.eventTypes) };
+      const id = uuidv7();
+      const key = requireIdempotencyKey(input.idempotencyKey);
+      const earlierId = await claimIdempotencyKey(tx, viewer, "createWebhook", key, values, id);
+      if (!earlierId) {
+        await requireBelowMaximum(tx, conferenceId);
+        await tx.insert(Webhook, { id, ...values, positions: await newestPositions(tx, conferenceId) });
+        tx.publish([auditEvent(WEBHOOK_CREATED, { id, ...values })]);
+      }
+      const webhook = (await tx.findOneBy(Webhook, { id: earlierId ?? id })) ?? refuse(new NotFound());
+      return { webhook, secret: secretOf(this.keys, webhook.id) };
+    });
+  }
+
+  /** Deletes a webhook with its deliveries, also while webhooks are switched off. Returns its conference. */
+  delete(viewer: Viewer, webhookId: string): Promise<Conference> {
+    return this.transactions.run(viewer, async (tx) => {
+      const webhook = await lockWebhook(tx, viewer, requireId(webhookId));
+      await tx.delete(Webhook, { id: webhook.id });
+      tx.publish([auditEvent(WEBHOOK_DELETED, webhook)]);
+      return tx.findOneByOrFail(Conference, { id: webhook.conferenceId });
+    });
+  }
+
+  /** Makes a delivery due now, whatever its state. */
+  redeliver(viewer: Viewer, deliveryId: string): Promise<WebhookDelivery> {
+    return this.transactions.run(viewer, async (tx) => {
+      const id = requireId(deliveryId);
+      const find = async () => (await tx.findOneBy(WebhookDelivery, { id })) ?? refuse(new NotFound());
+      await lockWebhook(tx, viewer, (await find()).webhookId);
+      this.requireEnabled();
+      const nextAttemptAt = () => "least(next_attempt_at, now())";
+      await tx.update(WebhookDelivery, { id }, { state: WebhookDeliveryState.PENDING, nextAttemptAt });
+      return find();
+    });
+  }
+
+  private requireEnabled(): Destinations {
+    const message = "Webhooks are switched off. Ask the operator of the server to set WEBHOOKS=on.";
+    return this.destinations ?? refuse(new InvalidState(ErrorReason.WEBHOOKS_OFF, "OFF", message));
+  }
+}
+
+/** Throws `NotFound` for everybody except the secretariat of the webhook's conference. */
+async function lockWebhook(tx: Transaction, { accountId }: Viewer, id: string): Promise<Webhook> {
+  const participation = await tx.findOneBy(Participation, { accountId });
+  if (!mayManage(participation)) return refuse(new NotFound());
+  const where = { id, conferenceId: participation.conferenceId };
+  return (await tx.findOne(Webhook, { where, lock: { mode: "pessimistic_write" } })) ?? refuse(new NotFound());
+}
+
+/** Returns the URL in its normal form. */
+function requireUrl(value: string, destinations: Destinations): string {
+  const text = requireText("url", value, 2_000);
+  const url = URL.canParse(text) ? new URL(text) : null;
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password) {
+    const message = "Send a URL such as https://example.org/rotunda, without a user name or password.";
+    return refuse(new InvalidInput(ErrorReason.WEBHOOK_URL_INVALID, "url", message));
+  }
+  if (destinations.refuses(url)) {
+    const message =
+      "Use HTTPS and a public address, or ask the operator of the server to add the receiver to WEBHOOK_ALLOWED_NETWORKS.";
+    refuse(new InvalidInput(ErrorReason.WEBHOOK_URL_REFUSED, "url", message));
+  }
+  return url.href;
+}
+
+function requireEventTypes(types: WebhookEventType[]): WebhookEventType[] {
+  if (types.length === 0)
+    refuse(new InvalidInput(ErrorReason.VALUE_MISSING, "eventTypes", "Choose at least one type of event."));
+  requireDistinct("eventTypes", types, "Name each type of event only once.");
+  return types;
+}
+
+async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promise<void> {
+  if ((await tx.countBy(Webhook, { conferenceId })) < MAXIMUM_WEBHOOKS) return;
+  const message = `A conference can have ${MAXIMUM_WEBHOOKS} webhooks. Delete one first.`;
+  refuse(new InvalidState(ErrorReason.TOO_MANY_WEBHOOKS, "FULL", message));
+}
+
+function auditEvent(kind: string, webhook: Pick<Webhook, "id" | "conferenceId" | "url" | "eventTypes">): NewEvent {
+  const { id, conferenceId, url, eventTypes } = webhook;
+  return { topicId: conferenceId, kind, payload: { webhookId: id, origin: new URL(url).origin, eventTypes } };
+}
