@@ -14,6 +14,7 @@ import type refusals from "../../messages/refusals/en.json";
 import type secretariat from "../../messages/secretariat/en.json";
 import type shell from "../../messages/shell/en.json";
 import type texts from "../../messages/texts/en.json";
+import type webhooks from "../../messages/webhooks/en.json";
 import { CATALOGUES } from "./catalogues.js";
 
 /**
@@ -29,6 +30,7 @@ export type Part =
   | "secretariat"
   | "texts"
   | "tokens"
+  | "webhooks"
   | "conclusions"
   | "conference"
   | "consultation"
@@ -45,6 +47,7 @@ export type Key = keyof (typeof shell &
   typeof secretariat &
   typeof texts &
   typeof tokens &
+  typeof webhooks &
   typeof conclusions &
   typeof conference &
   typeof consultation &

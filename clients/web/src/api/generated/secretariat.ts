@@ -6,7 +6,7 @@ export const SecretariatConferenceDocument = /* @__PURE__ */ gql<
   Types.SecretariatConferenceQuery,
   Types.SecretariatConferenceQueryVariables
 >(
-  "query SecretariatConference($id:ID!){viewer{id displayName isAdmin}conference(id:$id){...ConferenceFields myParticipation{id displayName isSecretariat isCredentialsOfficer}}}fragment ConferenceFields on Conference{id isDemo ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}",
+  "query SecretariatConference($id:ID!){viewer{id displayName isAdmin}conference(id:$id){...ConferenceFields myParticipation{id displayName isSecretariat isCredentialsOfficer}}}fragment ConferenceFields on Conference{id isDemo allowsWebhooks ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}",
 );
 export const SecretariatViewerDocument = /* @__PURE__ */ gql<
   Types.SecretariatViewerQuery,
@@ -48,7 +48,7 @@ export const SecretariatSetUpDocument = /* @__PURE__ */ gql<
   Types.SecretariatSetUpQuery,
   Types.SecretariatSetUpQueryVariables
 >(
-  "fragment MajorityFields on MajorityRule{name numerator denominator base isStrict}fragment ConferenceFields on Conference{id isDemo ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}query SecretariatSetUp($id:ID!$locale:Locale!){conference(id:$id){...ConferenceFields series{id code title}ruleSet{id title citation version lockSeconds allowsLateAdmission allowsVoteChange headMayOverride minimumSponsors mayCast quorum{basis numerator denominator isStrict number measure at}majorities{...MajorityFields}bodies{kind mode majority tallyVisibility hasLanguageGate}speaking{seconds}}roundTables{id title(locale:$locale)kind startsAt quorum{baseCount requiredCount}agendaItems{id position title(locale:$locale)plannedMinutes}}}}",
+  "fragment MajorityFields on MajorityRule{name numerator denominator base isStrict}fragment ConferenceFields on Conference{id isDemo allowsWebhooks ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}query SecretariatSetUp($id:ID!$locale:Locale!){conference(id:$id){...ConferenceFields series{id code title}ruleSet{id title citation version lockSeconds allowsLateAdmission allowsVoteChange headMayOverride minimumSponsors mayCast quorum{basis numerator denominator isStrict number measure at}majorities{...MajorityFields}bodies{kind mode majority tallyVisibility hasLanguageGate}speaking{seconds}}roundTables{id title(locale:$locale)kind startsAt quorum{baseCount requiredCount}agendaItems{id position title(locale:$locale)plannedMinutes}}}}",
 );
 export const SecretariatDelegationsDocument = /* @__PURE__ */ gql<
   Types.SecretariatDelegationsQuery,
@@ -162,7 +162,7 @@ export const SecretariatImportConferenceDocument = /* @__PURE__ */ gql<
   Types.SecretariatImportConferenceMutation,
   Types.SecretariatImportConferenceMutationVariables
 >(
-  "fragment ErrorFields on DomainError{__typename code reason message objects{id ...on Amendment{symbol}...on Recommendation{title}...on AgendaItem{title}...on RoundTable{title}...on Ballot{question}}}fragment ConferenceFields on Conference{id isDemo ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}mutation SecretariatImportConference($input:ImportConferenceInput!){importConference(input:$input){__typename ...on ImportConferenceSuccess{access{accessCode name role participationId}conference{...ConferenceFields}}...on ConferenceFileRejected{problems{path message}}...ErrorFields}}",
+  "fragment ErrorFields on DomainError{__typename code reason message objects{id ...on Amendment{symbol}...on Recommendation{title}...on AgendaItem{title}...on RoundTable{title}...on Ballot{question}}}fragment ConferenceFields on Conference{id isDemo allowsWebhooks ruleSet{id mayCast}number title city state startsOn endsOn timeZone workingLanguages}mutation SecretariatImportConference($input:ImportConferenceInput!){importConference(input:$input){__typename ...on ImportConferenceSuccess{access{accessCode name role participationId}conference{...ConferenceFields}}...on ConferenceFileRejected{problems{path message}}...ErrorFields}}",
 );
 export const SecretariatRehearsalDocument = /* @__PURE__ */ gql<
   Types.SecretariatRehearsalQuery,

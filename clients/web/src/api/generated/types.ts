@@ -598,6 +598,18 @@ export type CreateCalendarInput = {
   locale: Locale;
 };
 
+/** Input for creating a webhook. */
+export type CreateWebhookInput = {
+  /** The conference. The webhook receives events of all its round tables. */
+  conferenceId: string;
+  /** The events to send; at least one. */
+  eventTypes: Array<WebhookEventType>;
+  /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
+  idempotencyKey?: string | null | undefined;
+  /** The URL of the receiver, up to 2,000 characters. It needs HTTPS and a public address, unless the operator has allowed its network. */
+  url: string;
+};
+
 /** The state of a delegation's credentials. */
 export type Credentials =
   /** Accepted. The delegation can vote. */
@@ -697,6 +709,12 @@ export type DeleteCalendarInput = {
 export type DeletePollInput = {
   /** The poll. It must be PREPARED. */
   pollId: string;
+};
+
+/** Input for deleting a webhook. */
+export type DeleteWebhookInput = {
+  /** The webhook. */
+  webhookId: string;
 };
 
 /** Input for creating a draft of a recommendation. */
@@ -1018,6 +1036,8 @@ export type ErrorReason =
   | "TOO_MANY_REPORTS"
   /** The recommendation has the maximum number of versions. */
   | "TOO_MANY_VERSIONS"
+  /** The conference has the maximum number of webhooks. */
+  | "TOO_MANY_WEBHOOKS"
   /** A conformed translation cannot be replaced. */
   | "TRANSLATION_CONFORMED"
   /** The text that this one refers to must be translated first. */
@@ -1041,7 +1061,13 @@ export type ErrorReason =
   /** The rules do not allow delegations to change their vote, or not any more. */
   | "VOTE_CHANGE_NOT_ALLOWED"
   /** A vote of this delegation waits for its confirmation. */
-  | "VOTE_WAITS_FOR_CONFIRMATION";
+  | "VOTE_WAITS_FOR_CONFIRMATION"
+  /** The operator of the server has not switched webhooks on. */
+  | "WEBHOOKS_OFF"
+  /** The text is not an HTTP or HTTPS URL, or it contains a user name or password. */
+  | "WEBHOOK_URL_INVALID"
+  /** The URL has a private address or no HTTPS, and the operator has not allowed its network. */
+  | "WEBHOOK_URL_REFUSED";
 
 /** The input of extendBallot. */
 export type ExtendBallotInput = {
@@ -1763,6 +1789,12 @@ export type RecountCheck =
   /** Votes, their records and objections were made between the opening or the late admission, and the close. */
   | "TIMES";
 
+/** Input for sending a delivery again. */
+export type RedeliverWebhookInput = {
+  /** The delivery. */
+  deliveryId: string;
+};
+
 /** Input for getting new tokens. */
 export type RefreshSessionInput = {
   /** The refresh token from the last `signIn` or `refreshSession`. If there was no response, send the same token again. */
@@ -2280,6 +2312,49 @@ export type VoteSource =
   | "DEVICE"
   /** A delegate said the vote aloud because the device failed. One person entered it and another confirmed it. */
   | "READ_IN";
+
+/** The state of a delivery. */
+export type WebhookDeliveryState =
+  /** The receiver responded with a status from 200 to 299. */
+  | "DELIVERED"
+  /** The server has stopped trying. `redeliverWebhook` sends it again. */
+  | "FAILED"
+  /** It is being sent, or waits for its next attempt. */
+  | "PENDING";
+
+/** The events that a webhook can receive. docs/webhooks.md describes their payloads. */
+export type WebhookEventType =
+  /** A ballot was annulled, so its decision no longer applies. */
+  | "BALLOT_ANNULLED"
+  /** A ballot was cancelled. */
+  | "BALLOT_CANCELLED"
+  /** A ballot was closed. */
+  | "BALLOT_CLOSED"
+  /** A ballot was opened. */
+  | "BALLOT_OPENED"
+  /** The conclusions of the conference were published. */
+  | "CONCLUSIONS_PUBLISHED"
+  /** The chair announced a decision. No other event contains a result. */
+  | "DECISION_DECLARED"
+  /** A round table was closed. */
+  | "ROUND_TABLE_CLOSED"
+  /** A round table was opened. */
+  | "ROUND_TABLE_OPENED"
+  /** The opening of a round table was undone. */
+  | "ROUND_TABLE_OPENING_UNDONE"
+  /** A round table was resumed. */
+  | "ROUND_TABLE_RESUMED"
+  /** A round table was suspended. */
+  | "ROUND_TABLE_SUSPENDED";
+
+/** Why an attempt to deliver got no response. */
+export type WebhookFailure =
+  /** The host has no address, or none to which the server may send. */
+  | "ADDRESS_REFUSED"
+  /** The connection was refused or lost, or the TLS certificate is not valid. */
+  | "CONNECTION_FAILED"
+  /** The receiver did not respond within 15 seconds. */
+  | "TIMED_OUT";
 
 /** Input for withdrawing an amendment. */
 export type WithdrawAmendmentInput = {
@@ -28510,6 +28585,7 @@ export type SecretariatConferenceQuery = {
     __typename: "Conference";
     id: string;
     isDemo: boolean;
+    allowsWebhooks: boolean;
     number: number;
     title: string;
     city: string;
@@ -28533,6 +28609,7 @@ export type ConferenceFieldsFragment = {
   __typename: "Conference";
   id: string;
   isDemo: boolean;
+  allowsWebhooks: boolean;
   number: number;
   title: string;
   city: string;
@@ -28718,6 +28795,7 @@ export type SecretariatSetUpQuery = {
     __typename: "Conference";
     id: string;
     isDemo: boolean;
+    allowsWebhooks: boolean;
     number: number;
     title: string;
     city: string;
@@ -31208,6 +31286,7 @@ export type SecretariatImportConferenceMutation = {
           __typename: "Conference";
           id: string;
           isDemo: boolean;
+          allowsWebhooks: boolean;
           number: number;
           title: string;
           city: string;
@@ -32962,6 +33041,469 @@ export type TranslationFieldsFragment = {
   };
 };
 
+export type SecretariatWebhooksQueryVariables = Exact<{
+  id: string;
+}>;
+
+export type SecretariatWebhooksQuery = {
+  __typename: "Query";
+  conference: {
+    __typename: "Conference";
+    id: string;
+    allowsWebhooks: boolean;
+    webhooks: Array<{ __typename: "Webhook"; id: string; url: string; eventTypes: Array<WebhookEventType> }> | null;
+  } | null;
+};
+
+export type SecretariatDeliveriesQueryVariables = Exact<{
+  id: string;
+  webhookId: string;
+  after?: string | null | undefined;
+}>;
+
+export type SecretariatDeliveriesQuery = {
+  __typename: "Query";
+  conference: {
+    __typename: "Conference";
+    id: string;
+    webhooks: Array<{
+      __typename: "Webhook";
+      id: string;
+      deliveries: {
+        __typename: "WebhookDeliveryConnection";
+        nodes: Array<{
+          __typename: "WebhookDelivery";
+          id: string;
+          eventType: WebhookEventType;
+          createdAt: string;
+          state: WebhookDeliveryState;
+          attemptCount: number;
+          nextAttemptAt: string | null;
+          responseStatus: number | null;
+          failure: WebhookFailure | null;
+          payload: string;
+        }>;
+        pageInfo: { __typename: "PageInfo"; hasNextPage: boolean; endCursor: string | null };
+      };
+    }> | null;
+  } | null;
+};
+
+export type SecretariatCreateWebhookMutationVariables = Exact<{
+  input: CreateWebhookInput;
+}>;
+
+export type SecretariatCreateWebhookMutation = {
+  __typename: "Mutation";
+  createWebhook:
+    | { __typename: "CreateWebhookSuccess"; secret: string }
+    | {
+        __typename: "IdempotencyConflict";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "InvalidInput";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "InvalidState";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      };
+};
+
+export type SecretariatRedeliverWebhookMutationVariables = Exact<{
+  input: RedeliverWebhookInput;
+}>;
+
+export type SecretariatRedeliverWebhookMutation = {
+  __typename: "Mutation";
+  redeliverWebhook:
+    | {
+        __typename: "InvalidState";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "RedeliverWebhookSuccess";
+        delivery: {
+          __typename: "WebhookDelivery";
+          id: string;
+          state: WebhookDeliveryState;
+          nextAttemptAt: string | null;
+        };
+      };
+};
+
+export type SecretariatDeleteWebhookMutationVariables = Exact<{
+  input: DeleteWebhookInput;
+}>;
+
+export type SecretariatDeleteWebhookMutation = {
+  __typename: "Mutation";
+  deleteWebhook:
+    | {
+        __typename: "DeleteWebhookSuccess";
+        conference: {
+          __typename: "Conference";
+          id: string;
+          webhooks: Array<{ __typename: "Webhook"; id: string }> | null;
+        };
+      }
+    | {
+        __typename: "NotEntitled";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      };
+};
+
 /** Object types without an id. A cache stores them inside of their parent object. */
 export const KEYLESS: readonly string[] = [
   "AcceptAmendmentSuccess",
@@ -33069,6 +33611,7 @@ export const KEYLESS: readonly string[] = [
   "Country",
   "CreateApiTokenSuccess",
   "CreateCalendarSuccess",
+  "CreateWebhookSuccess",
   "CredentialsDecidedEvent",
   "CredentialsOfficerAppointedEvent",
   "CredentialsOfficerDismissedEvent",
@@ -33088,6 +33631,7 @@ export const KEYLESS: readonly string[] = [
   "DelegationsPassedOverEvent",
   "DeleteCalendarSuccess",
   "DeletePollSuccess",
+  "DeleteWebhookSuccess",
   "Disclosure",
   "DisclosureRule",
   "DraftRecommendationSuccess",
@@ -33195,6 +33739,7 @@ export const KEYLESS: readonly string[] = [
   "RecommendationWithdrawnEvent",
   "RecommendationsMergedEvent",
   "RecountFinding",
+  "RedeliverWebhookSuccess",
   "RefreshSessionSuccess",
   "RefreshTokenRejected",
   "RegionProgress",
@@ -33286,6 +33831,7 @@ export const KEYLESS: readonly string[] = [
   "VotingPlace",
   "VotingRightsRestoredEvent",
   "VotingRightsSuspendedEvent",
+  "WebhookDeliveryConnection",
   "WithdrawAmendmentSuccess",
   "WithdrawAnnulmentSuccess",
   "WithdrawBilateralRequestSuccess",

@@ -28,6 +28,7 @@ const ConsultationDesk = lazy(() =>
 );
 const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
 const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
+const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
 
 /** The sub-pages; those that are needed most often come first. */
@@ -42,12 +43,13 @@ const PAGES = {
   badges: "desk.badges",
   "set-up": "desk.setUp",
   "api-tokens": "desk.apiTokens",
+  webhooks: "desk.webhooks",
   rehearsal: "desk.rehearsal",
 } as const satisfies Record<string, Key>;
 type Page = keyof typeof PAGES;
 
 /** Not for credentials officers and administrators, who see the other pages. */
-const SECRETARIAT_ONLY: readonly string[] = ["consultation", "texts", "follow-up", "api-tokens"];
+const SECRETARIAT_ONLY: readonly string[] = ["consultation", "texts", "follow-up", "api-tokens", "webhooks"];
 
 const isPage = (page: string): page is Page => page in PAGES;
 
@@ -136,6 +138,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
+            {current === "webhooks" && isSecretariat && <Webhooks id={id} />}
             {current === "set-up" && <SetUp conference={conference} />}
             {current === "delegations" && <Delegations conference={conference} />}
             {current === "list" && <Enrolment conference={conference} />}
@@ -161,7 +164,7 @@ function Waiting({ message, children }: { readonly message: string; readonly chi
 interface LayoutProps {
   readonly title: string;
   readonly who: string;
-  readonly conference?: { readonly id: string; readonly isDemo: boolean };
+  readonly conference?: { readonly id: string; readonly isDemo: boolean; readonly allowsWebhooks: boolean };
   readonly isSecretariat?: boolean;
   readonly current?: Page;
   readonly children: ReactNode;
@@ -169,6 +172,7 @@ interface LayoutProps {
 
 function Layout({ title, who, conference, isSecretariat, current, children }: LayoutProps) {
   const pages = Object.entries(PAGES).filter(([page]) => {
+    if (page === "webhooks" && !conference?.allowsWebhooks) return false;
     if (SECRETARIAT_ONLY.includes(page)) return isSecretariat;
     // Only servers with demo data can play simulated conferences.
     return page !== "rehearsal" || conference?.isDemo;
