@@ -74,6 +74,19 @@ describe("the management of webhooks", () => {
     }
   });
 
+  it("is not for API tokens", async () => {
+    const { id } = await create();
+    const { token } = await secretariat.mutate(
+      "createApiToken",
+      { conferenceId: conference.id, name: "Board" },
+      "token",
+    );
+    const program = server.client(token);
+    const { data } = await program.send(`{ conference(id: "${conference.id}") { webhooks { url } } }`);
+    expect(data.conference.webhooks).toBeNull();
+    await expect(program.mutate("deleteWebhook", { webhookId: id })).rejects.toThrow("FORBIDDEN");
+  });
+
   it("rejects bad input and an eleventh webhook, and creates nothing for a retry", async () => {
     const input = { conferenceId: conference.id, url: receiver.url, eventTypes: ALL_TYPES };
     const send = (change: object) => secretariat.mutate("createWebhook", { ...input, ...change }, "secret");

@@ -8,9 +8,10 @@ import { mayManage } from "../conference/conference.policy.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { loadDeliveries, webhooksOf } from "./webhook.loaders.js";
 
+/** Not for API tokens, because some receivers trust everybody who knows their URL. */
 const mayReadWebhooks: Policy<Conference> = {
   name: "mayReadWebhooks",
-  check: async (context, { id }) => mayManage(await participationIn(context, id)),
+  check: async (context, { id }) => !context.principal?.apiToken && mayManage(await participationIn(context, id)),
   otherwise: "null",
 };
 
@@ -26,7 +27,7 @@ export class ConferenceWebhooksResolver {
   @guard(mayReadWebhooks)
   @FieldResolver(() => [Webhook], {
     nullable: true,
-    description: "The webhooks, oldest first; null for everybody except the secretariat.",
+    description: "The webhooks, oldest first; null for everybody except the people of the secretariat.",
   })
   async webhooks(
     @Root() conference: Conference,

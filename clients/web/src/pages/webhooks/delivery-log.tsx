@@ -84,7 +84,7 @@ function DeliveryRow({ delivery }: { readonly delivery: Delivery }) {
         <p className="small quiet">{details.filter(Boolean).join(" · ")}</p>
         <details>
           <summary>{t("webhooks.payload")}</summary>
-          <pre dir="ltr">{`${id}\n\n${JSON.stringify(JSON.parse(payload), null, 2)}`}</pre>
+          <pre className="small" dir="ltr">{`${id}\n\n${JSON.stringify(JSON.parse(payload), null, 2)}`}</pre>
         </details>
         <Problem message={redeliver.problem} />
       </div>
