@@ -59,10 +59,10 @@ describe("the request of a webhook", () => {
 
   it.each<[string, (response: ServerResponse) => unknown, object]>([
     ["a redirect", (response) => response.writeHead(307, { location: "/next" }).end(), { status: 307 }],
-    ["a body that never ends", (response) => response.write("a"), { status: 200 }],
+    ["endless", (response) => response.write("a"), { status: 200 }],
     [
       "a request to wait",
-      (response) => response.writeHead(429, { "retry-after": 90 }).end(),
+      (response) => response.writeHead(429, { "retry-after": "90" }).end(),
       { retryAfterSeconds: 90 },
     ],
     [
