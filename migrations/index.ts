@@ -46,6 +46,7 @@ import { CreateAction1764000090000 } from "./1764000090000-CreateAction.js";
 import { CreateAgendaConclusion1764000100000 } from "./1764000100000-CreateAgendaConclusion.js";
 import { CreateSummaryNote1764000110000 } from "./1764000110000-CreateSummaryNote.js";
 import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
+import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -98,5 +99,6 @@ export const MIGRATIONS = [
   CreateAgendaConclusion1764000100000,
   CreateSummaryNote1764000110000,
   CreateApiToken1764000120000,
+  CreateWebhook1764000130000,
   LinkIdentities1764000140000,
 ];

@@ -17,6 +17,7 @@ const GROUPS = {
   plenary: "To the plenary",
   files: "Files and records",
   "follow-up": "After the conference",
+  webhooks: "Webhooks",
   administration: "Setting up",
   "api-tokens": "API tokens",
 };

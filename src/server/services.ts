@@ -37,6 +37,7 @@ import { singleSignOnResolvers } from "../domain/single-sign-on/resolvers.js";
 import { singleSignOnRoutes } from "../domain/single-sign-on/single-sign-on.route.js";
 import { clearFloorOfItem, clearFloorOfSitting, restoreFloorOfItem } from "../domain/speakers-list/clear-floor.js";
 import { speakersListResolvers } from "../domain/speakers-list/resolvers.js";
+import { webhookResolvers } from "../domain/webhooks/resolvers.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Services } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
@@ -87,6 +88,7 @@ export function createServices(
       ...ballotResolvers({ transactions, keys, sealing, closing, voting, secretVoting }),
       ...speakersListResolvers(infrastructure),
       ...documentResolvers(infrastructure),
+      ...webhookResolvers(infrastructure),
       new TrailResolver(new HeadSigner(keys)),
       new ConferenceTrailResolver(),
       ...(rehearsals ? [new RehearsalResolver(new RehearsalService(database, rehearsals))] : []),
