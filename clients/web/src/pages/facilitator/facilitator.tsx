@@ -22,12 +22,14 @@ import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { TextPanel } from "./text-panel.js";
 import { UndoProvider } from "./undo.js";
+import { preloadDialogs } from "./lazy-dialogs.js";
 
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
   const feed = useRoundTableFeed(FacilitatorRoundTableDocument, id);
+  useEffect(preloadDialogs, []);
   if (!feed) return <p className="first-words">{t("page.loading")}</p>;
   return (
     <FeedProvider value={feed}>

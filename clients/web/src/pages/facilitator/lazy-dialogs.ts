@@ -11,7 +11,11 @@ export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDial
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
 export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CancelBallotDialog }));
 
-setTimeout(
-  () => void Promise.all([loadBallotDialog(), loadForwardDialog(), loadSittingDialogs()]).catch(() => undefined),
-  3_000,
-);
+/** Returns a function that cancels the loading. */
+export function preloadDialogs(): () => void {
+  const timer = setTimeout(
+    () => void Promise.all([loadBallotDialog(), loadForwardDialog(), loadSittingDialogs()]).catch(() => undefined),
+    3_000,
+  );
+  return () => clearTimeout(timer);
+}
