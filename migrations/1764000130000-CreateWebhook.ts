@@ -8,6 +8,7 @@ export class CreateWebhook1764000130000 implements MigrationInterface {
     await runner.query(`CREATE TABLE webhook (
       id uuid NOT NULL,
       conference_id uuid NOT NULL,
+      creator_id uuid NOT NULL,
       url text NOT NULL,
       event_types text[] NOT NULL,
       created_at timestamptz NOT NULL DEFAULT clock_timestamp(),
@@ -16,6 +17,7 @@ export class CreateWebhook1764000130000 implements MigrationInterface {
       lease_id uuid,
       leased_until timestamptz,
       CONSTRAINT webhook_id_pk PRIMARY KEY (id),
+      CONSTRAINT webhook_creator_id_fk FOREIGN KEY (creator_id) REFERENCES account (id),
       CONSTRAINT webhook_conference_id_fk FOREIGN KEY (conference_id) REFERENCES conference (id)
     )`);
     await runner.query("CREATE INDEX webhook_conference_id_idx ON webhook (conference_id)");

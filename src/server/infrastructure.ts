@@ -19,6 +19,7 @@ import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { migrate } from "../platform/database/migrate.js";
 import { openTransport } from "./transports.js";
 import { ApiTokenService } from "../domain/identity/api-token.service.js";
+import { deleteWebhooksOf } from "../domain/webhooks/webhook.service.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */
 export interface Infrastructure {
@@ -119,5 +120,9 @@ export async function openInfrastructure(config: Config, options: Infrastructure
 function identityServices(database: Database, keys: Keys): Pick<Infrastructure, "signIns" | "apiTokens" | "codes"> {
   const signIns = new SignInService(database, keys, new AccessTokens(keys));
   const apiTokens = new ApiTokenService(keys, signIns);
-  return { signIns, apiTokens, codes: new AccessCodeService(keys, signIns, apiTokens) };
+  const codes = new AccessCodeService(keys, signIns, async (tx, accountId) => {
+    await apiTokens.revoke(tx, "creator_id", accountId);
+    await deleteWebhooksOf(tx, accountId);
+  });
+  return { signIns, apiTokens, codes };
 }

@@ -54,6 +54,17 @@ async function decide(roundTable: OpenRoundTable, terms = {}): Promise<string> {
 }
 
 describe("the management of webhooks", () => {
+  it("deletes a webhook when the access code of its creator is replaced", async () => {
+    const { id } = await create();
+    const replaceCodeOf = async (person: Client): Promise<unknown[]> => {
+      const { data } = await person.send("{ viewer { participations { id } } }");
+      await act("reissueAccessCode", { participationId: data.viewer.participations[0].id });
+      return server.sql("SELECT id FROM webhook");
+    };
+    expect(await replaceCodeOf(await conference.as("head-zm"))).toEqual([{ id }]);
+    expect(await replaceCodeOf(secretariat)).toEqual([]);
+  });
+
   it("is only for the secretariat of the conference", async () => {
     const webhook = await create();
     await open();

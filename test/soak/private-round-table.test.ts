@@ -57,8 +57,8 @@ const INNER_IDS = ["alternativeId", "intoQuestionId", "optionId", "paragraphId",
 const SERVER_IDS = ["rehearsalId"];
 /** follow-up.test.ts tests who may use these ids. */
 const FOLLOW_UP_IDS = ["actionId", "conclusionId"];
-/** test/cluster/webhooks.test.ts tests who may use these ids. */
-const WEBHOOK_IDS = ["webhookId", "deliveryId"];
+/** webhooks.test.ts and api-tokens.test.ts test who may use these ids. */
+const PROGRAM_IDS = ["webhookId", "deliveryId", "apiTokenId"];
 
 /** The kind of id that each of these queries takes. */
 const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
@@ -299,7 +299,7 @@ describe("a round table that does not admit the viewer", () => {
       ...INNER_IDS,
       ...SERVER_IDS,
       ...FOLLOW_UP_IDS,
-      ...WEBHOOK_IDS,
+      ...PROGRAM_IDS,
     ];
     expect(attempts.filter(({ id }) => !known.includes(id)).map(({ root, id }) => `${root.name}: ${id}`)).toEqual([]);
     expect(new Set(roundTableAttempts.map(({ id }) => id))).toEqual(new Set(ROUND_TABLE_IDS));

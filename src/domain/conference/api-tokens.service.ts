@@ -1,6 +1,5 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
-import { invalidToken } from "../../platform/graphql/errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
@@ -8,7 +7,7 @@ import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
 import { ApiToken } from "../identity/api-token.entity.js";
 import type { ApiTokenScope } from "../identity/api-token.enums.js";
 import type { ApiTokenService, CreatedApiToken } from "../identity/api-token.service.js";
-import type { SignInService } from "../identity/sign-in.service.js";
+import { lockOwnAccount } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { expiryOrDefault } from "./access-codes.service.js";
 import { mayManage } from "./conference.policy.js";
@@ -30,7 +29,6 @@ export class ConferenceApiTokenService {
   constructor(
     private readonly transactions: Transactions,
     private readonly apiTokens: ApiTokenService,
-    private readonly signIns: SignInService,
   ) {}
 
   async create(viewer: Viewer, request: CreateRequest): Promise<CreatedApiToken> {
@@ -38,10 +36,7 @@ export class ConferenceApiTokenService {
     const expiresAt = expiryOrDefault(request.expiresAt);
     requireDistinct("scopes", request.scopes, "Name each scope only once.");
     return this.transactions.run(viewer, async (tx) => {
-      // Somebody may be revoking the viewer's access codes and tokens right now, and would miss the new token.
-      await tx.query("SELECT FROM account WHERE id = $1 FOR KEY SHARE", [viewer.accountId]);
-      const ended = await this.signIns.endedSessions([viewer.sessionId], { read: (work) => work(tx) });
-      if (ended.length > 0) throw invalidToken();
+      await lockOwnAccount(tx, viewer);
       const { id: conferenceId } = await lockConference(tx, viewer, request.conferenceId, "Creating API tokens");
       await requireFewTokens(tx, conferenceId);
       return this.apiTokens.create(tx, { conferenceId, name, scopes: request.scopes, expiresAt });

@@ -20,7 +20,6 @@ import {
 } from "./region.fields.js";
 import { RuleSetResolver } from "./rule-set.fields.js";
 import type { ApiTokenService } from "../identity/api-token.service.js";
-import type { SignInService } from "../identity/sign-in.service.js";
 import { ApiTokenResolver, ConferenceApiTokensResolver, ViewerApiTokenResolver } from "./api-tokens.fields.js";
 import { ApiTokenMutations } from "./api-tokens.mutations.js";
 import { ConferenceApiTokenService } from "./api-tokens.service.js";
@@ -29,14 +28,13 @@ interface Dependencies {
   readonly transactions: Transactions;
   readonly codes: AccessCodeService;
   readonly apiTokens: ApiTokenService;
-  readonly signIns: SignInService;
 }
 
 /** Creates the resolvers of conferences, participants and delegations. */
-export const conferenceResolvers = ({ transactions, codes, apiTokens, signIns }: Dependencies): object[] => [
+export const conferenceResolvers = ({ transactions, codes, apiTokens }: Dependencies): object[] => [
   new ConferenceResolver(),
   new ConferenceMutations(new ConferenceService(transactions), new ConferenceAccessCodeService(transactions, codes)),
-  new ApiTokenMutations(new ConferenceApiTokenService(transactions, apiTokens, signIns)),
+  new ApiTokenMutations(new ConferenceApiTokenService(transactions, apiTokens)),
   new ConferenceApiTokensResolver(),
   new ViewerApiTokenResolver(),
   new ApiTokenResolver(),

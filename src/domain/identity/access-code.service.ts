@@ -5,7 +5,6 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { newAccessCode, normalAccessCode } from "./access-codes.rules.js";
 import type { SignInService } from "./sign-in.service.js";
 import type { Viewer } from "./viewer.policy.js";
-import type { ApiTokenService } from "./api-token.service.js";
 
 /** A new access code. `code` cannot be read later, because only its hash is stored. */
 export interface IssuedCode {
@@ -20,7 +19,8 @@ export class AccessCodeService {
   constructor(
     private readonly keys: Keys,
     private readonly signIns: SignInService,
-    private readonly apiTokens: ApiTokenService,
+    /** Ends the API tokens and webhooks that an account has created. Somebody with a stolen code could have made them. */
+    readonly revokeProgramAccess: (tx: Transaction, accountId: string) => Promise<void>,
   ) {}
 
   /**
@@ -63,18 +63,15 @@ export class AccessCodeService {
     if (accountId === issuer.accountId)
       await tx.query("UPDATE sign_in_session SET access_code_id = $1 WHERE id = $2", [issued.id, issuer.sessionId]);
     for (const id of replaced) await this.revoke(tx, id);
-    await this.apiTokens.revoke(tx, "creator_id", accountId);
+    await this.revokeProgramAccess(tx, accountId);
     return issued;
   }
 
-  /**
-   * Revokes all codes of an account and returns their number. Like `replace`, it also revokes the API tokens that the account
-   * has created, because somebody with a stolen code could have made them.
-   */
+  /** Revokes all codes of an account and returns their number. */
   async revokeAll(tx: Transaction, accountId: string): Promise<number> {
     const ids = await this.activeCodes(tx, accountId);
     for (const id of ids) await this.revoke(tx, id);
-    await this.apiTokens.revoke(tx, "creator_id", accountId);
+    await this.revokeProgramAccess(tx, accountId);
     return ids.length;
   }
 

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { invalidToken } from "../../platform/graphql/errors.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
 import type { Viewer } from "./viewer.policy.js";
 
@@ -122,6 +123,16 @@ export async function openSessions(
     const row = bySession.get(id);
     return row ? { viewer: toViewer(row.account_id, id, row), newCodes: newCodesOf(row) } : null;
   });
+}
+
+/**
+ * Waits while somebody revokes the viewer's access codes, and throws UNAUTHENTICATED if the session has ended. Call it before
+ * creating something that such a revocation must not miss.
+ */
+export async function lockOwnAccount(tx: EntityManager, { accountId, sessionId }: Viewer): Promise<void> {
+  await tx.query("SELECT FROM account WHERE id = $1 FOR KEY SHARE", [accountId]);
+  const rows: unknown[] = await tx.query(`SELECT FROM ${SESSION} WHERE s.id = $1 AND ${ACTIVE_SESSION}`, [sessionId]);
+  if (rows.length === 0) throw invalidToken();
 }
 
 export async function isValidCode(tx: EntityManager, codeHash: Buffer): Promise<boolean> {

@@ -10,7 +10,6 @@ import { accessCodeEvent } from "../conference/conference.events.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
-import type { ApiTokenService } from "../identity/api-token.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
@@ -42,7 +41,6 @@ export class IdentityLinkService {
   constructor(
     private readonly transactions: Transactions,
     private readonly codes: AccessCodeService,
-    private readonly apiTokens: ApiTokenService,
     private readonly issuer: string | null,
   ) {}
 
@@ -96,8 +94,8 @@ export class IdentityLinkService {
 
   private async revoke(tx: Transaction, conferenceId: string, link: Link): Promise<void> {
     await this.codes.revoke(tx, link.id);
-    // If the wrong identity was linked, its owner could have created them.
-    await this.apiTokens.revoke(tx, "creator_id", link.accountId);
+    // If the wrong identity was linked, its owner could have created API tokens or webhooks.
+    await this.codes.revokeProgramAccess(tx, link.accountId);
     tx.publish([accessCodeEvent(conferenceId, IDENTITY_UNLINKED, link.accountId)]);
   }
 

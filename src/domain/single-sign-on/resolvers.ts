@@ -1,7 +1,6 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import type { IdentityProvider } from "../../platform/auth/identity-provider.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
-import type { ApiTokenService } from "../identity/api-token.service.js";
 import { ConferenceSingleSignOnResolver, ParticipationIdentityResolver } from "./identity-link.fields.js";
 import { IdentityLinkMutations } from "./identity-link.mutations.js";
 import { IdentityLinkService } from "./identity-link.service.js";
@@ -9,15 +8,12 @@ import { IdentityLinkService } from "./identity-link.service.js";
 interface Dependencies {
   readonly transactions: Transactions;
   readonly codes: AccessCodeService;
-  readonly apiTokens: ApiTokenService;
   readonly identityProvider: IdentityProvider | null;
 }
 
 /** Creates the resolvers of identity links. */
-export const singleSignOnResolvers = ({ transactions, codes, apiTokens, identityProvider }: Dependencies): object[] => [
-  new IdentityLinkMutations(
-    new IdentityLinkService(transactions, codes, apiTokens, identityProvider?.settings.issuer ?? null),
-  ),
+export const singleSignOnResolvers = ({ transactions, codes, identityProvider }: Dependencies): object[] => [
+  new IdentityLinkMutations(new IdentityLinkService(transactions, codes, identityProvider?.settings.issuer ?? null)),
   new ParticipationIdentityResolver(),
   new ConferenceSingleSignOnResolver(identityProvider !== null),
 ];

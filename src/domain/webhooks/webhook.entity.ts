@@ -3,6 +3,7 @@ import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from 
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { WebhookDeliveryState, WebhookEventType, WebhookFailure } from "./webhook.enums.js";
+import { Account } from "../identity/account.entity.js";
 
 @ObjectType({
   description: "A URL to which the server sends events of a conference. Only the secretariat can read it.",
@@ -18,6 +19,11 @@ export class Webhook {
   @ForeignKey(() => Conference)
   @Column({ type: "uuid" })
   conferenceId!: string;
+
+  /** The webhook is deleted when the access codes of this account are replaced or revoked. */
+  @ForeignKey(() => Account)
+  @Column({ type: "uuid" })
+  creatorId!: string;
 
   @Field(() => String, { description: "The URL of the receiver." })
   @Column({ type: "text" })

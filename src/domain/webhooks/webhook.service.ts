@@ -1,4 +1,3 @@
-import type { NewEvent } from "../../event-log/journal.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -17,7 +16,8 @@ import { newestPositions } from "./queue-deliveries.js";
 import { secretOf } from "./signature.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { WebhookDeliveryState, type WebhookEventType } from "./webhook.enums.js";
-import { WEBHOOK_CREATED, WEBHOOK_DELETED } from "./webhook.events.js";
+import { WEBHOOK_CREATED, WEBHOOK_DELETED, webhookEvent } from "./webhook.events.js";
+import { lockOwnAccount } from "../identity/open-sessions.js";
 
 export const MAXIMUM_WEBHOOKS = 10;
 
@@ -40,6 +40,7 @@ export class WebhookService {
   /** Creates a webhook for the events from now on. */
   create(viewer: Viewer, input: NewWebhook): Promise<{ webhook: Webhook; secret: string }> {
     return this.transactions.run(viewer, async (tx) => {
+      await lockOwnAccount(tx, viewer);
       const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Creating a webhook");
       const url = requireUrl(input.url, this.requireEnabled());
       const values = { conferenceId, url, eventTypes: requireEventTypes(input.eventTypes) };
@@ -48,8 +49,13 @@ export class WebhookService {
       const earlierId = await claimIdempotencyKey(tx, viewer, "createWebhook", key, values, id);
       if (!earlierId) {
         await requireBelowMaximum(tx, conferenceId);
-        await tx.insert(Webhook, { id, ...values, positions: await newestPositions(tx, conferenceId) });
-        tx.publish([auditEvent(WEBHOOK_CREATED, { id, ...values })]);
+        await tx.insert(Webhook, {
+          id,
+          ...values,
+          creatorId: viewer.accountId,
+          positions: await newestPositions(tx, conferenceId),
+        });
+        tx.publish([webhookEvent(WEBHOOK_CREATED, { id, ...values })]);
       }
       const webhook = (await tx.findOneBy(Webhook, { id: earlierId ?? id })) ?? refuse(new NotFound());
       return { webhook, secret: secretOf(this.keys, webhook.id) };
@@ -61,7 +67,7 @@ export class WebhookService {
     return this.transactions.run(viewer, async (tx) => {
       const webhook = await lockWebhook(tx, viewer, requireId(webhookId));
       await tx.delete(Webhook, { id: webhook.id });
-      tx.publish([auditEvent(WEBHOOK_DELETED, webhook)]);
+      tx.publish([webhookEvent(WEBHOOK_DELETED, webhook)]);
       return tx.findOneByOrFail(Conference, { id: webhook.conferenceId });
     });
   }
@@ -122,7 +128,10 @@ async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promi
   refuse(new InvalidState(ErrorReason.TOO_MANY_WEBHOOKS, "FULL", message));
 }
 
-function auditEvent(kind: string, webhook: Pick<Webhook, "id" | "conferenceId" | "url" | "eventTypes">): NewEvent {
-  const { id, conferenceId, url, eventTypes } = webhook;
-  return { topicId: conferenceId, kind, payload: { webhookId: id, origin: new URL(url).origin, eventTypes } };
+/** Deletes the webhooks that an account has created. */
+export async function deleteWebhooksOf(tx: Transaction, creatorId: string): Promise<void> {
+  for (const webhook of await tx.find(Webhook, { where: { creatorId }, lock: { mode: "pessimistic_write" } })) {
+    await tx.delete(Webhook, { id: webhook.id });
+    tx.publish([webhookEvent(WEBHOOK_DELETED, webhook)]);
+  }
 }
