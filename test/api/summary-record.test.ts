@@ -63,6 +63,17 @@ describe("the summary record", () => {
     expect((await read("AR"))[1].sentences[1].text).toBe("أدلى وفد زامبيا ببيان.");
   });
 
+  it("claims neither attendance nor a debate that was not recorded", async () => {
+    const id = conference.roundTableIds.get("americas");
+    const reader = await conference.as("rapporteur-americas");
+    const recordWith = async (state: string): Promise<string> => {
+      await server.sql("UPDATE recommendation SET state = $2 WHERE round_table_id = $1", [id, state]);
+      return JSON.stringify((await reader.send(RECORD, { id, locale: "EN" })).data);
+    };
+    expect(await recordWith("ADOPTED")).toMatch(/No attendance of members was recorded.*was adopted\. No ballot/);
+    expect(await recordWith("WITHDRAWN")).toMatch(/was drafted.*was withdrawn/);
+  });
+
   it("keeps one of two notes that are saved together, accepts a retry, and never uses a version twice", async () => {
     const [{ sentences }] = await read();
     const results = await Promise.all([save({ text: "One" }), save({ text: "Two" })]);

@@ -1,5 +1,5 @@
 import { fork } from "node:child_process";
-import { constants, setPriority } from "node:os";
+import { lowerPriority } from "../../platform/kernel/lower-priority.js";
 import { Overloaded, Semaphore } from "../../platform/kernel/semaphore.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import type { Arrangement } from "./solve-arrangement.js";
@@ -47,7 +47,6 @@ function runProcess(task: SolverTask): Promise<Arrangement> {
       reject(signal ? new Overloaded() : new Error("The solver of bilateral meetings ended without a result."));
     });
     child.send(task);
-    // With the lowest priority, a busy server could stop the solver completely.
-    if (child.pid) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+    lowerPriority(child);
   });
 }

@@ -23,17 +23,25 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
   const members = seats.filter(({ delegation }) => delegation.kind === "MEMBER");
   const observers = seats.filter(({ delegation }) => delegation.kind !== "MEMBER");
   const attended = members.filter((seat) => seat.firstCheckedInAt).length;
+  // A past conference that was imported has no check-ins, which does not mean that nobody attended.
+  const isRecorded = seats.some((seat) => seat.firstCheckedInAt);
   return {
     reference: `${referenceOf(roundTable.conference)}/${roundTable.code}`,
     pages: pagesOf(wording, wording.text("attendance.title"), roundTable, [
       ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
-      { kind: "paragraph", text: wording.text("attendance.count", { attended, members: members.length }) },
+      {
+        kind: "paragraph",
+        text: wording.text(attended > 0 ? "attendance.count" : "attendance.none", {
+          attended,
+          members: members.length,
+        }),
+      },
       ...roundTable.attendanceCalls.toReversed().map((call): Block => ({
         kind: "paragraph",
         text: wording.text("attendance.call", { ...call, at: wording.time(call.at) }),
       })),
-      ...listOf(wording.text("attendance.MEMBER"), members, wording),
-      ...listOf(wording.text("attendance.OBSERVER"), observers, wording),
+      ...listOf(wording.text("attendance.MEMBER"), members, wording, isRecorded),
+      ...listOf(wording.text("attendance.OBSERVER"), observers, wording, isRecorded),
     ]),
     data: {
       columns: ["round_table", "country_code", "delegation", "kind", "attended", "first_checked_in_at", "is_present"],
@@ -41,7 +49,7 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
         round_table: roundTable.code,
         ...delegationCells(seat),
         kind: seat.delegation.kind,
-        attended: seat.firstCheckedInAt !== null,
+        attended: isRecorded ? seat.firstCheckedInAt !== null : null,
         first_checked_in_at: seat.firstCheckedInAt,
         is_present: seat.isPresent,
       })),
@@ -49,7 +57,7 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
   };
 }
 
-function listOf(heading: string, seats: RoundTable["seats"], wording: Wording): Block[] {
+function listOf(heading: string, seats: RoundTable["seats"], wording: Wording, isRecorded: boolean): Block[] {
   if (seats.length === 0) return [];
   const header = [
     wording.text("delegation"),
@@ -58,7 +66,7 @@ function listOf(heading: string, seats: RoundTable["seats"], wording: Wording): 
   ];
   const rows = seats.map(({ firstCheckedInAt: at, ...seat }) => [
     nameOf(seat),
-    wording.text(at ? "yes" : "no"),
+    isRecorded ? wording.text(at ? "yes" : "no") : "",
     at ? wording.time(at) : "",
   ]);
   return [

@@ -26,7 +26,10 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
     pages: pagesOf(wording, wording.text("ballot.title"), roundTable, [
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
-      ...optionalBlock("strong", !ballot.declaredAt && wording.text("ballot.notAnnounced")),
+      ...optionalBlock(
+        "strong",
+        !ballot.declaredAt && wording.text(decision ? "ballot.notAnnouncedYet" : "ballot.notAnnounced"),
+      ),
       ...optionalBlock("strong", decision && wording.result(ballot.mode, decision)),
       ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
       factsOf(ballot, wording),
@@ -103,8 +106,9 @@ function majorityOf({ majority, majorityRule }: Ballot, wording: Wording): strin
 
 function quorumSentence(decision: Decision, wording: Wording): string {
   const { presentCountAtClose: present, quorumBase: base, quorum: required, quorumCount: count } = decision;
-  return decision.quorumMeasure === "PRESENCE" || count === null
-    ? wording.text("decision.quorum", { present, base, required })
+  if (decision.quorumMeasure === "PRESENCE") return wording.text("decision.quorum", { present, base, required });
+  return count === null
+    ? wording.text("decision.quorumWithheld", { required })
     : wording.text("decision.quorumOfVotes", { count, required });
 }
 

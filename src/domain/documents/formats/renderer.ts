@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { createHash } from "node:crypto";
-import { constants, setPriority } from "node:os";
+import { lowerPriority } from "../../../platform/kernel/lower-priority.js";
 import { Overloaded, Semaphore } from "../../../platform/kernel/semaphore.js";
 import type { DataTable, Pages } from "../document.js";
 
@@ -74,6 +74,6 @@ function startProcess(): ChildProcess {
   child.on("error", () => undefined); // if it cannot start, sending fails as well
   child.unref();
   child.channel?.unref();
-  if (child.pid) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  lowerPriority(child);
   return child;
 }

@@ -84,7 +84,14 @@ class SentenceWriter {
       ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
-    return [{ source, at, text: wording.text("record.text", { symbol, title }) }, ...others.flat()];
+    // A withdrawn text may never have been proposed.
+    const keys: MessageKey[] = [
+      source.state === RecommendationState.WITHDRAWN ? "record.withdrawnText" : "record.text",
+    ];
+    // Conference files can contain texts that were adopted without Rotunda.
+    const isAdopted = [RecommendationState.ADOPTED, RecommendationState.ENDORSED].includes(source.state);
+    if (isAdopted && ballots.length === 0) keys.push("record.adoptedWithoutBallot");
+    return [...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })), ...others.flat()];
   }
 
   /** Only states that no ballot explains have a sentence, such as WITHDRAWN. */

@@ -31,7 +31,13 @@ export async function openingSentences(
     sentences.push({ source: roundTable, text: wording.text("record.chair", values) });
   }
   const attendance = await countAttendance(context, roundTable.id);
-  return [...sentences, { source: roundTable, text: wording.text("attendance.count", attendance) }];
+  return [
+    ...sentences,
+    {
+      source: roundTable,
+      text: wording.text(attendance.attended > 0 ? "attendance.count" : "attendance.none", attendance),
+    },
+  ];
 }
 
 async function countAttendance(context: Context, roundTableId: string): Promise<{ attended: number; members: number }> {
