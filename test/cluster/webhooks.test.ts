@@ -196,7 +196,7 @@ describe("the payloads of webhooks", () => {
 
 describe("the delivery of webhooks", () => {
   it("continues when a receiver that was down is back, even if the event was deleted meanwhile", async () => {
-    receiver.close();
+    receiver.isDown = true;
     const webhook = await create();
     await open();
     expect(await webhook.log(([one]) => one?.attemptCount > 0)).toMatchObject([
@@ -204,7 +204,7 @@ describe("the delivery of webhooks", () => {
     ]);
     await verifiedTrail(server, conference.id);
     await server.sql("DELETE FROM live_event WHERE scope_id = $1", [conference.id]);
-    await receiver.open();
+    receiver.isDown = false;
     await server.advanceClock(40);
     expect(await webhook.delivered(1)).toMatchObject([{ failure: null, responseStatus: 204 }]);
     expect(receiver.verified(webhook.secret)).toMatchObject([{ type: "round_table.opened" }]);

@@ -17,6 +17,8 @@ export class Receiver {
   }[] = [];
   /** The status of the next responses; null leaves requests unanswered. */
   status: number | null = 204;
+  /** Drops all connections. It keeps listening, so that no other test takes the port. */
+  isDown = false;
   port = 0;
   private readonly server = createServer((request, response) => {
     let body = "";
@@ -25,7 +27,9 @@ export class Receiver {
       this.requests.push({ headers: request.headers as Record<string, string>, body, response });
       if (this.status !== null) response.writeHead(this.status).end();
     });
-  }).unref();
+  })
+    .on("connection", (socket) => this.isDown && socket.destroy())
+    .unref();
 
   get url(): string {
     return `http://127.0.0.1:${this.port}/private-path`;
@@ -35,7 +39,6 @@ export class Receiver {
     return this.requests.map(({ headers }) => headers["webhook-id"]!);
   }
 
-  /** Starts to listen. After `close()`, it uses the same port again. */
   async open(): Promise<this> {
     await once(this.server.listen(this.port, "127.0.0.1"), "listening");
     this.port = (this.server.address() as AddressInfo).port;

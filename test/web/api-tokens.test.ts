@@ -37,7 +37,6 @@ describeInBrowser("API tokens on the secretariat page", () => {
 
     await page.getByRole("button", { name: "Revoke …" }).click();
     expect(await status()).toBe(200);
-    await phone.screenshot({ path: "/tmp/t2.png", fullPage: true });
     await page.getByRole("button", { name: "Revoke the token" }).click();
     await page.getByText(/^Revoked on/).waitFor();
     expect(await status()).toBe(401);

@@ -1,5 +1,4 @@
-import { CLOSED } from "../../audit-trail/trail-entry.js";
-import { headOf } from "../../audit-trail/store.js";
+import { recordUnlessClosed } from "../../audit-trail/record-unless-closed.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { newApiToken } from "../../platform/auth/api-tokens.js";
 import type { Keys } from "../../platform/auth/keys.js";
@@ -84,14 +83,12 @@ async function addToConference(tx: Transaction, apiToken: ApiToken, conferenceId
   await record(tx, API_TOKEN_CREATED, apiToken, { accountId, conferenceId });
 }
 
-/** Records nothing in a closed audit trail, because its verification would report the event as a fault. */
 async function record(
   tx: Transaction,
   kind: string,
   { id: apiTokenId, scopes, isForAllConferences, expiresAt }: ApiToken,
   { accountId, conferenceId }: Pick<Participation, "accountId" | "conferenceId">,
 ): Promise<void> {
-  if ((await headOf(tx, conferenceId))?.kind === CLOSED) return;
   const payload = { apiTokenId, accountId, scopes, isForAllConferences, expiresAt: expiresAt.toISOString() };
-  tx.publish([{ topicId: conferenceId, kind, payload }]);
+  await recordUnlessClosed(tx, { topicId: conferenceId, kind, payload });
 }

@@ -1,3 +1,4 @@
+import { recordUnlessClosed } from "../../audit-trail/record-unless-closed.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -55,7 +56,7 @@ export class WebhookService {
           creatorId: viewer.accountId,
           positions: await newestPositions(tx, conferenceId),
         });
-        tx.publish([webhookEvent(WEBHOOK_CREATED, { id, ...values })]);
+        await recordUnlessClosed(tx, webhookEvent(WEBHOOK_CREATED, { id, ...values }));
       }
       const webhook = (await tx.findOneBy(Webhook, { id: earlierId ?? id })) ?? refuse(new NotFound());
       return { webhook, secret: secretOf(this.keys, webhook.id) };
@@ -67,7 +68,7 @@ export class WebhookService {
     return this.transactions.run(viewer, async (tx) => {
       const webhook = await lockWebhook(tx, viewer, requireId(webhookId));
       await tx.delete(Webhook, { id: webhook.id });
-      tx.publish([webhookEvent(WEBHOOK_DELETED, webhook)]);
+      await recordUnlessClosed(tx, webhookEvent(WEBHOOK_DELETED, webhook));
       return tx.findOneByOrFail(Conference, { id: webhook.conferenceId });
     });
   }
@@ -132,6 +133,6 @@ async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promi
 export async function deleteWebhooksOf(tx: Transaction, creatorId: string): Promise<void> {
   for (const webhook of await tx.find(Webhook, { where: { creatorId }, lock: { mode: "pessimistic_write" } })) {
     await tx.delete(Webhook, { id: webhook.id });
-    tx.publish([webhookEvent(WEBHOOK_DELETED, webhook)]);
+    await recordUnlessClosed(tx, webhookEvent(WEBHOOK_DELETED, webhook));
   }
 }

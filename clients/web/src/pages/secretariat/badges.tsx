@@ -95,6 +95,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
         }}
       />
       <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
+      {replace && <p className="quiet">{t("badge.replacePrograms")}</p>}
       {replace && names.hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
       <p className="desk-buttons">
         <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
