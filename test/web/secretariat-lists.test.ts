@@ -183,9 +183,12 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     expect((await reload).type()).toBe("beforeunload");
     expect(await page.locator(".badge-code").innerText()).toBe(code);
     // This link leads to the same page, which keeps the codes and asks the next time too.
+    await page.evaluate("history.replaceState({ ...history.state, isOld: true }, '')");
     await page.getByRole("link", { name: "Badges" }).click();
     await warning.getByRole("button", { name: "Leave anyway" }).click();
-    await eventually("the page is watched again", () => page.evaluate("history.state?.isCopy === true"));
+    await eventually("the page is watched again", () =>
+      page.evaluate("history.state?.isCopy === true && !history.state.isOld"),
+    );
     expect(await page.locator(".badge-code").innerText()).toBe(code);
     await page.getByRole("link", { name: "Overview" }).click();
     await warning.getByRole("button", { name: "Leave anyway" }).click();

@@ -208,6 +208,8 @@ describeInBrowser("a whole conference", () => {
         for (const phone of [zambia, kenya]) await vote(phone, "Yes");
         if (PICTURES && mode === "RECORDED") await takePictures(chair);
         await vote(ghana, "Yes");
+        // The page of the chair shows votes a moment later, and would ask about the missing one.
+        if (mode === "RECORDED") await chair.locator("#delegations-title", { hasText: /\b3 of / }).waitFor();
         await decide(chair, mode);
       }
     });
