@@ -95,8 +95,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
         }}
       />
       <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
-      {replace && <p className="quiet">{t("badge.replacePrograms")}</p>}
-      {replace && names.hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
+      {replace && <ReplaceWarnings hasSingleSignOn={names.hasSingleSignOn} />}
       <p className="desk-buttons">
         <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
           {t("badge.chooseAll", { count: Math.min(MAX_CODES, all.length) })}
@@ -220,6 +219,15 @@ function badgeLines(person: Participant, names: Names): readonly string[] {
   if (person.isSecretariat) lines.push(t("role.SECRETARIAT"));
   if (person.isCredentialsOfficer) lines.push(t("role.CREDENTIALS_OFFICER"));
   return lines;
+}
+
+function ReplaceWarnings({ hasSingleSignOn }: { readonly hasSingleSignOn: boolean }) {
+  return (
+    <>
+      <p className="quiet">{t("badge.replacePrograms")}</p>
+      {hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
+    </>
+  );
 }
 
 function Checkbox(props: {
