@@ -106,7 +106,7 @@ export async function requireServer(url: string): Promise<void> {
   const response = await fetch(url, { method: "POST", headers, body: '{"query":"{ __typename }"}' }).catch(() => null);
   if (!response)
     throw new WalkthroughError(
-      `There is no server at ${url}. Start it with ${commandLine("start")}, or set its address with --url.`,
+      `There is no server at ${url}. Start it with ${commandLine("start")}, or name its address: ${commandLine("walkthrough", "--url URL")}`,
     );
   await readResult(response);
 }

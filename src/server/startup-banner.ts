@@ -44,7 +44,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
       "",
     );
   }
-  return [...lines, ...DEMO_HELP].join("\n");
+  return [...lines, ...demoHints(address)].join("\n");
 }
 
 /** Returns an access token; null if the public code was revoked, or if the server has new keys. */
@@ -72,7 +72,7 @@ const CONFERENCE_HELP = [
   `  To issue other codes:  ${commandLine("admin", "help")}`,
 ];
 
-const DEMO_HELP = [
+const demoHints = (address: string): string[] => [
   "  Access codes of the demo. Each browser window can be another person.",
   "    demo-facilitator-africa     chairs the African round table; also -americas, -asia-south-pacific, -europe,",
   "                                -middle-east-north-africa, -plenary",
@@ -86,7 +86,7 @@ const DEMO_HELP = [
   "  All codes, also those of a small third conference (demo-rehearsal-…): data/demo/README.md",
   "",
   "  Run this in a second terminal to see a debate and several votes, with the live events:",
-  `    ${commandLine("walkthrough")}`,
+  `    ${commandLine("walkthrough", address === "http://127.0.0.1:4000" ? "" : `--url ${address}/graphql`)}`,
   "",
   "  Stop with Ctrl-C.",
   "",

@@ -80,7 +80,7 @@ describe("npm run walkthrough", () => {
     const { code, out, err } = await walkthrough(["--url", "http://127.0.0.1:1/graphql"]);
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(err).toBe(
-      "There is no server at http://127.0.0.1:1/graphql. Start it with npm start, or set its address with --url.\n",
+      "There is no server at http://127.0.0.1:1/graphql. Start it with npm start, or name its address: npm run walkthrough -- --url URL\n",
     );
   });
 
@@ -120,7 +120,7 @@ describe("docs/first-steps.md", () => {
       const { stdout } = await promisify(execFile)("bash", ["-ec", script], { cwd });
       expect(stdout).not.toContain('"message"');
       expect(stdout).toMatch(/Regional round table: Africa.*"choice":"AGAINST".*"symbol".*Zambia can host/s);
-      expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,/gm)).toHaveLength(24);
+      expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,.*,FOR,/gm)).toHaveLength(3);
       expect(readFileSync(join(cwd, "record.pdf"), "latin1")).toMatch(/^%PDF/);
     } finally {
       rmSync(cwd, { recursive: true });
