@@ -13,6 +13,23 @@ const WAVES = 30;
 const AT_ONCE = 4;
 const SEED = Number(process.env["RANDOM_SEED"] ?? Date.now() % 1_000_000);
 
+/** The test proves something only if all of these have occurred. */
+const OUTCOMES = ["ADOPTED", "NOT_ADOPTED", "NO_QUORUM"];
+const ACTIONS = [
+  "object",
+  "call",
+  "lock",
+  "admit",
+  "change",
+  "confirm a vote",
+  "annul",
+  "intend",
+  "declare",
+  "all cast secretly",
+];
+/** Some actions are rare. While one is missing, up to this many further conferences run. */
+const FURTHER_CONFERENCES = 400;
+
 /** A problem and the number of the conference in which it occurred. */
 interface Finding {
   readonly conference: number;
@@ -45,12 +62,18 @@ it(`${CONFERENCES} random conferences follow the procedure, and their events, ro
     for (const { outcome } of recount.perBallot)
       outcomes.set(outcome ?? "none", (outcomes.get(outcome ?? "none") ?? 0) + 1);
   };
-  const numbers = Array.from({ length: CONFERENCES }, (_, index) => index + 1);
+  const missing = (): string[] => [
+    ...OUTCOMES.filter((one) => !outcomes.get(one)),
+    ...ACTIONS.filter((one) => !counts.get(one)),
+  ];
+  let started = 0;
   const worker = async (): Promise<void> => {
-    for (let number = numbers.shift(); number !== undefined && findings.length < 5; number = numbers.shift())
+    while (findings.length < 5 && started < CONFERENCES + (missing().length > 0 ? FURTHER_CONFERENCES : 0)) {
+      const number = (started += 1);
       await checkOne(number).catch((error: unknown) =>
-        findings.push({ conference: number!, what: String((error as Error).stack) }),
+        findings.push({ conference: number, what: String((error as Error).stack) }),
       );
+    }
   };
   await Promise.all(Array.from({ length: AT_ONCE }, worker));
   expect(findings).toEqual([]);
@@ -62,19 +85,5 @@ it(`${CONFERENCES} random conferences follow the procedure, and their events, ro
   );
   // Further rounds are rare, so a short run may have none.
   expect(used).toEqual({ rounds: CONFERENCES < 300 ? expect.any(Boolean) : true, defined: true });
-  // The test proves something only if every kind of action and outcome has occurred.
-  for (const outcome of ["ADOPTED", "NOT_ADOPTED", "NO_QUORUM"]) expect(outcomes.get(outcome) ?? 0).toBeGreaterThan(0);
-  for (const mutation of [
-    "object",
-    "call",
-    "lock",
-    "admit",
-    "change",
-    "confirm a vote",
-    "annul",
-    "intend",
-    "declare",
-    "all cast secretly",
-  ])
-    expect([mutation, (counts.get(mutation) ?? 0) > 0]).toEqual([mutation, true]);
+  expect(missing()).toEqual([]);
 }, 2_400_000);
