@@ -201,7 +201,7 @@ export class ConferenceMutations {
 
   @mutation(
     ReissueAccessCode,
-    "Replaces all access codes and the identity link of a participant with a new code and ends the person's sign-ins, except the one that sends this request. Only the secretariat may do this.",
+    "Replaces all access codes and the identity link of a participant with a new code and ends the person's sign-ins, except the one that sends this request. API tokens and webhooks that the person has created end too. Only the secretariat may do this.",
   )
   async reissueAccessCode(
     @input(ReissueAccessCodeInput) { participationId, expiresAt }: ReissueAccessCodeInput,
@@ -212,7 +212,7 @@ export class ConferenceMutations {
 
   @mutation(
     RevokeAccessCodes,
-    "Revokes all access codes and the identity link of a participant and ends the person's sign-ins. Only the secretariat may do this.",
+    "Revokes all access codes and the identity link of a participant and ends the person's sign-ins. API tokens and webhooks that the person has created end too. Only the secretariat may do this.",
   )
   async revokeAccessCodes(
     @input(RevokeAccessCodesInput) { participationId }: RevokeAccessCodesInput,
