@@ -36,7 +36,7 @@ describeInBrowser("texts on the delegate page", () => {
     await step("Zambia writes a text", async () => {
       await touch(zambia.getByRole("button", { name: "Agenda" }));
       await touch(openItem.getByRole("button", { name: "Propose a text" }));
-      await zambia.getByLabel("Title").waitFor();
+      await zambia.getByLabel("Title").and(zambia.locator(":focus")).waitFor();
       await zambia.keyboard.type("One calendar");
       await touch(zambia.getByRole("textbox", { name: "Text" }));
       await zambia.keyboard.insertText(TEXT);

@@ -29,7 +29,8 @@ export function Agenda({ roundTable, index }: AgendaProps) {
   const arrange = (items: readonly AgendaItem[], focused: number): void => {
     change(set(items));
     // A new field exists after the next rendering.
-    setTimeout(() => list.current?.querySelectorAll("input")[focused]?.focus());
+    // Preact renders first. With a timer, the first typed letter could arrive before the focus.
+    queueMicrotask(() => list.current?.querySelectorAll("input")[focused]?.focus());
   };
   const add = (): void => arrange([...agenda, { title: "", kind: "DISCUSSION" }], agenda.length);
   const onEnter = (event: KeyboardEvent): void => {

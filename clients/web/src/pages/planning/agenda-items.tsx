@@ -31,7 +31,8 @@ export function AgendaItems({ roundTable, items, onChange, reload }: AgendaItems
     const id = `new ${idempotencyKey()}`;
     onChange([...items, { id, titles: {}, kind: "DISCUSSION", minutes: null, sittingId: null }]);
     // The new field exists after the next rendering.
-    setTimeout(() => rows.current?.querySelector<HTMLElement>(":scope > li:last-child input")?.focus());
+    // Preact renders first. With a timer, the first typed letter could arrive before the focus.
+    queueMicrotask(() => rows.current?.querySelector<HTMLElement>(":scope > li:last-child input")?.focus());
   };
   return (
     <>
