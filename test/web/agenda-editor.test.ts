@@ -5,6 +5,7 @@ import {
   eventually,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -127,11 +128,11 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
     await discard.click();
     await expectAccessible(page, "the question");
     await page.getByRole("button", { name: "Cancel" }).click();
-    expect(await field.inputValue()).toBe("33");
+    await expectValue(() => field.inputValue(), "33");
     await discard.click();
     await discard.click(); // the button of the confirmation
     await discard.waitFor({ state: "detached" });
-    expect(await field.inputValue()).toBe(before);
+    await expectValue(() => field.inputValue(), before);
   });
 
   it("lets an item name a conclusion of an earlier conference as its origin, and keeps other changes", async () => {
@@ -143,7 +144,7 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
     await expectAccessible(page, "the origin of an item");
     await page.getByRole("button", { name: "Save the origin" }).click();
     await row(1).getByText("Originates from HNCB/12/PLEN/R.1").waitFor();
-    expect(await field.inputValue()).toBe("34");
+    await expectValue(() => field.inputValue(), "34");
     await save();
     await page.getByText("The agenda is saved.", { exact: false }).waitFor();
     await row(1).getByText("Originates from HNCB/12/PLEN/R.1").waitFor();

@@ -9,7 +9,14 @@ import { createTestDatabase, type TestDatabase } from "../support/database.mjs";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 import { step } from "../support/step.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
-import { type Browsers, describeInBrowser, eventually, openBrowsers, type BrowserSession } from "./environment.js";
+import {
+  type Browsers,
+  describeInBrowser,
+  eventually,
+  expectValue,
+  openBrowsers,
+  type BrowserSession,
+} from "./environment.js";
 import { openNetwork, type Network } from "./network.js";
 
 const PRESENT = AFRICAN_COUNTRIES.slice(0, 34);
@@ -175,7 +182,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         async () => (await tallyOf(chair.page))["none"] === 24,
         30_000,
       );
-      expect(await tallyOf(chair.page)).toEqual({ FOR: 13, AGAINST: 8, ABSTAIN: 4, none: 24 });
+      await expectValue(() => tallyOf(chair.page), { FOR: 13, AGAINST: 8, ABSTAIN: 4, none: 24 });
       expect(await getBallot()).toMatchObject({ turnout: { voted: 25 }, tally: { for: 13, against: 8, abstain: 4 } });
       await eventually(
         "the hall screen counts them",
@@ -200,7 +207,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
           async () => (await tallyOf(chair.page))["none"] === 18,
           40_000,
         );
-        expect(await tallyOf(chair.page)).toEqual({ FOR: 19, AGAINST: 8, ABSTAIN: 4, none: 18 });
+        await expectValue(() => tallyOf(chair.page), { FOR: 19, AGAINST: 8, ABSTAIN: 4, none: 18 });
         await chair.page.getByRole("button", { name: "Close the vote …" }).click();
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
         await chair.page.locator(".verdict").waitFor();

@@ -8,6 +8,7 @@ import {
   expectCount,
   expectText,
   expectTexts,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -118,7 +119,10 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     await second.getByRole("button", { name: "Decide what happens to it …" }).click();
     const dialog = page.getByRole("dialog");
     await expectText(dialog, "the round table should vote");
-    expect(await dialog.getByRole("radio", { name: "Put it to the vote with its own words" }).isChecked()).toBe(true);
+    await expectValue(
+      () => dialog.getByRole("radio", { name: "Put it to the vote with its own words" }).isChecked(),
+      true,
+    );
     await expectAccessible(page, "the decision on a contradicted amendment");
     await dialog.getByRole("radio", { name: "Put only the rest to the vote" }).check();
     await dialog.getByRole("button", { name: "Put to the vote …" }).click();

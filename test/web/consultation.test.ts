@@ -6,6 +6,7 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -41,7 +42,7 @@ describeInBrowser("the consultation page", () => {
       await expectAccessible(desk, "the form of the secretariat");
       await press(desk, "Save the consultation");
       await press(desk, "Change the questions");
-      expect(await desk.getByLabel("Options in English, one per line").inputValue()).toBe("Speed\nTrust");
+      await expectValue(() => desk.getByLabel("Options in English, one per line").inputValue(), "Speed\nTrust");
       await press(desk, "Back");
       await confirm(desk, "Open the consultation");
       await desk.getByText("The bureaus are answering.", { exact: false }).waitFor();
@@ -66,7 +67,7 @@ describeInBrowser("the consultation page", () => {
       await press(phone, "Save this answer 1");
       const notice = phone.getByRole("alert").filter({ hasText: "A colleague has changed this answer" });
       await notice.getByText("Better databases.").waitFor();
-      expect(await textOn(phone).inputValue()).toBe("Training for officers.");
+      await expectValue(() => textOn(phone).inputValue(), "Training for officers.");
       await expectAccessible(phone, "the notice about a colleague");
       await expectNoSidewaysScroll(phone, "the phone");
       await textOn(phone).fill("Better databases. Training for officers.");

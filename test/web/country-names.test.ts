@@ -3,7 +3,14 @@ import type { Page } from "playwright-core";
 import type { TestConference } from "../support/conference.js";
 import { importEdition } from "../support/editions.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
-import { describeInBrowser, eventually, expectTexts, openEnvironment, type TestEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  eventually,
+  expectTexts,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
 
 /** Returns the names in the list of delegations on the facilitator page. */
 async function namesOn(page: Page): Promise<string[]> {
@@ -36,7 +43,7 @@ describeInBrowser("names of countries in the web app", () => {
     const countries = ["ZA", "DE", "EG", "MD", "TR"].map((country) => ({ country }));
     const conference = await importEdition(environment.server, { delegations: countries });
     const page = await visit(conference, "facilitator-table", language);
-    expect(await namesOn(page)).toEqual(names.split(", "));
+    await expectValue(() => namesOn(page), names.split(", "));
     await page.context().close();
   });
 
@@ -53,7 +60,7 @@ describeInBrowser("names of countries in the web app", () => {
       [later, ["Eswatini", "North Macedonia"]],
     ] as const) {
       const chair = await visit(conference, "facilitator-table", "en");
-      expect(await namesOn(chair)).toEqual(names);
+      await expectValue(() => namesOn(chair), names);
       const delegate = await visit(conference, "head-d0", "en");
       const own = names.find((name) => /Swaziland|Eswatini/.test(name))!;
       await eventually("the delegate page shows the name", async () =>

@@ -13,6 +13,7 @@ import {
   eventually,
   expectCount,
   expectText,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -60,7 +61,7 @@ describeInBrowser("the delegate page: voting when the connection fails", () => {
     expect(await page.locator("[data-press=notSent]").innerText()).toMatch(
       /^Not sent: no connection; nothing was counted/,
     );
-    expect(await page.locator("#say-now").textContent()).toContain("Not sent");
+    await expectValue(() => page.locator("#say-now").textContent(), expect.stringContaining("Not sent"));
     environment.network.restore();
     await page.locator(".connection[data-phase=live]").waitFor({ timeout: 30_000 });
     // Once the page shows this vote, it is up to date. Its own vote would have arrived before.
@@ -84,7 +85,7 @@ describeInBrowser("the delegate page: voting when the connection fails", () => {
     await page.locator("[data-press=lost]").waitFor({ timeout: 20_000 });
     await expectText(page.locator("[data-press=lost]"), /^Not recorded\. At \d\d:\d\d:\d\d the server/);
     expect(await voteOf(roundTable, id)).toBeNull();
-    expect(await page.locator(".choice[data-mark=AGAINST] input").isChecked()).toBe(true);
+    await expectValue(() => page.locator(".choice[data-mark=AGAINST] input").isChecked(), true);
   });
 
   it("finds a recorded vote when only the response was lost, and counts it once", async () => {

@@ -14,6 +14,7 @@ import {
   expectCount,
   expectNoSidewaysScroll,
   expectText,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -105,7 +106,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     const wording = page.getByRole("textbox", { name: "Your wording" });
     const before = await wording.inputValue();
     await wording.fill("");
-    expect(await wording.inputValue()).toBe("");
+    await expectValue(() => wording.inputValue(), "");
     await wording.fill(`${before} Zambia adds this.`);
     await expectText(page.locator(".passage ins"), "Zambia adds this.");
     await expectCount(page.locator(".passage del"), 0);
@@ -131,7 +132,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await page.getByRole("button", { name: "Request the floor" }).click();
     await page.getByText(/^You are number \d on the list/).waitFor();
     // While it waits, the delegation can only make other requests, such as a point of order.
-    expect(await page.getByRole("button", { name: "Request the floor" }).isVisible()).toBe(false);
+    await expectValue(() => page.getByRole("button", { name: "Request the floor" }).isVisible(), false);
     await page.getByRole("button", { name: "Withdraw the request" }).click();
     await eventually(
       "the request is no longer on the list",
@@ -153,7 +154,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     const { intervention } = await roundTable.chair.mutate("callSpeaker", item, "intervention { id }");
     await roundTable.chair.mutate("startSpeaking", { interventionId: intervention.id });
     await page.getByRole("heading", { name: "You have the floor" }).waitFor();
-    expect(await isInReach(page, ".floor-clock, .floor-screen button")).toBe(true);
+    await expectValue(() => isInReach(page, ".floor-clock, .floor-screen button"), true);
     // While speaking, the delegate can open another tab and return.
     await page.getByRole("button", { name: "Speakers", exact: true }).click();
     await expectCount(page.locator(".floor-clock"), 0);
@@ -163,7 +164,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await page.getByText("Nobody has the floor.").waitFor();
     await roundTable.chair.mutate("closeSpeakersList", { agendaItemId: roundTable.itemId });
     await page.getByText("The list is closed for statements and questions.").waitFor();
-    expect(await page.getByRole("button", { name: "Request the floor" }).isVisible()).toBe(false);
+    await expectValue(() => page.getByRole("button", { name: "Request the floor" }).isVisible(), false);
   });
 
   it("shows the members of the delegation and who may vote", async () => {
@@ -237,9 +238,9 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
       await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
     await page.keyboard.press("ArrowDown");
-    expect(await page.locator(".choice[data-mark=AGAINST] input").isChecked()).toBe(true);
+    await expectValue(() => page.locator(".choice[data-mark=AGAINST] input").isChecked(), true);
     await page.keyboard.press("Tab");
-    expect(await active()).toContain("is-main");
+    await expectValue(() => active(), expect.stringContaining("is-main"));
     await page.keyboard.press("Enter");
     await waitForRecordedVote(page, "AGAINST");
     // While the connection is lost, figures are dimmed, but stay readable.

@@ -12,6 +12,7 @@ import {
   describeInBrowser,
   eventually,
   expectCount,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -41,14 +42,14 @@ describeInBrowser("the delegate page: voting", () => {
     const { page } = zambia;
     const id = await openBallot();
     await page.getByRole("heading", { name: "Adopt this text?" }).waitFor();
-    expect(await page.evaluate("document.activeElement.tagName")).toBe("H2");
+    await expectValue(() => page.evaluate("document.activeElement.tagName"), "H2");
     await choose(page, "AGAINST");
-    expect(await page.getByText("Not sent yet").isVisible()).toBe(true);
+    await expectValue(() => page.getByText("Not sent yet").isVisible(), true);
     await page.getByRole("button", { name: "Send vote: NO" }).click();
     await waitForRecordedVote(page, "AGAINST");
-    expect(await page.getByText(/By the server at \d\d:\d\d:\d\d/).isVisible()).toBe(true);
-    expect(await page.evaluate("document.activeElement.className")).toBe("recorded-word");
-    expect(await page.locator("#say-now").textContent()).toContain("Recorded: NO");
+    await expectValue(() => page.getByText(/By the server at \d\d:\d\d:\d\d/).isVisible(), true);
+    await expectValue(() => page.evaluate("document.activeElement.className"), "recorded-word");
+    await expectValue(() => page.locator("#say-now").textContent(), expect.stringContaining("Recorded: NO"));
     expect(await voteOf(roundTable, id)).toBe("AGAINST");
   });
 
@@ -142,9 +143,9 @@ describeInBrowser("the delegate page: voting", () => {
     await page.locator("textarea").fill("A remark that is being written");
     await openBallot();
     await page.locator(".open-bar").waitFor();
-    expect(await page.title()).toMatch(/^\(1\) /);
-    expect(await page.evaluate("document.activeElement.tagName")).toBe("TEXTAREA");
-    expect(await page.locator("#say-now").textContent()).toContain("A vote is open");
+    await expectValue(() => page.title(), expect.stringMatching(/^\(1\) /));
+    await expectValue(() => page.evaluate("document.activeElement.tagName"), "TEXTAREA");
+    await expectValue(() => page.locator("#say-now").textContent(), expect.stringContaining("A vote is open"));
     await page.locator(".open-bar").click();
     await eventually(
       "the heading of the ballot has the focus",

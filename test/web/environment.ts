@@ -177,6 +177,15 @@ export async function expectText(locator: Locator, text: string | RegExp): Promi
   expect(await locator.innerText()).toMatch(text);
 }
 
+/** Expects a value of a page. Waits for it, because the focus, announcements and restored drafts follow the rendering. */
+export async function expectValue(read: () => Promise<unknown>, expected: unknown): Promise<void> {
+  const check = async (): Promise<boolean> => {
+    expect(await read()).toEqual(expected);
+    return true;
+  };
+  await eventually("a value", check).catch(check);
+}
+
 /** The folder for the pictures of the documentation. Only `npm run pictures` sets it. */
 export const PICTURES = process.env["PICTURES"];
 

@@ -7,6 +7,7 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -106,13 +107,13 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     }
     await page.keyboard.press("Enter");
     await page.locator(".timing .countdown").waitFor();
-    expect(await page.getByRole("button", { name: "Cancel the vote …" }).isVisible()).toBe(false);
+    await expectValue(() => page.getByRole("button", { name: "Cancel the vote …" }).isVisible(), false);
     const more = page.locator(".other-steps summary");
     await more.click();
     await page.getByRole("button", { name: "Cancel the vote …" }).waitFor();
     await expectAccessible(page, "facilitator 360, other steps");
     await page.keyboard.press("Escape");
-    expect(await page.getByRole("button", { name: "Cancel the vote …" }).isVisible()).toBe(false);
+    await expectValue(() => page.getByRole("button", { name: "Cancel the vote …" }).isVisible(), false);
     await page.getByRole("button", { name: "Close the vote …" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
     await page.getByRole("button", { name: "Announce the result" }).click();
@@ -201,8 +202,8 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     expect(page.url()).toContain(`/ballot/${ballotId}`);
     await expectAccessible(page, "result sheet");
     await page.emulateMedia({ media: "print" });
-    expect(await page.getByRole("button", { name: "Print" }).isVisible()).toBe(false);
-    expect(await page.locator(".sheet-verdict").isVisible()).toBe(true);
+    await expectValue(() => page.getByRole("button", { name: "Print" }).isVisible(), false);
+    await expectValue(() => page.locator(".sheet-verdict").isVisible(), true);
     await page.emulateMedia({ media: "screen" });
     await page.getByRole("link", { name: "Back to the round table" }).click();
     await page.locator(".item[data-current]").waitFor();
@@ -214,10 +215,10 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     await page.locator(".track .is-main").waitFor();
     const focused = () => page.evaluate("document.activeElement.className");
     await page.keyboard.press("n");
-    expect(await focused()).toContain("is-main");
+    await expectValue(() => focused(), expect.stringContaining("is-main"));
     await page.keyboard.press("d");
     await page.keyboard.type("nigeria");
-    expect(await page.getByRole("searchbox").inputValue()).toBe("nigeria");
+    await expectValue(() => page.getByRole("searchbox").inputValue(), "nigeria");
     await page.locator("h1").first().click();
     await page.keyboard.press("?");
     await page.getByRole("checkbox", { name: "Use these keys" }).uncheck();

@@ -9,6 +9,7 @@ import {
   expectNoSidewaysScroll,
   expectText,
   expectTexts,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -65,7 +66,7 @@ describeInBrowser("the facilitator page", () => {
     await dialog.getByRole("combobox", { name: "What the room sees during the vote" }).selectOption("LIVE");
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
     await page.locator(".timing .countdown").waitFor();
-    expect(await tallyOf(page)).toEqual({ FOR: 0, AGAINST: 0, ABSTAIN: 0, none: 49 });
+    await expectValue(() => tallyOf(page), { FOR: 0, AGAINST: 0, ABSTAIN: 0, none: 49 });
 
     const open = (
       await roundTable.chair.send(
@@ -81,7 +82,7 @@ describeInBrowser("the facilitator page", () => {
     await roundTable.castVotes(ballotId, PRESENT.slice(15, 20), "AGAINST");
     await roundTable.castVotes(ballotId, PRESENT.slice(20, 22), "ABSTAIN");
     await eventually("all votes are shown", async () => (await tallyOf(page))["none"] === 27);
-    expect(await tallyOf(page)).toEqual({ FOR: 15, AGAINST: 5, ABSTAIN: 2, none: 27 });
+    await expectValue(() => tallyOf(page), { FOR: 15, AGAINST: 5, ABSTAIN: 2, none: 27 });
     // The list shows the vote of each delegation.
     const seat = (name: string) => page.locator(".seat").filter({ hasText: `${name}:` });
     await expectText(seat("Angola"), "Yes");
@@ -92,7 +93,7 @@ describeInBrowser("the facilitator page", () => {
 
     await page.getByRole("button", { name: "Close the vote …" }).click();
     await expectText(dialog, "8 present delegations have not voted:");
-    expect(await page.evaluate("document.activeElement.textContent")).toBe("Keep open");
+    await expectValue(() => page.evaluate("document.activeElement.textContent"), "Keep open");
     await page.keyboard.press("Enter");
     expect((await roundTable.getBallot(ballotId)).state).toBe("OPEN");
     await page.getByRole("button", { name: "Close the vote …" }).click();
@@ -315,7 +316,7 @@ describeInBrowser("the facilitator page", () => {
     await page.locator(".connection[data-phase=back]").waitFor({ timeout: 20_000 });
     // A busy server may send the missed votes a moment later.
     await eventually("the missed votes are shown", async () => (await tallyOf(page))["FOR"] === 20);
-    expect(await tallyOf(page)).toEqual({ FOR: 20, AGAINST: 0, ABSTAIN: 0, none: 29 });
+    await expectValue(() => tallyOf(page), { FOR: 20, AGAINST: 0, ABSTAIN: 0, none: 29 });
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
     await context.close();

@@ -6,6 +6,7 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -37,7 +38,7 @@ describeInBrowser("the follow-up page", () => {
       environment.network.restore();
       await phone.reload();
       await press(phone, "Continue to plan an action");
-      expect(await field(phone).inputValue()).toBe("Train officers at airports");
+      await expectValue(() => field(phone).inputValue(), "Train officers at airports");
       await expectAccessible(phone, "the form for an action");
       await expectNoSidewaysScroll(phone, "the phone");
       await press(phone, "Save the action");

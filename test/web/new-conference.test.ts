@@ -6,6 +6,7 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectValue,
   openBrowsers,
 } from "./environment.js";
 
@@ -48,8 +49,8 @@ describeInBrowser("a new conference", () => {
     await proceed("delegations");
     const city = administrator.getByLabel("City", { exact: true });
     await administrator.getByText("Please fill this in.").waitFor();
-    expect(await city.getAttribute("aria-invalid")).toBe("true");
-    expect(await city.evaluate("document.activeElement.dataset.path")).toBe("/conference/city");
+    await expectValue(() => city.getAttribute("aria-invalid"), "true");
+    await expectValue(() => city.evaluate("document.activeElement.dataset.path"), "/conference/city");
     await expectAccessible(administrator, "the first step with a problem");
     await city.fill("Lusaka");
     const first = administrator.getByLabel("First day");
@@ -57,10 +58,10 @@ describeInBrowser("a new conference", () => {
     await first.focus();
     // Month, day and year, with a digit too many. The field reports each digit.
     await administrator.keyboard.type("041120270");
-    expect(await first.inputValue()).toBe("20270-04-11");
+    await expectValue(() => first.inputValue(), "20270-04-11");
     await first.fill(day);
     await administrator.reload();
-    expect(await administrator.getByLabel("Title", { exact: true }).inputValue()).toBe("Meeting on Borders");
+    await expectValue(() => administrator.getByLabel("Title", { exact: true }).inputValue(), "Meeting on Borders");
     await proceed("delegations");
   });
 
@@ -70,12 +71,12 @@ describeInBrowser("a new conference", () => {
     expect(await administrator.evaluate(bottom)).toBe(true); // although the list of delegations is long
     await administrator.getByLabel("Search").fill("zambia");
     const zambia = administrator.getByLabel("Region of Zambia");
-    expect(await zambia.inputValue()).toBe("AFRICA");
+    await expectValue(() => zambia.inputValue(), "AFRICA");
     await administrator.getByText("5 regions and their names").click();
     await administrator.getByRole("button", { name: "Remove Africa" }).click();
     await administrator.getByText("The round table of the region is removed too (no agenda yet).").waitFor();
     await administrator.getByRole("dialog").getByRole("button", { name: "Back" }).click();
-    expect(await zambia.inputValue()).toBe("AFRICA");
+    await expectValue(() => zambia.inputValue(), "AFRICA");
     await expectAccessible(administrator, "the delegations of a new conference");
     await proceed("round tables");
     await administrator.getByRole("heading", { name: "Round tables" }).waitFor();
@@ -86,7 +87,7 @@ describeInBrowser("a new conference", () => {
       await administrator.keyboard.type(title);
     }
     await africa.getByRole("button", { name: "Move up: Item 2" }).click();
-    expect(await africa.getByLabel("Item 1", { exact: true }).inputValue()).toBe("Mobile teams");
+    await expectValue(() => africa.getByLabel("Item 1", { exact: true }).inputValue(), "Mobile teams");
     await expectAccessible(administrator, "the round tables of a new conference");
     await proceed("rules");
     await administrator.getByLabel(/By consensus first/).check();
@@ -101,7 +102,7 @@ describeInBrowser("a new conference", () => {
     await openStep("Check and create");
     await administrator.getByRole("button", { name: "Go to: Conference" }).first().click();
     const last = administrator.getByLabel("Last day");
-    expect(await last.getAttribute("aria-invalid")).toBe("true");
+    await expectValue(() => last.getAttribute("aria-invalid"), "true");
     await last.fill(await administrator.getByLabel("First day").inputValue());
     // The round tables were planned for the second and third day.
     await openStep("Check and create");
@@ -147,8 +148,8 @@ describeInBrowser("a new conference", () => {
   it("offers the conference as the start of its next edition", async () => {
     const { page } = await browsers.visit(server.adminCode, "/conference/new");
     await page.getByRole("radio", { name: /The next edition/ }).waitFor();
-    expect(await page.getByLabel("Edition number").inputValue()).toBe("2");
-    expect(await page.getByLabel("City", { exact: true }).inputValue()).toBe("Lusaka");
+    await expectValue(() => page.getByLabel("Edition number").inputValue(), "2");
+    await expectValue(() => page.getByLabel("City", { exact: true }).inputValue(), "Lusaka");
     await page.getByText("Agenda items").waitFor();
     await page.getByLabel("Take over the agendas too").uncheck();
     await page.getByText("Agenda items").waitFor({ state: "detached" });

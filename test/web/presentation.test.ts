@@ -8,6 +8,7 @@ import {
   eventually,
   expectAccessible,
   expectCount,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -106,7 +107,7 @@ describeInBrowser("a presentation", () => {
     await questions.first().hover();
     await expectSuccess((await plenary.delegate("ca")).mutate("supportQuestion", { questionId: second }));
     await questions.getByText("▲ 2").waitFor();
-    expect(await questions.first().textContent()).toContain("The first open one");
+    await expectValue(() => questions.first().textContent(), expect.stringContaining("The first open one"));
     await chair!.mouse.move(0, 0);
     await eventually("the order of support", async () =>
       Boolean((await questions.first().textContent())?.includes("The second open one")),
@@ -118,7 +119,7 @@ describeInBrowser("a presentation", () => {
     await chair!.getByLabel("Question", { exact: true }).fill("Is it needed?");
     await chair!.reload();
     await chair!.getByRole("button", { name: "Prepare a poll" }).click();
-    expect(await chair!.getByLabel("Question", { exact: true }).inputValue()).toBe("Is it needed?");
+    await expectValue(() => chair!.getByLabel("Question", { exact: true }).inputValue(), "Is it needed?");
     await chair!.getByLabel("Choices, one per line").fill("Yes\nNo");
     await chair!.getByRole("button", { name: "Save the poll" }).click();
     const poll = chair!.getByRole("listitem").filter({ hasText: "Is it needed?" });
@@ -145,15 +146,19 @@ describeInBrowser("a presentation", () => {
   });
 
   it("can be loaded again after a failure", async () => {
-    await phone!.route("**/graphql", (route) =>
-      route.request().postData()?.includes("query Presentation(") ? route.abort() : route.continue(),
-    );
+    // The page also loads again by itself, which would remove the button. So the query fails until the click.
+    await phone!.route("**/graphql", async (route) => {
+      if (!route.request().postData()?.includes("query Presentation(")) return route.continue();
+      const wasClicked = await phone!.evaluate("window.wasClicked").catch(() => false);
+      return wasClicked ? route.continue() : route.abort();
+    });
     await phone!.reload();
     const again = phone!.getByRole("button", { name: "Try again" });
     await again.waitFor();
-    await phone!.unroute("**/graphql");
+    await phone!.evaluate("addEventListener('click', () => (window.wasClicked = true), true)");
     await again.click();
     await phone!.getByText("Expert panel").waitFor();
+    await phone!.unrouteAll({ behavior: "wait" });
   });
 
   it("leaves the rest of the page alone when a dialog cannot be loaded, and loads it when asked again", async () => {
@@ -195,7 +200,7 @@ describeInBrowser("a presentation", () => {
     await dialog.getByLabel("Speaker 1: office").fill("Head of training");
     await page.reload();
     await page.getByRole("button", { name: /^Speakers and slides … Training/ }).click();
-    expect(await dialog.getByLabel("Speaker 1: name").inputValue()).toBe("Ben Example");
+    await expectValue(() => dialog.getByLabel("Speaker 1: name").inputValue(), "Ben Example");
     await dialog.getByLabel("Speaker 2: name").fill("Somebody else");
     await dialog.getByRole("button", { name: "Remove Somebody else" }).click();
     await dialog.getByRole("button", { name: "Save the presentation" }).click();

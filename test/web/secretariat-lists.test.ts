@@ -10,6 +10,7 @@ import {
   expectAccessible,
   expectCount,
   expectText,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -70,7 +71,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await page.getByRole("button", { name: "Continue" }).click();
     await page.getByLabel("Which delegation is “Atlantis”?").selectOption("Leave these people out");
     const emperor = page.getByLabel("Which function is “Emperor”?");
-    expect(await emperor.inputValue()).toBe("");
+    await expectValue(() => emperor.inputValue(), "");
     await emperor.selectOption("Adviser");
     await page.getByRole("button", { name: "Continue" }).click();
     await page.getByText("This list would add 3, change 0, leave 0 as they are; lines with problems: 2.").waitFor();
@@ -97,14 +98,14 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     const list = Buffer.from("sep=;\r\nPays;Nom;Fonction\r\nCôte d'Ivoire;José Núñez;Conseiller\r\n", "latin1");
     await page.getByLabel("List (CSV)").setInputFiles(file("list.csv", list));
     await page.getByRole("cell", { name: "José Núñez" }).waitFor();
-    expect(await page.getByRole("radio", { name: "José Núñez" }).isChecked()).toBe(true);
+    await expectValue(() => page.getByRole("radio", { name: "José Núñez" }).isChecked(), true);
     await page.getByRole("radio").last().click(); // Excel for Mac stored other letters in these bytes
     await page.getByText("Which delegation is “CÙte d'Ivoire”?").waitFor();
     // Browsers ignore a corrected file with the same name, unless the input is empty.
     const chooser = page.waitForEvent("filechooser");
     await page.getByLabel("List (CSV)").click();
     await chooser;
-    expect(await page.getByLabel("List (CSV)").inputValue()).toBe("");
+    await expectValue(() => page.getByLabel("List (CSV)").inputValue(), "");
     await page.getByLabel("List (CSV)").setInputFiles(file("list.xlsx", "PK\u0003\u0004"));
     await page.getByText("This is a workbook.").waitFor();
     await context.close();
@@ -138,7 +139,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     })()`)) as [number, number];
     expect(width).toBeGreaterThanOrEqual(25);
     expect(quiet).toBe(-4);
-    expect(await page.getByRole("navigation").isVisible()).toBe(false);
+    await expectValue(() => page.getByRole("navigation").isVisible(), false);
     await page.emulateMedia({ media: "screen" });
     expect(await page.evaluate("JSON.stringify([{ ...sessionStorage }, { ...localStorage }])")).not.toContain(
       link.split("=")[1]!,

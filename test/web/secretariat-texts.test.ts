@@ -9,6 +9,7 @@ import {
   expectAccessible,
   expectCount,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -112,7 +113,7 @@ describeInBrowser("texts on the secretariat page", () => {
       await page.getByRole("textbox", { name: "Spanish" }).fill("La conferencia,");
       environment.network.restore();
       await eventually("the first draft is saved", () => save.isEnabled());
-      expect(await page.getByRole("textbox", { name: "Spanish" }).inputValue()).toBe("La conferencia,");
+      await expectValue(() => page.getByRole("textbox", { name: "Spanish" }).inputValue(), "La conferencia,");
       await expectCount(page.getByText("Somebody else has changed the draft meanwhile."), 0);
       await save.click();
       await page.getByRole("button", { name: "Publish the conclusions …" }).click();
@@ -204,7 +205,7 @@ describeInBrowser("texts on the secretariat page", () => {
     await third.check();
     await eventually("the third text is there", async () => (await columns.count()) === 3);
     expect(await operative.first().innerText()).toBe(first);
-    expect(await page.getByRole("textbox", { name: "Title" }).inputValue()).toBe("Partnerships and training");
+    await expectValue(() => page.getByRole("textbox", { name: "Title" }).inputValue(), "Partnerships and training");
     await page.getByRole("checkbox", { name: symbol }).uncheck();
     await eventually("it is no longer there", async () => (await columns.count()) === 2);
     await page.getByRole("button", { name: "Merge these texts …" }).click();
@@ -222,7 +223,7 @@ describeInBrowser("texts on the secretariat page", () => {
     await (await africa.delegate("gh")).mutate("reviseRecommendation", revision);
     await page.getByText(/The original was revised after it was translated. Changed: Paragraph 1/).waitFor();
     const field = page.getByRole("textbox", { name: "Paragraph 1: Arabic" });
-    expect(await field.inputValue()).toBe(TRANSLATIONS.Arabic[1]);
+    await expectValue(() => field.inputValue(), TRANSLATIONS.Arabic[1]);
     expect(await field.getAttribute("dir")).toBe("rtl");
     await page.locator("ins", { hasText: "all" }).waitFor();
     await expectAccessible(page, "a translation");
@@ -251,7 +252,7 @@ describeInBrowser("texts on the secretariat page", () => {
     const translation = { recommendationId: textId, expectedVersion: 1, locale: "FR", isConformed: false, title };
     await colleague.mutate("fileTranslation", { ...translation, paragraphs: [{ paragraphId, text: theirs }] });
     await page.getByText(theirs).waitFor();
-    expect(await page.getByRole("textbox", { name: "Paragraph 1: French" }).inputValue()).toBe(mine);
+    await expectValue(() => page.getByRole("textbox", { name: "Paragraph 1: French" }).inputValue(), mine);
     await expectAccessible(page, "two translations of one paragraph");
     await page.getByRole("button", { name: "Use this one" }).click();
     await page.getByRole("button", { name: "Next paragraph" }).click();

@@ -5,6 +5,7 @@ import {
   eventually,
   expectAccessible,
   expectCount,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -109,7 +110,7 @@ describeInBrowser("the secretariat page", () => {
     await officer.page.getByLabel("Search").fill("zambia");
     await officer.page.getByRole("button", { name: "Zambia" }).click();
     const dialog = officer.page.getByRole("dialog");
-    expect(await dialog.getByRole("button", { name: "Reject" }).isDisabled()).toBe(true);
+    await expectValue(() => dialog.getByRole("button", { name: "Reject" }).isDisabled(), true);
     await dialog.getByLabel("Reason, for the record").first().fill("The letter has no seal.");
     await dialog.getByRole("button", { name: "Seat provisionally" }).click();
     await dialog.getByText("Seated provisionally").first().waitFor();
@@ -145,7 +146,7 @@ describeInBrowser("the secretariat page", () => {
     await page.getByRole("button", { name: "Malta" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name of a new person").fill("Maria Vella");
-    expect(await dialog.getByRole("button", { name: "Add to the delegation" }).isDisabled()).toBe(true);
+    await expectValue(() => dialog.getByRole("button", { name: "Add to the delegation" }).isDisabled(), true);
     await dialog.getByRole("combobox").last().selectOption("DELEGATE");
     await dialog.getByRole("button", { name: "Add to the delegation" }).click();
     const maria = dialog.getByRole("listitem").filter({ hasText: "Maria Vella" });

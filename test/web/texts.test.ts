@@ -8,6 +8,7 @@ import {
   expectCount,
   expectNoSidewaysScroll,
   expectTexts,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -50,8 +51,8 @@ describeInBrowser("texts on the delegate page", () => {
       await again.goto(`${environment.origin}/en${roundTable.path}#code=demo-delegate-zm`);
       await again.getByRole("button", { name: "Agenda" }).click();
       await again.locator(".agenda > li[aria-current]").getByRole("button", { name: "Propose a text" }).click();
-      expect(await again.getByLabel("Title").inputValue()).toBe("One calendar");
-      expect(await again.getByRole("textbox", { name: "Text" }).inputValue()).toBe(TEXT);
+      await expectValue(() => again.getByLabel("Title").inputValue(), "One calendar");
+      await expectValue(() => again.getByRole("textbox", { name: "Text" }).inputValue(), TEXT);
       await again.close();
     });
 
@@ -80,7 +81,7 @@ describeInBrowser("texts on the delegate page", () => {
     await step("Zambia writes another version", async () => {
       await zambia.getByRole("button", { name: "Write a new version" }).click();
       const field = zambia.getByRole("textbox", { name: "Text" });
-      expect(await field.inputValue()).toBe(TEXT);
+      await expectValue(() => field.inputValue(), TEXT);
       await field.fill(TEXT.replace("one calendar", "one public calendar"));
       await zambia.getByRole("button", { name: "Save the new version" }).click();
       await zambia.locator("article").getByText("Recommends one public calendar of training;").waitFor();
@@ -130,7 +131,7 @@ describeInBrowser("texts on the delegate page", () => {
     await step("nothing is sent before Kenya has seen the change", async () => {
       await kenya.getByRole("button", { name: "Save the new version" }).click();
       await expectAccessible(kenya, "a text that was revised meanwhile");
-      expect(await text.inputValue()).toBe(`${first}\n\n${second} Thanks them.`);
+      await expectValue(() => text.inputValue(), `${first}\n\n${second} Thanks them.`);
       await kenya.getByRole("button", { name: "Continue with my wording" }).click();
       await kenya.getByRole("button", { name: "Save the new version" }).click();
       await kenya.locator("article").getByText("Thanks them.").waitFor();
@@ -143,7 +144,7 @@ describeInBrowser("texts on the delegate page", () => {
       await ghana.getByRole("button", { name: "Propose a change" }).click();
       await ghana.getByRole("button", { name: "Change this paragraph" }).first().click();
       await expectTexts(notice(ghana).locator("ins"), ["large"]);
-      expect(await wording.inputValue()).toContain("and a telephone.");
+      await expectValue(() => wording.inputValue(), expect.stringContaining("and a telephone."));
       await ghana.getByRole("button", { name: "Continue with my wording" }).click();
       await ghana.getByRole("button", { name: "Propose the change" }).click();
       await ghana.getByText("Your change was proposed.", { exact: false }).waitFor();
