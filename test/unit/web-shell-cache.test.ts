@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { Client, type ExecutionResult, gql, subscriptionExchange } from "urql";
-import { createCache, pendingVoters } from "../../clients/web/src/api/cache.js";
+import { createCache } from "../../clients/web/src/api/cache.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
 
 const QUORUM = {
@@ -72,7 +72,7 @@ const turnout = (voted: number) => ({ __typename: "Turnout", voted, eligible: 15
 const tally = (yes: number) => ({ __typename: "Tally", for: yes, against: 0, abstain: 0 });
 
 /** A client with the cache of the web app, test data for queries and a method to receive events. */
-function createTestClient() {
+function createTestClient({ roundTableDelay = 0 } = {}) {
   let feed: ((result: ExecutionResult) => void) | undefined;
   const client = new Client({
     url: "http://127.0.0.1/",
@@ -86,7 +86,7 @@ function createTestClient() {
             else
               setTimeout(
                 () => (sink.next({ data: query?.includes("roundTable(") ? roundTable : ballot }), sink.complete()),
-                0,
+                query?.includes("roundTable(") ? roundTableDelay : 0,
               );
             return { unsubscribe: () => undefined };
           },
@@ -115,11 +115,12 @@ function createTestClient() {
     },
   };
   client.subscription(RoundTableEventsDocument, { roundTableId: "t1", locale: "EN" }).subscribe(() => undefined);
+  const loadRoundTable = () => client.query(ROUND_TABLE, { id: "t1" }, { requestPolicy: "network-only" }).toPromise();
+  const loadBallot = () => client.query(BALLOT, { id: "b1" }, { requestPolicy: "network-only" }).toPromise();
   return {
-    load: async () => {
-      await client.query(ROUND_TABLE, { id: "t1" }).toPromise();
-      await client.query(BALLOT, { id: "b1" }).toPromise();
-    },
+    loadRoundTable,
+    loadBallot,
+    load: () => loadRoundTable().then(loadBallot),
     receive: (event: object) =>
       feed!({ data: { roundTableEvents: { seq: 1, at: "2026-11-27T10:00:00Z", ...event } } } as ExecutionResult),
     roundTable: () => client.readQuery<any>(ROUND_TABLE, { id: "t1" })?.data.roundTable,
@@ -178,17 +179,45 @@ describe("the cache of the web app", () => {
     expect(ballot()).toMatchObject({ turnout: { voted: 3 }, tally: { for: 2 } });
   });
 
-  it("stores the voters of votes whose events were dropped, once", async () => {
+  it("stores the voters of votes whose events were dropped", async () => {
     const { load, receive, ballot } = createTestClient();
     await load();
-    pendingVoters.push(voter("d3", "ABSTAIN"), voter("d4", "AGAINST"));
-    receive(cast(4, 2, voter("d4", "AGAINST")));
+    receive({ ...cast(4, 2, voter("d4", "AGAINST")), voters: [voter("d3", "ABSTAIN"), voter("d4", "AGAINST")] });
     expect(
       ballot()
         .eligibleDelegations.slice(2)
         .map(({ vote }: any) => vote.choice),
     ).toEqual(["ABSTAIN", "AGAINST"]);
-    expect(pendingVoters).toEqual([]);
+  });
+
+  it.each(["first", "repeated"])("keeps votes that arrive before the older response of a %s query", async (query) => {
+    const { load, loadBallot, receive, ballot } = createTestClient();
+    if (query === "repeated") await load();
+    await Promise.resolve(); // urql subscribes in a microtask
+    const loading = loadBallot();
+    receive({ ...cast(4, 4, voter("d4", "FOR")), voters: [voter("d3", "FOR"), voter("d4", "FOR")] });
+    await loading;
+    expect(ballot()).toMatchObject({ turnout: { voted: 4 }, tally: { for: 4 } });
+    expect(ballot().eligibleDelegations.map(({ hasVoted }: any) => hasVoted)).toEqual([true, true, true, true]);
+  });
+
+  it("keeps a change of the round table that arrives before an older response", async () => {
+    const { load, loadRoundTable, receive, roundTable } = createTestClient();
+    await load();
+    const loading = loadRoundTable();
+    receive({ __typename: "QuorumLostEvent", quorum: { ...QUORUM, presentCount: 10, margin: -1, isMet: false } });
+    await loading;
+    expect(roundTable()).toMatchObject({ presentCount: 10, quorum: { isMet: false } });
+  });
+
+  it("prefers the response of a query that was sent after an event, also while an earlier query runs", async () => {
+    const { load, loadRoundTable, loadBallot, receive, ballot } = createTestClient({ roundTableDelay: 20 });
+    await load();
+    const slow = loadRoundTable();
+    receive({ __typename: "BallotAnnulledEvent", ballot: { __typename: "Ballot", id: "b1", state: "ANNULLED" } });
+    await loadBallot();
+    await slow;
+    expect(ballot().state).toBe("OPEN");
   });
 
   it("stores presence, quorum and the presiding officer", async () => {

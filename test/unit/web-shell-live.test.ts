@@ -2,17 +2,13 @@ import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals
 import fc from "fast-check";
 import type { Client as Sockets } from "graphql-ws";
 import type { Client } from "urql";
-import { pendingSeats, pendingVoters } from "../../clients/web/src/api/cache.js";
 import { ServerClock } from "../../clients/web/src/live/clock.js";
 import { type Phase, watchConnection } from "../../clients/web/src/live/connection.js";
 import { EventThrottle } from "../../clients/web/src/live/throttle.js";
 import { LONG_SPREAD, refetchDelay } from "../../clients/web/src/parts/use-round-table-query.js";
 
 beforeEach(() => void jest.useFakeTimers());
-afterEach(() => {
-  jest.useRealTimers();
-  pendingVoters.length = 0;
-});
+afterEach(() => void jest.useRealTimers());
 
 interface Event {
   readonly __typename: string;
@@ -29,15 +25,14 @@ const vote = (seq: number, ballot = "b1", voter: object | null = { seq }): Event
 const other = (seq: number): Event => ({ __typename: "BallotClosedEvent", seq, ballot: { id: "b1" } });
 
 /**
- * Returns an EventThrottle and a list of the events that it delivers, with the time and the voters that were
- * pending.
+ * Returns an EventThrottle and a list of the events that it delivers, with the time and the voters and seats
+ * that it has added.
  */
 function throttled() {
-  const delivered: { at: number; seq: number; voters: number[] }[] = [];
+  const delivered: { at: number; seq: number; voters: number[]; seats: object[] }[] = [];
   const throttle = new EventThrottle((result) => {
-    const { seq } = (result.data as { roundTableEvents: Event }).roundTableEvents;
-    const voters = (pendingVoters.splice(0) as unknown as { seq: number }[]).map((voter) => voter.seq);
-    delivered.push({ at: performance.now(), seq, voters });
+    const { seq, voters = [], seats = [] } = result.data!["roundTableEvents"];
+    delivered.push({ at: performance.now(), seq, voters: voters.map((voter: Event) => voter.seq), seats });
   });
   return { throttle, delivered, add: (event: Event) => throttle.add({ data: { roundTableEvents: event } }) };
 }
@@ -75,12 +70,7 @@ describe("votes that arrive very fast", () => {
     [presence(1), presence(2), presence(3), vote(4), presence(5)].forEach(add);
     jest.advanceTimersByTime(250);
     expect(delivered.map(({ seq }) => seq)).toEqual([1, 4, 5]);
-    expect((pendingSeats.splice(0) as unknown as { id: string }[]).map(({ id }) => id)).toEqual([
-      "s1",
-      "s2",
-      "s3",
-      "s5",
-    ]);
+    expect(delivered.flatMap(({ seats }) => seats)).toEqual(["s1", "s2", "s3", "s5"].map((id) => ({ id })));
   });
 
   it("are delivered before any later event", () => {
@@ -108,7 +98,6 @@ describe("votes that arrive very fast", () => {
     });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        pendingVoters.length = 0;
         const { delivered, add } = throttled();
         const events = steps.map(({ kind, ballot }, seq) =>
           kind === "other" ? other(seq) : vote(seq, ballot, kind === "silent" ? null : { seq }),

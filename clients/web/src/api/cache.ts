@@ -1,5 +1,5 @@
 import { type Cache, cacheExchange, type Data, type Variables } from "@urql/exchange-graphcache";
-import { gql } from "urql";
+import { composeExchanges, type Exchange, gql, mapExchange, type Operation, type OperationResult } from "urql";
 import { KEYLESS, POSSIBLE_TYPES } from "./generated/types.js";
 
 type Event = Data & {
@@ -15,6 +15,9 @@ type Event = Data & {
   readonly agendaItem?: Data & { id: string; state?: string };
   readonly intervention?: Data & { id: string; state: string };
   readonly attendanceCall?: Data & { entries: readonly { isPresent: boolean; delegation: { id: string } }[] };
+  /** The voters and seats of the events that the throttle has dropped before this one (see live/throttle.ts). */
+  readonly voters?: readonly Data[];
+  readonly seats?: readonly Data[];
 };
 
 const TURNOUT = gql`
@@ -110,19 +113,16 @@ const VOTER = gql`
   }
 `;
 
-/**
- * Delegations whose votes came in events that were dropped by the throttle (see live/throttle.ts). They are written with the
- * next event.
- */
-export const pendingVoters: Data[] = [];
-/** Seats from check-ins and check-outs whose events were dropped by the throttle. */
-export const pendingSeats: Data[] = [];
+/** The fields of Query whose results can contain objects that events change. */
+const FIELDS_WITH_LIVE_DATA = ["roundTable", "ballot", "recommendation", "conference", "viewer", "node", "nodes"];
 
 /**
  * Creates the cache of the web app. Graphcache stores the objects in an event by itself. Values that belong to the
  * event, such as the turnout, are copied to the object that they describe here.
  */
-export const createCache = () =>
+export const createCache = (): Exchange => composeExchanges([createGraphcache(), collectEventsDuringQueries()]);
+
+const createGraphcache = () =>
   cacheExchange({
     possibleTypes: POSSIBLE_TYPES,
     keys: {
@@ -146,6 +146,7 @@ export const createCache = () =>
       },
     },
     updates: {
+      Query: Object.fromEntries(FIELDS_WITH_LIVE_DATA.map((field) => [field, repeatEvents])),
       Subscription: {
         roundTableEvents: (result, variables, cache) => {
           const event = result["roundTableEvents"] as Event | null;
@@ -155,10 +156,38 @@ export const createCache = () =>
     },
   });
 
+/** Adds to the response of each query the events that have arrived since the query was sent. */
+function collectEventsDuringQueries(): Exchange {
+  const running = new Map<Operation, OperationResult[]>();
+  return mapExchange({
+    onOperation(operation) {
+      if (operation.kind === "query") running.set(operation, []);
+      if (operation.kind === "teardown")
+        for (const query of running.keys()) if (query.key === operation.key) running.delete(query);
+    },
+    onResult(result) {
+      const { operation, data } = result;
+      if (operation.kind === "subscription" && data) for (const events of running.values()) events.push(result);
+      const events = running.get(operation);
+      running.delete(operation);
+      return data && events?.length ? { ...result, data: { ...data, eventsDuringQuery: events } } : result;
+    },
+  });
+}
+
+/**
+ * Graphcache lets a response overwrite the events that arrived during its request, although the response may be older.
+ * A vote would then disappear from the page for good. So these events are written again, as a part of the response.
+ */
+function repeatEvents(response: Data, _arguments: Variables, cache: Cache): void {
+  for (const { operation, data } of (response["eventsDuringQuery"] ?? []) as unknown as OperationResult[])
+    cache.updateQuery({ query: operation.query, variables: operation.variables }, () => data as Data);
+}
+
 function applyEvent(cache: Cache, event: Event, variables: Variables): void {
   const roundTableId = variables["roundTableId"] as string;
-  for (const voter of pendingVoters.splice(0)) cache.writeFragment(VOTER, voter);
-  for (const seat of pendingSeats.splice(0)) cache.writeFragment(SEAT, seat);
+  for (const voter of event.voters ?? []) cache.writeFragment(VOTER, voter);
+  for (const seat of event.seats ?? []) cache.writeFragment(SEAT, seat);
   if (event.ballot && event.turnout) updateTurnout(cache, event.ballot.id, event);
   if (event.agendaItem?.state === "UNDER_DISCUSSION") updateAgenda(cache, roundTableId, event.agendaItem.id);
   if (event.intervention) updateSpeaker(cache, roundTableId, event.intervention);

@@ -1,7 +1,6 @@
 import type { ExecutionResult, SubscriptionForwarder } from "urql";
 import type { Client } from "graphql-ws";
 import { forwardOver } from "../../../sdk/urql.js";
-import { pendingSeats, pendingVoters } from "../api/cache.js";
 import { leanText } from "./lean-document.js";
 
 /** Minimum time between two updates that are caused by votes, in milliseconds. */
@@ -18,7 +17,7 @@ interface Frequent {
 /**
  * Like `forwardOver`, but throttles votes, check-ins and check-outs to four updates per second. Turnout, tally and
  * quorum are totals, so only the last event of each ballot is delivered. The voters and seats of the dropped
- * events are kept for the cache. All other events are delivered at once, after the votes that came before them, so the
+ * events are added to the next delivered one. All other events are delivered at once, after the votes that came before them, so the
  * order is preserved.
  */
 export function forwardThrottled(sockets: Client): SubscriptionForwarder {
@@ -44,6 +43,8 @@ export function forwardThrottled(sockets: Client): SubscriptionForwarder {
 /** Delays frequent events and drops those that a later one replaces. */
 export class EventThrottle {
   private readonly waiting = new Map<string, ExecutionResult>();
+  private readonly voters: object[] = [];
+  private readonly seats: object[] = [];
   private timer: ReturnType<typeof setTimeout> | undefined;
   private deliveredAt = -Infinity;
 
@@ -59,8 +60,8 @@ export class EventThrottle {
       this.deliver(result);
       return;
     }
-    if (event.eligibleDelegation) pendingVoters.push(event.eligibleDelegation as never);
-    if (event.seat) pendingSeats.push(event.seat as never);
+    if (event.eligibleDelegation) this.voters.push(event.eligibleDelegation);
+    if (event.seat) this.seats.push(event.seat);
     // Deleting first moves the ballot to the end of the map, so ballots are delivered in the order of their last votes.
     const key = event.ballot?.id ?? "presence";
     this.waiting.delete(key);
@@ -77,7 +78,10 @@ export class EventThrottle {
     this.deliveredAt = this.now();
     const results = [...this.waiting.values()];
     this.waiting.clear();
-    for (const result of results) this.deliver(result);
+    for (const result of results) {
+      const event = { ...frequentIn(result), voters: this.voters.splice(0), seats: this.seats.splice(0) };
+      this.deliver({ ...result, data: { ...result.data, roundTableEvents: event } });
+    }
   }
 }
 
