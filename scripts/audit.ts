@@ -1,84 +1,64 @@
-/**
- * `npm run audit -- COMMAND`: verifies audit trails. The verification shares no code with the part that writes them.
- */
+/** `rotunda audit`: verifies audit trails. The verification shares no code with the part that writes them. */
 import { createPrivateKey, createPublicKey, type KeyObject } from "node:crypto";
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
-import pg from "pg";
+import { readConfig } from "../src/config.js";
 import * as audit from "../src/verification/trail/audit.js";
 import { type KeptHead, readKeptHead, readKey } from "../src/verification/trail/heads.js";
 import { type VerificationResult, verifyExport } from "../src/verification/trail/file.js";
 import type { Query } from "../src/verification/trail/rows.js";
 import { linesOf } from "../src/verification/trail/lines.js";
-import { commandLine } from "../src/platform/package-root.js";
-import { CommandRefused, runCommand, UsageError } from "./command.js";
-
-const USAGE = `Usage: ${commandLine("audit", "COMMAND")}
-
-  verify [CONFERENCE]       verifies the audit trail of each conference, and compares it with the events and tables
-  verify --file FILE        verifies an exported audit trail, without a database
-  export [CONFERENCE]       exports the audit trail with its signed heads as JSON lines
-  head [CONFERENCE]         prints the newest signed head, so that you can keep it elsewhere
-
-  CONFERENCE  SERIES/NUMBER such as HNCB/15, or the id of a conference
-  --since HEAD  a head that you have kept: its JWS, NUMBER:HASH, or a file with one of them. The audit trail must still
-                contain it. With NUMBER:HASH, CONFERENCE is required
-  --key FILE    the public key of the heads, as JWK or PEM (default: the key in KEY_DIR, or the one in the audit trail)
-
-Changes nothing. Exit code 0: everything is correct; 1: there are problems, or it could not be verified;
-2: wrong arguments.`;
-
-const OPTIONS = {
-  file: { type: "string" },
-  key: { type: "string" },
-  since: { type: "string", multiple: true },
-  help: { type: "boolean" },
-} as const;
+import { CommandRefused, say, UsageError, withConnection, withDatabaseUrl } from "./command.js";
 
 interface Edition {
   readonly id: string;
   readonly name: string;
 }
 
-await runCommand(async () => {
-  const { values, positionals } = parseArgs({ args: process.argv.slice(2), options: OPTIONS, allowPositionals: true });
-  const [command = "", which, ...rest] = positionals;
-  if (values.help || command === "help") return say(USAGE);
-  if (!["verify", "export", "head"].includes(command) || rest.length > 0 || !isName(which)) throw new UsageError(USAGE);
-  if (command !== "verify" && (values.file ?? values.since)) throw new UsageError(USAGE);
-  const key = values.key === undefined ? serverKey() : requireKey(values.key);
-  if (command === "verify" && values.file !== undefined)
-    return verifyFile(values.file, values.key ? key : null, values.since);
-  await withDatabase(async (query) => {
-    const editions = await editionsOf(query, which);
-    if (editions.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
-    if (command !== "verify" && editions.length > 1) throw new UsageError("Name one conference.\n\n" + USAGE);
-    if (command === "export") return audit.exportTrail(query, editions[0]!.id, key?.export({ format: "jwk" }), write);
-    if (command === "head") return showHead(await audit.newestHead(query, editions[0]!.id));
-    const since = keptHeads(values.since, key);
+interface VerifyOptions {
+  readonly file?: string;
+  readonly key?: string;
+  readonly since?: readonly string[];
+}
+
+export async function verify(which: string | undefined, options: VerifyOptions): Promise<void> {
+  if (options.file !== undefined)
+    return verifyFile(options.file, options.key === undefined ? null : publicKey(options.key), options.since);
+  const key = publicKey(options.key);
+  const since = keptHeads(options.since, key);
+  await withEditions(which, async (query, editions) => {
     if (editions.length > 1 && since.some(({ scope }) => scope === null))
-      throw new UsageError("Name the conference of NUMBER:HASH.\n\n" + USAGE);
+      throw new UsageError("Name the conference of NUMBER:HASH, such as HNCB/15.");
     for (const { id, name } of editions) {
       const mine = since.filter(({ scope }) => editions.length === 1 || scope === null || scope === id);
       show(name, await audit.verifyDatabase(query, id, { key, since: mine }));
     }
     if (which === undefined) await showDeletedConferences(query, editions, since);
   });
-});
-
-function isName(which: string | undefined): boolean {
-  return which === undefined || /^([A-Z][A-Z0-9]{1,11}\/\d{1,6}|[0-9a-fA-F-]{36})$/.test(which);
 }
 
-/** Returns the public key of the server; null if there is no key file. */
-function serverKey(): KeyObject | null {
-  const directory = process.env["KEY_DIR"] ?? join(process.env["DATA_DIR"] ?? ".data", "keys");
-  const path = join(directory, "signing-key.pem");
-  return existsSync(path) ? createPublicKey(createPrivateKey(readFileSync(path))) : null;
+export async function exportTrail(which: string | undefined, options: { key?: string }): Promise<void> {
+  const key = publicKey(options.key)?.export({ format: "jwk" });
+  await withEditions(which, (query, editions) =>
+    audit.exportTrail(query, onlyOne(editions), key, (text) => void process.stdout.write(text)),
+  );
 }
 
-function requireKey(path: string): KeyObject {
+export async function printHead(which: string | undefined): Promise<void> {
+  await withEditions(which, async (query, editions) => showHead(await audit.newestHead(query, onlyOne(editions))));
+}
+
+function onlyOne(editions: readonly Edition[]): string {
+  if (editions.length === 1) return editions[0]!.id;
+  throw new UsageError(`Name one conference: ${editions.map(({ name }) => name).join(", ")}.`);
+}
+
+/** Returns the key in a file; without a file the public key of the server, or null if it has no key file. */
+function publicKey(path: string | undefined): KeyObject | null {
+  if (path === undefined) {
+    const own = join(readConfig(process.env).keyDir, "signing-key.pem");
+    return existsSync(own) ? createPublicKey(createPrivateKey(readFileSync(own))) : null;
+  }
   const key = existsSync(path) ? readKey(readFileSync(path, "utf8")) : null;
   if (!key) throw new CommandRefused(`${path} has no public key (Ed25519, as JWK or PEM).`);
   return key;
@@ -99,27 +79,20 @@ async function verifyFile(path: string, key: KeyObject | null, since: readonly s
   show(path, await verifyExport(linesOf(createReadStream(path)), { key, since: keptHeads(since, key) }));
 }
 
-/** Connects to DATABASE_URL, or to the embedded database, which is started if no server runs. */
-async function withDatabase(work: (query: Query) => Promise<void>): Promise<void> {
-  const url = process.env["DATABASE_URL"];
-  if (url) return withConnection(url, work);
-  const { readConfig } = await import("../src/config.js");
-  const { withInfrastructure } = await import("./command.js");
-  await withInfrastructure(readConfig(process.env), ({ databaseUrl }) => withConnection(databaseUrl, work), {
-    allowOtherKeys: true,
-  });
-}
-
-async function withConnection(connectionString: string, work: (query: Query) => Promise<void>): Promise<void> {
-  const client = new pg.Client({ connectionString, application_name: "rotunda audit" });
-  await client.connect();
-  try {
-    const query: Query = async (sql, parameters) => (await client.query(sql, [...parameters])).rows as unknown[];
-    await audit.begin(query);
-    await work(query);
-  } finally {
-    await client.end();
-  }
+/** Runs `work` in one read-only transaction, with the conference that `which` names, or with all. */
+async function withEditions(
+  which: string | undefined,
+  work: (query: Query, editions: readonly Edition[]) => Promise<void>,
+): Promise<void> {
+  await withDatabaseUrl(readConfig(process.env), (url) =>
+    withConnection(url, async (client) => {
+      const query: Query = async (sql, parameters) => (await client.query(sql, [...parameters])).rows as unknown[];
+      await audit.begin(query);
+      const editions = await editionsOf(query, which);
+      if (editions.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
+      await work(query, editions);
+    }),
+  );
 }
 
 async function editionsOf(query: Query, which: string | undefined): Promise<Edition[]> {
@@ -166,12 +139,4 @@ function show(
   const what = `${entries} entries, ${heads} signed heads, ${closed ? "closed" : "open"}, newest entry ${number}:${hash}`;
   say(count === 0 ? `${name}: the audit trail is intact. ${what}` : `${name}: ${count} problems. ${what}`);
   if (count > 0) process.exitCode = 1;
-}
-
-function write(text: string): void {
-  process.stdout.write(text);
-}
-
-function say(text: string): void {
-  write(`${text}\n`);
 }

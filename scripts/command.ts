@@ -1,5 +1,10 @@
-import "reflect-metadata";
-import type { Config } from "../src/config.js";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { CommanderError } from "commander";
+import type { Client } from "pg";
+import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../src/config.js";
+import { startEmbeddedServer } from "../src/embedded-postgres/embedded-server.js";
+import { runningServerUrl } from "../src/embedded-postgres/running-server.js";
 import { sqlState } from "../src/platform/database/errors.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import type { Reader } from "../src/platform/database/database.js";
@@ -7,8 +12,12 @@ import type { Reader } from "../src/platform/database/database.js";
 /** The command failed for a reason that the user can correct. Only its message is printed. Exit code 1. */
 export class CommandRefused extends Error {}
 
-/** The command line is wrong. Only the message is printed, usually the usage. Exit code 2. */
+/** The arguments do not fit each other. Only the message is printed. Exit code 2. */
 export class UsageError extends Error {}
+
+export function say(text: string): void {
+  process.stdout.write(`${text}\n`);
+}
 
 /** Returns an aligned text table. `columns`: the headings. */
 export function tableOf(columns: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -18,16 +27,15 @@ export function tableOf(columns: readonly string[], rows: readonly (readonly str
   return lines.map((line) => `${line.map(padded).join("  ").trimEnd()}\n`).join("");
 }
 
-/** Runs a command and sets the exit code. Prints errors as a sentence, and with LOG_LEVEL=debug also their stack. */
-export async function runCommand(command: () => Promise<void>): Promise<void> {
-  try {
-    await command();
-  } catch (error) {
-    const isUsage = error instanceof UsageError || /^ERR_PARSE_ARGS/.test(codeOf(error) ?? "");
-    process.stderr.write(`${messageOf(error)}\n`);
-    if (/^(debug|trace)$/.test(process.env["LOG_LEVEL"] ?? "")) console.error(error);
-    process.exitCode = isUsage ? 2 : 1;
+/** Sets the exit code and prints the error as a sentence; with LOG_LEVEL=debug also its stack. */
+export function reportFailure(error: unknown): void {
+  if (error instanceof CommanderError) {
+    process.exitCode = error.exitCode === 0 ? 0 : 2; // it has printed the help or the mistake
+    return;
   }
+  process.stderr.write(`${messageOf(error)}\n`);
+  if (/^(debug|trace)$/.test(process.env["LOG_LEVEL"] ?? "")) console.error(error);
+  process.exitCode = error instanceof UsageError ? 2 : 1;
 }
 
 /**
@@ -52,11 +60,49 @@ export async function withInfrastructure<T>(
   }
 }
 
-/** Returns the value of an option. Throws `UsageError` unless it is a whole number from 1 to `maximum`. */
-export function wholeNumber(option: string, text: string, maximum: number): number {
-  const value = /^\d{1,6}$/.test(text) ? Number(text) : 0;
-  if (value < 1 || value > maximum) throw new UsageError(`--${option} must be a whole number from 1 to ${maximum}.`);
-  return value;
+/** Returns whether the embedded database has been created. */
+export function hasEmbeddedDatabase({ dataDir }: Config): boolean {
+  return existsSync(join(dataDir, DATABASE_DIRECTORY));
+}
+
+/**
+ * Runs `work` with the URL of the database, without migrating it and without keys. Starts the embedded database for this
+ * time if no server runs it, and creates it only with `create`.
+ */
+export async function withDatabaseUrl<T>(
+  config: Config,
+  work: (url: string) => Promise<T>,
+  { create = false } = {},
+): Promise<T> {
+  requireDatabaseServer(config);
+  if (config.databaseUrl) return work(config.databaseUrl);
+  if (!create && !hasEmbeddedDatabase(config))
+    throw new CommandRefused(`There is no database in ${config.dataDir}. Set DATABASE_URL or DATA_DIR.`);
+  const dataDir = join(config.dataDir, DATABASE_DIRECTORY);
+  const running = await runningServerUrl(dataDir);
+  if (running) return work(running);
+  const server = await startEmbeddedServer({ dataDir });
+  try {
+    return await work(server.url);
+  } finally {
+    await server.stop();
+  }
+}
+
+/** Runs `work` with one connection to a database. */
+export async function withConnection<T>(url: string, work: (client: Client) => Promise<T>): Promise<T> {
+  const { SteadyClient } = await import("../src/platform/database/steady-client.js");
+  const client = new SteadyClient({
+    connectionString: url,
+    application_name: "rotunda command",
+    connectionTimeoutMillis: 10_000,
+  });
+  await client.connect();
+  try {
+    return await work(client);
+  } finally {
+    await client.end();
+  }
 }
 
 /** Returns the id of the conference with a name such as HNCB/15. Throws `CommandRefused` if there is none. */
@@ -73,17 +119,13 @@ export async function conferenceNamed(reader: Reader, name: string): Promise<str
   );
 }
 
-function messageOf(error: unknown): string {
-  const code = codeOf(error);
+export function messageOf(error: unknown): string {
+  const code = sqlState(error);
   if (/^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH)$/.test(code ?? "")) {
     return `The database cannot be reached (${code}). Check DATABASE_URL and that the database server is running.`;
   }
-  if (sqlState(error) === "55P03")
-    return "Another command has locked the same rows. Wait until it has ended and try again.";
+  if (/^(28...|3D000)$/.test(code ?? ""))
+    return `The database refused the connection: ${(error as Error).message}. Check the name, the user and the password in DATABASE_URL.`;
+  if (code === "55P03") return "Another command has locked the same rows. Wait until it has ended and try again.";
   return error instanceof Error && error.message !== "" ? error.message : `The command failed: ${String(error)}.`;
-}
-
-function codeOf(error: unknown): string | undefined {
-  const code = (error as { code?: unknown } | null)?.code;
-  return typeof code === "string" ? code : undefined;
 }

@@ -1,7 +1,5 @@
-/** `npm run import -- FILE`: loads a conference file (docs/conference-file.md) and prints the access code of the secretariat. */
+/** `rotunda import`: loads a conference file (docs/conference-file.md) and prints the access code of the secretariat. */
 import { readFile, stat } from "node:fs/promises";
-import { resolve } from "node:path";
-import { parseArgs } from "node:util";
 import { readConfig } from "../src/config.js";
 import {
   type ConferenceFile,
@@ -13,23 +11,12 @@ import type { ConferenceLoader, LoadedConference } from "../src/domain/conferenc
 import { pointerTo } from "../src/domain/conference-import/problem.rules.js";
 import { DataRejected } from "../src/platform/database/batch-insert.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
-import { commandLine } from "../src/platform/package-root.js";
-import { CommandRefused, runCommand, UsageError, withInfrastructure } from "./command.js";
-
-const USAGE = `Usage: ${commandLine("import", "FILE [--dry-run]")}
-
-  FILE       a conference file (docs/conference-file.md)
-  --dry-run  tries the import and changes nothing
-
-Prints the access code of the secretariat, which issues all others. It is valid until 14 days after the conference, but at
-least for 14 days.`;
+import { CommandRefused, withInfrastructure } from "./command.js";
 
 /** The reader accepts up to 16 million UTF-16 code units, which are at most three bytes each. */
 const MAX_BYTES = 48_000_000;
 
-await runCommand(async () => {
-  const { path, dryRun, help } = readArguments(process.argv.slice(2));
-  if (help) return void process.stdout.write(`${USAGE}\n`);
+export async function importFile(path: string, { dryRun }: { dryRun?: true }): Promise<void> {
   const config = readConfig(process.env);
   const file = await readValid(path);
   const edition = `${file.series.code} ${file.conference.number}, ${file.conference.title}`;
@@ -48,7 +35,7 @@ await runCommand(async () => {
   );
   for (const { code } of loaded.access) process.stdout.write(`${code}\n`);
   process.stderr.write(summaryOf(edition, file, loaded));
-});
+}
 
 /** Runs `work` with a loader. Data that only the database rejects is reported like all other problems of the file. */
 async function withLoader<T>(
@@ -63,16 +50,6 @@ async function withLoader<T>(
     if (!(error instanceof DataRejected)) throw error;
     return refuseFile(path, [{ pointer: pointerTo(error.path), message: error.message }]);
   }
-}
-
-function readArguments(args: string[]): { path: string; dryRun: boolean; help: boolean } {
-  const options = { "dry-run": { type: "boolean" }, help: { type: "boolean" } } as const;
-  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
-  const help = values.help ?? false;
-  const [path, ...rest] = positionals;
-  if (!help && (path === undefined || rest.length > 0)) throw new UsageError(USAGE);
-  // npm runs scripts in the directory of package.json. INIT_CWD is the directory where npm was called.
-  return { path: resolve(process.env["INIT_CWD"] ?? ".", path ?? ""), dryRun: values["dry-run"] ?? false, help };
 }
 
 async function readValid(path: string): Promise<ConferenceFile> {

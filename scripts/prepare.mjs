@@ -1,5 +1,5 @@
 /**
- * Runs before `npm start`, `npm test` and other commands. Installs packages and PostgreSQL, compiles TypeScript, and builds
+ * Runs before the commands of `rotunda`, the tests and the benchmarks. Installs packages and PostgreSQL, compiles TypeScript, and builds
  * the playground and the web app, but only what is outdated. If nothing is, it takes about 100 ms, prints nothing and writes
  * nothing, so it also works in a folder that the user cannot write. Outputs contain a hash of their sources. File times
  * do not matter, because copies of the folder change them. It must work in a fresh clone without node_modules, so it uses
@@ -32,8 +32,8 @@ const BUILDS = [
   { title: "the playground", folder: "clients/playground", sources: ["clients/playground", "schema/operations"] },
   { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk"] },
 ];
-/** These commands run what is built, so they do not need the devDependencies. */
-const NEED_NO_TOOLS = ["prestart", "preadmin", "pretoken", "preimport", "prerecount", "preaudit"];
+/** The command of `rotunda` that runs next, if any. Commands run what is built, so they need no devDependencies. */
+const [, , command] = process.argv;
 const LOCK = at("dist/.prepare.lock");
 const INSTALLED = at("node_modules/.rotunda-lock-hash");
 /** Everything is built again if packages, the compiler's options or this program change. */
@@ -45,6 +45,10 @@ const isPackage = !existsSync(at("package-lock.json"));
 let outdated = [];
 try {
   outdated = findOutdated();
+  if (outdated.length > 0 && command !== undefined && process.env.NODE_ENV === "production") {
+    say(`nothing is built in production, but this is outdated or missing: ${outdated.join(", ")}. Run: npm run build`);
+    process.exit(1);
+  }
   if (outdated.length > 0) await withLock(prepare);
 } catch (error) {
   console.error(`prepare: ${explainFailure(error, { root, outdated })}`);
@@ -55,15 +59,15 @@ try {
 function findOutdated() {
   const isCompiled = outdatedSources().length === 0 && orphans().length === 0;
   const parts = [...(isCompiled ? [] : ["the server"]), ...BUILDS.filter(isOutdated).map(({ title }) => title)];
-  const needsTools = parts.length > 0 || !NEED_NO_TOOLS.includes(process.env.npm_lifecycle_event);
-  if (needsPostgres(root)) parts.unshift("PostgreSQL");
+  const needsTools = parts.length > 0 || command === undefined;
+  if (needsPostgres(root, command)) parts.unshift("PostgreSQL");
   return isInstalled(needsTools) ? parts : ["the packages", ...parts];
 }
 
 /** Checks everything again, because another run may have done it in the meantime. */
 async function prepare() {
   if (findOutdated().includes("the packages")) install();
-  if (needsPostgres(root)) providePostgres(root, { say, run });
+  if (needsPostgres(root, command)) providePostgres(root, { say, run });
   removeOrphans();
   await compile();
   for (const build of BUILDS.filter(isOutdated)) {
@@ -106,10 +110,10 @@ function hashOfInstallation() {
 }
 
 /** Runs a program. Throws with everything that it has written to stderr if it fails. */
-function run(command, ...args) {
+function run(program, ...args) {
   const options = { cwd: root, stdio: ["inherit", "inherit", "pipe"], encoding: "utf8", maxBuffer: Infinity };
-  const { status, error, stderr } = spawnSync(command, args, options);
-  if (status !== 0) throw error ?? new ProgramFailed(`${stderr.trim()}\n${[command, ...args].join(" ")} failed`);
+  const { status, error, stderr } = spawnSync(program, args, options);
+  if (status !== 0) throw error ?? new ProgramFailed(`${stderr.trim()}\n${[program, ...args].join(" ")} failed`);
   process.stderr.write(stderr);
 }
 

@@ -1,20 +1,9 @@
-/** `npm run recount -- CONFERENCE`: counts all ballots again from their rows. */
-import { parseArgs } from "node:util";
+/** `rotunda recount`: counts all ballots again from their rows. */
 import type { EntityManager } from "typeorm";
 import { readConfig } from "../src/config.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
-import { isUuid } from "../src/platform/kernel/ids.js";
-import type { BallotRecount, Recount } from "../src/verification/recount/recount.js";
-import { commandLine } from "../src/platform/package-root.js";
-import { CommandRefused, runCommand, tableOf, UsageError, withInfrastructure } from "./command.js";
-
-const USAGE = `Usage: ${commandLine("recount", "[CONFERENCE]")}
-
-  CONFERENCE  SERIES/NUMBER such as HNCB/15, or the id of a conference; default: all conferences
-
-Counts every closed ballot again from its rows and compares the result with the stored decision: tally, eligible
-delegations, times, presence, quorum, outcome, threshold, text and proof. Changes nothing.
-Exit code 0: all decisions match; 1: there are differences.`;
+import { type BallotRecount, type Recount, recountConference } from "../src/verification/recount/recount.js";
+import { CommandRefused, say, tableOf, withInfrastructure } from "./command.js";
 
 interface Edition {
   readonly id: string;
@@ -22,15 +11,8 @@ interface Edition {
   readonly title: string;
 }
 
-await runCommand(async () => {
-  const options = { help: { type: "boolean" } } as const;
-  const { values, positionals } = parseArgs({ args: process.argv.slice(2), options, allowPositionals: true });
-  const [which, ...rest] = positionals;
-  if (values.help || which === "help") return say(USAGE);
-  if (rest.length > 0 || (which !== undefined && !/^[A-Z][A-Z0-9]{1,11}\/\d{1,6}$/.test(which) && !isUuid(which)))
-    throw new UsageError(USAGE);
+export async function recount(which: string | undefined): Promise<void> {
   const count = async ({ database }: Infrastructure): Promise<{ edition: Edition; recount: Recount }[]> => {
-    const { recountConference } = await import("../src/verification/recount/recount.js");
     return database.read(async (tx) => {
       const editions = await editionsOf(tx, which);
       const query = (sql: string, parameters: readonly unknown[]): Promise<unknown[]> => tx.query(sql, [...parameters]);
@@ -43,7 +25,7 @@ await runCommand(async () => {
   if (counted.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
   for (const { edition, recount } of counted) show(edition, recount);
   conclude(counted.map(({ recount }) => recount));
-});
+}
 
 async function editionsOf(tx: EntityManager, which: string | undefined): Promise<Edition[]> {
   return tx.query(
@@ -84,8 +66,4 @@ function conclude(recounts: readonly Recount[]): void {
   if (wrong === 0) return say(`Recounted ${counted} of ${where}: every decision matches its rows.`);
   say(`Recounted ${counted} of ${where}: ${wrong} ${wrong === 1 ? "does" : "do"} not match the rows.`);
   process.exitCode = 1;
-}
-
-function say(text: string): void {
-  process.stdout.write(`${text}\n`);
 }

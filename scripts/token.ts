@@ -1,61 +1,25 @@
-/** `npm run token -- COMMAND`: creates, lists and revokes API tokens. */
-import { parseArgs } from "node:util";
-import {
-  CommandRefused,
-  conferenceNamed,
-  runCommand,
-  tableOf,
-  UsageError,
-  wholeNumber,
-  withInfrastructure,
-} from "./command.js";
+/** `rotunda token`: creates, lists and revokes API tokens. */
 import { readConfig } from "../src/config.js";
 import { ApiTokenScope } from "../src/domain/identity/api-token.enums.js";
-import { isUuid } from "../src/platform/kernel/ids.js";
 import { normalizeText, textProblem } from "../src/platform/kernel/text.js";
-import { commandLine } from "../src/platform/package-root.js";
+import { CommandRefused, conferenceNamed, tableOf, UsageError, withInfrastructure } from "./command.js";
 
-const SCOPES = Object.values(ApiTokenScope);
 const DAY = 86_400_000;
 
-const USAGE = `Usage: ${commandLine("token", "COMMAND")}
+interface TokenOptions {
+  readonly name: string;
+  readonly conference: string;
+  readonly scope?: readonly string[];
+  readonly days: number;
+}
 
-  create --name NAME             prints a new API token for a program. It is shown only once
-         --conference SERIES/NR  the conference that it opens, or "all" for all, also future ones
-         [--scope SCOPE]...      what it may change: ${SCOPES.join(", ")}.
-                                 Without a scope it can only read
-         [--days N]              how long it is valid: 1 to 366 days, by default 14
-  list                           lists all API tokens
-  revoke ID                      revokes an API token and ends its subscriptions`;
-
-const OPTIONS = {
-  name: { type: "string" },
-  conference: { type: "string" },
-  scope: { type: "string", multiple: true },
-  days: { type: "string" },
-  help: { type: "boolean" },
-} as const;
-
-await runCommand(async () => {
-  const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
-  const [command, ...rest] = positionals;
-  const hasOptions = Object.keys(values).length > 0;
-  if (values.help || command === "help") process.stdout.write(`${USAGE}\n`);
-  else if (command === "create" && rest.length === 0) await create(values);
-  else if (command === "list" && rest.length === 0 && !hasOptions) await list();
-  else if (command === "revoke" && rest.length === 1 && !hasOptions) await revoke(rest[0]!);
-  else throw new UsageError(USAGE);
-});
-
-async function create(options: { name?: string; conference?: string; scope?: string[]; days?: string }): Promise<void> {
-  const { conference, scope = [], days = "14" } = options;
-  if (!options.name || !conference) throw new UsageError(`create needs --name and --conference.\n\n${USAGE}`);
+export async function createToken(options: TokenOptions): Promise<void> {
+  const { conference, scope = [], days } = options;
   const name = normalizeText(options.name);
   const problem = textProblem(name, 100);
   if (problem) throw new UsageError(`--name: ${problem}`);
-  const scopes = SCOPES.filter((one) => scope.includes(one));
-  if (scopes.length < new Set(scope).size) throw new UsageError(`--scope must be one of ${SCOPES.join(", ")}.`);
-  const expiresAt = new Date(Date.now() + wholeNumber("days", days, 366) * DAY);
+  const scopes = Object.values(ApiTokenScope).filter((one) => scope.includes(one));
+  const expiresAt = new Date(Date.now() + days * DAY);
   const { token, apiToken } = await withInfrastructure(readConfig(process.env), async ({ transactions, apiTokens }) => {
     const conferenceId = conference === "all" ? null : await conferenceNamed(transactions, conference);
     return transactions.run(null, (tx) => apiTokens.create(tx, { name, scopes, expiresAt, conferenceId }));
@@ -66,7 +30,7 @@ async function create(options: { name?: string; conference?: string; scope?: str
   );
 }
 
-async function list(): Promise<void> {
+export async function listTokens(): Promise<void> {
   const rows: Record<string, string>[] = await withInfrastructure(readConfig(process.env), ({ database }) =>
     database.read((tx) =>
       tx.query(`
@@ -88,8 +52,7 @@ async function list(): Promise<void> {
   );
 }
 
-async function revoke(id: string): Promise<void> {
-  if (!isUuid(id)) throw new UsageError(`revoke needs an id from \`${commandLine("token", "list")}\`.`);
+export async function revokeToken(id: string): Promise<void> {
   const name = await withInfrastructure(readConfig(process.env), ({ transactions, apiTokens }) =>
     transactions.run(null, async (tx) => {
       const [found]: { name: string }[] = await tx.query("SELECT name FROM api_token WHERE id = $1", [id]);

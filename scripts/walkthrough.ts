@@ -1,12 +1,10 @@
 /**
- * `npm run walkthrough`: plays a debate with several votes on a running server and prints what each person sees. It
+ * `rotunda walkthrough`: plays a debate with several votes on a running server and prints what each person sees. It
  * uses only the public API: HTTP requests with fetch, live events with graphql-ws, and the documents in
  * schema/operations/.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseArgs } from "node:util";
-import { commandLine } from "../src/platform/package-root.js";
 import { type Feed, Person, requireServer, requireSuccess, WalkthroughError } from "./walkthrough-people.js";
 import { amendAndForward, type Delegate } from "./walkthrough-amendment-and-consensus.js";
 import {
@@ -18,11 +16,6 @@ import {
   type RoundTable,
   say,
 } from "./walkthrough-output.js";
-
-const USAGE = `Usage: ${commandLine("walkthrough", "[--url http://127.0.0.1:4000/graphql] [--pace 120]")}
-
-  --url   address of the server (default: ROTUNDA_URL, or http://127.0.0.1:4000/graphql)
-  --pace  pause between two votes in milliseconds, so that you can follow`;
 
 // schema/operations/ has no document for this query.
 const AGENDA =
@@ -293,20 +286,11 @@ function addressOf(given: string): string {
   return url.href;
 }
 
-try {
-  const options = {
-    url: { type: "string" },
-    pace: { type: "string", default: "120" },
-    help: { type: "boolean" },
-  } as const;
-  const { values } = parseArgs({ options });
-  const url = values.url ?? (process.env["ROTUNDA_URL"] || "http://127.0.0.1:4000/graphql");
-  if (values.help) console.log(USAGE);
-  else await walk(addressOf(url), Number(values.pace) || 0);
-} catch (error) {
-  const isUsage = /^ERR_PARSE_ARGS/.test((error as { code?: string }).code ?? "");
-  console.error(
-    isUsage ? USAGE : error instanceof WalkthroughError ? error.message : `The walkthrough failed: ${String(error)}`,
-  );
-  process.exit(isUsage ? 2 : 1);
+export async function walkthrough({ url, pace }: { url: string; pace: number }): Promise<void> {
+  try {
+    await walk(addressOf(url), pace);
+  } catch (error) {
+    console.error(error instanceof WalkthroughError ? error.message : `The walkthrough failed: ${String(error)}`);
+    process.exit(1); // open WebSockets would keep the process running
+  }
 }

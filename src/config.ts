@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
@@ -21,20 +22,25 @@ const Environment = z.object({
   DATABASE_URL: z
     .url({ protocol: /^postgres(ql)?$/, error: "must be a URL such as postgres://user:password@host:5432/database" })
     .optional(),
+  DATABASE_URL_FILE: z.string().optional(),
   DATABASE_POOL: wholeNumber("a number of connections from 2 to 200", 2, 200).default(20),
   TRANSPORT: z.enum(["auto", "process", "postgres", "redis"]).default("auto"),
   REDIS_URL: z.url({ protocol: /^rediss?$/, error: "must be a URL such as redis://host:6379" }).optional(),
+  REDIS_URL_FILE: z.string().optional(),
   EVENT_RETENTION_DAYS: wholeNumber("a number of days from 1 to 36500", 1, 36_500).default(90),
   METRICS: flag.optional(),
   METRICS_TOKEN: z.string().min(16, "must have at least 16 characters").optional(),
+  METRICS_TOKEN_FILE: z.string().optional(),
   DATA_DIR: z.string().min(1).default(".data"),
   KEY_DIR: z.string().min(1).optional(),
+  BALLOT_KEY_DIR: z.string().min(1).optional(),
   DEMO: z.enum(["auto", "on", "off"]).default("auto"),
   TRUST_PROXY: flag.default("off"),
   ALLOWED_ORIGINS: z.string().default(""),
   OIDC_ISSUER: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   OIDC_CLIENT_ID: z.string().optional(),
   OIDC_CLIENT_SECRET: z.string().optional(),
+  OIDC_CLIENT_SECRET_FILE: z.string().optional(),
   OIDC_REDIRECT_URI: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   OIDC_NAME: z.string().max(60, "must have at most 60 characters").optional(),
   INTROSPECTION: flag.optional(),
@@ -54,6 +60,15 @@ const Environment = z.object({
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
   LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).default("warn"),
 });
+
+type Variables = z.infer<typeof Environment>;
+
+export const VARIABLE_NAMES = Object.keys(Environment.shape);
+/** Each of these can also be read from the file that NAME_FILE names. */
+export const SECRET_NAMES = ["DATABASE_URL", "REDIS_URL", "METRICS_TOKEN", "OIDC_CLIENT_SECRET"] as const;
+
+/** The folder of the embedded database in DATA_DIR. */
+export const DATABASE_DIRECTORY = "postgres";
 
 export interface Config {
   readonly production: boolean;
@@ -77,6 +92,8 @@ export interface Config {
   readonly metricsToken: string | null;
   readonly dataDir: string;
   readonly keyDir: string;
+  /** Where the keys of open secret ballots are written. */
+  readonly ballotKeyDir: string;
   readonly demo: "auto" | "on" | "off";
   /** Use the last entry of X-Forwarded-For as the client's address. */
   readonly trustProxy: boolean;
@@ -110,26 +127,90 @@ export function isLoopback(host: string): boolean {
 
 /** Reads and checks all environment variables. Throws `ConfigError` with one line for each problem. */
 export function readConfig(environment: NodeJS.ProcessEnv): Config {
+  const { config, problems } = checkConfig(environment);
+  if (problems.length === 0) return config;
+  const lines = problems.map(({ variable, message }) => `  ${variable}: ${message}`);
+  throw new ConfigError(
+    `The configuration is not valid:\n${lines.join("\n")}\nAll variables are explained in .env.example.`,
+  );
+}
+
+/** Throws `ConfigError` if the embedded database would be used in production. Some commands need no database at all. */
+export function requireDatabaseServer({ production, databaseUrl }: Config): void {
+  if (production && databaseUrl === null)
+    throw new ConfigError(
+      "DATABASE_URL is not set. Production needs a PostgreSQL server; the embedded database is only for the demo.",
+    );
+}
+
+export interface ConfigProblem {
+  readonly variable: string;
+  readonly message: string;
+}
+
+/** Returns all problems of the variables, and the configuration with defaults in place of invalid values. */
+export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; problems: ConfigProblem[] } {
   const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ""));
-  const parsed = Environment.safeParse(given);
-  if (!parsed.success) {
-    const lines = parsed.error.issues.map((issue) => `  ${issue.path.join(".")}: ${issue.message}`);
-    throw new ConfigError(
-      `The configuration is not valid:\n${lines.join("\n")}\nAll variables are explained in .env.example.`,
-    );
+  const problems = readSecretFiles(given);
+  for (const { path, message } of Environment.safeParse(given).error?.issues ?? []) {
+    const variable = String(path[0]);
+    problems.push({ variable, message });
+    delete given[variable];
   }
-  const env = parsed.data;
+  const env = Environment.parse(given);
+  const isReported = (name: string): boolean => problems.some(({ variable }) => variable.startsWith(name));
+  problems.push(...conflictsIn(env).filter(({ variable }) => !isReported(variable)));
+  return { config: configOf(env), problems };
+}
+
+/** Adds the contents of the files to `given`. The problems never quote a file, because it contains a secret. */
+function readSecretFiles(given: NodeJS.ProcessEnv): ConfigProblem[] {
+  return SECRET_NAMES.flatMap((name) => {
+    const variable = `${name}_FILE`;
+    const path = given[variable];
+    if (path === undefined) return [];
+    if (given[name] !== undefined) return [{ variable, message: `cannot be set together with ${name}` }];
+    try {
+      const secret = readFileSync(path, "utf8").trim();
+      if (secret === "") return [{ variable, message: "names an empty file" }];
+      given[name] = secret;
+      return [];
+    } catch (error) {
+      // Not even the path is shown: it may be the secret itself, set in the wrong variable.
+      const { code } = error as NodeJS.ErrnoException;
+      const reason = code === "ENOENT" ? "does not exist" : `this user cannot read (${code})`;
+      return [{ variable, message: `names a file that ${reason}` }];
+    }
+  });
+}
+
+const SINGLE_SIGN_ON = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_REDIRECT_URI"] as const;
+
+/** Returns the problems of variables that are valid alone, but do not fit the others. */
+function conflictsIn(env: Variables): ConfigProblem[] {
   const production = env.NODE_ENV === "production";
-  if (env.DEMO === "on" && (production || !isLoopback(env.HOST))) {
-    throw new ConfigError(
-      "DEMO=on is not allowed in production, or if other machines can reach the server: the access codes are public. Unset DEMO, NODE_ENV=production or HOST.",
-    );
-  }
+  const problems: ConfigProblem[] = [];
+  const report = (variable: string, message: string): void => void problems.push({ variable, message });
+  if (env.DEMO === "on" && (production || !isLoopback(env.HOST)))
+    report("DEMO", "must not be on in production, or if other machines can reach the server: its codes are public");
   if (env.TRANSPORT === "redis" && !env.REDIS_URL)
-    throw new ConfigError("TRANSPORT=redis needs REDIS_URL, for example redis://host:6379.");
+    report("REDIS_URL", "is needed for TRANSPORT=redis, for example redis://host:6379");
   if (env.METRICS === "on" && production && !env.METRICS_TOKEN)
-    throw new ConfigError("METRICS=on in production needs METRICS_TOKEN, the bearer token that Prometheus sends.");
+    report("METRICS_TOKEN", "is needed for METRICS=on in production; Prometheus sends it as the bearer token");
+  if (SINGLE_SIGN_ON.some((name) => env[name]))
+    for (const name of SINGLE_SIGN_ON) if (!env[name]) report(name, "is needed for single sign-on");
+  if (env.OIDC_ISSUER?.includes("/.well-known/"))
+    report("OIDC_ISSUER", "must be the issuer itself, without /.well-known/openid-configuration");
+  const redirect = env.OIDC_REDIRECT_URI && new URL(env.OIDC_REDIRECT_URI);
+  if (redirect && env.WEB === "on" && redirect.pathname !== "/")
+    report("OIDC_REDIRECT_URI", `must be the address of the web app without a path: ${redirect.origin}/`);
+  return problems;
+}
+
+function configOf(env: Variables): Config {
+  const production = env.NODE_ENV === "production";
   const dataDir = resolve(env.DATA_DIR);
+  const keyDir = env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys");
   return Object.freeze({
     production,
     isDurable: env.NODE_ENV !== "test",
@@ -143,7 +224,8 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
     metrics: env.METRICS ? env.METRICS === "on" : !production || env.METRICS_TOKEN !== undefined,
     metricsToken: env.METRICS_TOKEN ?? null,
     dataDir,
-    keyDir: env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys"),
+    keyDir,
+    ballotKeyDir: env.BALLOT_KEY_DIR ? resolve(env.BALLOT_KEY_DIR) : resolve(keyDir, "ballots"),
     demo: env.DEMO,
     trustProxy: env.TRUST_PROXY === "on",
     allowedOrigins: env.ALLOWED_ORIGINS.split(",")
@@ -169,28 +251,20 @@ function isSecureUrl(text: string): boolean {
   return (protocol === "https:" || isLocal) && !username && !password;
 }
 
-function providerSettings(env: z.infer<typeof Environment>): ProviderSettings | null {
-  const required = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_REDIRECT_URI"] as const;
-  const missing = required.filter((name) => !env[name]);
-  if (missing.length === required.length) return null;
-  if (missing.length > 0) throw new ConfigError(`Single sign-on also needs ${missing.join(", ")}.`);
+function providerSettings(env: Variables): ProviderSettings | null {
+  if (!SINGLE_SIGN_ON.every((name) => env[name])) return null;
   const issuer = new URL(env.OIDC_ISSUER!);
-  const redirect = new URL(env.OIDC_REDIRECT_URI!);
-  if (issuer.pathname.includes("/.well-known/"))
-    throw new ConfigError("OIDC_ISSUER must be the issuer itself, without /.well-known/openid-configuration.");
-  if (env.WEB === "on" && redirect.pathname !== "/")
-    throw new ConfigError(`OIDC_REDIRECT_URI must be the address of the web app without a path: ${redirect.origin}/`);
   return {
     issuer: issuer.href,
     clientId: env.OIDC_CLIENT_ID!,
     clientSecret: env.OIDC_CLIENT_SECRET!,
-    redirectUri: redirect.href,
+    redirectUri: new URL(env.OIDC_REDIRECT_URI!).href,
     name: env.OIDC_NAME ?? issuer.hostname,
   };
 }
 
 /** Several nodes can share a PostgreSQL server, but not the embedded database. */
-function defaultTransport(env: z.infer<typeof Environment>): Config["transport"] {
+function defaultTransport(env: Variables): Config["transport"] {
   if (env.REDIS_URL) return "redis";
   return env.DATABASE_URL ? "postgres" : "process";
 }

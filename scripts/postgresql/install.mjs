@@ -13,13 +13,16 @@ const MAJOR = 18;
 const CONDA_TOOLS = ["micromamba", "mamba", "conda"];
 const searchPath = () => (process.env.PATH ?? "").split(delimiter).filter(Boolean);
 
-/** These commands use only the database of DATABASE_URL, if it is set. Tests and dry runs always need an embedded server. */
-const USE_DATABASE_URL = ["prestart", "preadmin", "prerecount", "preaudit"];
+/** The commands of `rotunda` that start the embedded server if there is no DATABASE_URL. */
+const WITH_DATABASE = ["start", "import", "admin", "token", "backup", "restore", "recount", "audit"];
 
-/** On Windows there is no embedded server. */
-export function needsPostgres(root) {
-  if (process.platform === "win32") return false;
-  if (process.env.DATABASE_URL && USE_DATABASE_URL.includes(process.env.npm_lifecycle_event)) return false;
+/** `command`: the command of `rotunda` that runs next; undefined for tests. On Windows there is no embedded server. */
+export function needsPostgres(root, command) {
+  const { NODE_ENV, DATABASE_URL, DATABASE_URL_FILE } = process.env;
+  if (process.platform === "win32" || NODE_ENV === "production") return false;
+  if (command !== undefined && !WITH_DATABASE.includes(command)) return false;
+  // The dry run of an import uses an embedded server until the other database has its tables.
+  if ((DATABASE_URL || DATABASE_URL_FILE) && ![undefined, "import"].includes(command)) return false;
   return !existsSync(join(root, "dist/postgresql/bin/postgres"));
 }
 

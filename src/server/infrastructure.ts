@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { DataSource } from "typeorm";
 import { dataSourceOptions } from "../../ormconfig.js";
-import type { Config } from "../config.js";
+import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
 import { SignInService } from "../domain/identity/sign-in.service.js";
 import { Destinations } from "../domain/webhooks/destinations.js";
@@ -56,12 +56,11 @@ export interface InfrastructureOptions {
   readonly allowOtherKeys?: boolean;
 }
 
-export const DATABASE_DIRECTORY = "postgres";
-
 /** Opens everything. If a step fails, stops the embedded server and throws the error. */
 export async function openInfrastructure(config: Config, options: InfrastructureOptions): Promise<Infrastructure> {
   const keys = loadKeys(config.keyDir, !config.production);
-  const keyStore = openKeyStore(config.keyDir, !config.production);
+  const keyStore = openKeyStore(config.keyDir, !config.production, config.ballotKeyDir);
+  requireDatabaseServer(config);
   const directory = join(config.dataDir, DATABASE_DIRECTORY);
   const joined = options.join && !config.databaseUrl ? await runningServerUrl(directory) : null;
   const embedded =

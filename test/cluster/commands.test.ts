@@ -28,7 +28,7 @@ interface Outcome {
 }
 
 /** Runs a compiled command in a child process with its own environment. */
-async function run(script: "import" | "admin", args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Outcome> {
+async function run(script: string, args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Outcome> {
   const env = {
     PATH: process.env["PATH"],
     NODE_ENV: "test",
@@ -37,7 +37,7 @@ async function run(script: "import" | "admin", args: string[], environment: Node
     KEY_DIR: KEYS,
     ...environment,
   };
-  const child = spawn(process.execPath, [join(packageRoot(), `dist/scripts/${script}.js`), ...args], {
+  const child = spawn(process.execPath, [join(packageRoot(), "dist/scripts/cli.js"), script, ...args], {
     env,
     cwd: scratch,
   });
@@ -211,6 +211,22 @@ describe("npm run import", () => {
   });
 });
 
+describe("the program rotunda", () => {
+  it("lists its commands, and suggests one for a mistyped name", async () => {
+    const [help, mistyped] = await Promise.all([run("--help", []), run("bakup", [])]);
+    for (const command of ["start", "import", "admin", "doctor", "backup", "restore", "recount", "audit"])
+      expect(help.out).toMatch(new RegExp(`^  ${command} +\\w+ \\w+`, "m"));
+    expect(mistyped).toMatchObject({ code: 2, out: "", err: expect.stringContaining("Did you mean backup?") });
+  });
+
+  it("does not use the embedded database in production", async () => {
+    const environment = { NODE_ENV: "production", DATABASE_URL: "" };
+    for (const outcome of await Promise.all([run("start", [], environment), run("backup", ["-"], environment)]))
+      expect(outcome).toMatchObject({ code: 1, err: expect.stringContaining("Production needs a PostgreSQL server") });
+    expect(existsSync(join(scratch, "postgres"))).toBe(false);
+  });
+});
+
 describe("npm run admin", () => {
   const participation = async (name: string): Promise<{ id: string; account: string }> =>
     (
@@ -270,7 +286,10 @@ describe("npm run admin", () => {
     const names = ["", " ", "\u202eevil"];
     const outcomes = await Promise.all(names.map((name) => run("admin", ["create-admin", "--name", name])));
     for (const outcome of outcomes) expect(outcome).toMatchObject({ code: 1, out: "" });
-    expect(await run("admin", ["create-admin"])).toMatchObject({ code: 2, err: "--name is missing.\n" });
+    expect(await run("admin", ["create-admin"])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("'--name <name>' not specified"),
+    });
   });
 
   it("issues an additional code in an emergency, which the audit trail and the person's next sign-in show", async () => {

@@ -57,9 +57,9 @@ const OTHER_DATABASE = { DATABASE_URL: "postgres://elsewhere" };
 
 /** Runs `prepare` as `npm start` does. Returns the exit code and everything that it prints. */
 function prepare(project: string, uid?: number, env: object = OTHER_DATABASE): { code: number | null; output: string } {
-  const run = spawnSync(process.execPath, [join(project, "scripts/prepare.mjs")], {
+  const run = spawnSync(process.execPath, [join(project, "scripts/prepare.mjs"), "start"], {
     encoding: "utf8",
-    env: { PATH: process.env["PATH"], ...env, npm_lifecycle_event: "prestart" },
+    env: { PATH: process.env["PATH"], ...env },
     ...(uid === undefined ? {} : { uid, gid: uid }),
   });
   return { code: run.status, output: run.stdout + run.stderr };
@@ -219,6 +219,22 @@ describe("a folder that the user cannot write", () => {
     expect(output.replace(/^prepare: installing .*\n/, "")).toMatch(message);
     expect(output).not.toContain("    at ");
     expect(code).toBe(1);
+  });
+});
+
+describe("a start in production", () => {
+  const PRODUCTION = { NODE_ENV: "production" };
+
+  it("builds and installs nothing, and says what is outdated", () => {
+    const project = builtProject();
+    expect(prepare(project, undefined, PRODUCTION)).toEqual({ code: 0, output: "" });
+    writeFileSync(join(project, PAGE), "ciao");
+    const files = filesOf(project);
+    expect(prepare(project, undefined, PRODUCTION)).toEqual({
+      code: 1,
+      output: expect.stringMatching(/outdated or missing: the web app\. Run: npm run build\n$/),
+    });
+    expect(filesOf(project)).toEqual(files);
   });
 });
 

@@ -142,8 +142,8 @@ describe("starting with other settings", () => {
 
   it.each<[string, Record<string, string>, string]>([
     ["production without keys", { NODE_ENV: "production" }, "make-keys"],
-    ["DEMO=on in production", { NODE_ENV: "production", DEMO: "on" }, "DEMO=on is not allowed"],
-    ["DEMO=on beyond loopback", { HOST: "0.0.0.0", DEMO: "on" }, "DEMO=on is not allowed"],
+    ["DEMO=on in production", { NODE_ENV: "production", DEMO: "on" }, "DEMO: must not be on"],
+    ["DEMO=on beyond loopback", { HOST: "0.0.0.0", DEMO: "on" }, "DEMO: must not be on"],
     ["nonsense in several variables at once", { PORT: "99999", DEMO: "perhaps" }, "DEMO"],
     [
       "a database that cannot be reached",

@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { makeMaster } from "../../src/platform/sealing/key-store.js";
@@ -86,6 +86,22 @@ describe("a second server", () => {
     expect(await chair.mutate("openBallot", next)).toMatchObject({ code: "MODE_NOT_AVAILABLE" });
     expect(await close(ballotId)).toMatchObject({ __typename: "CloseBallotSuccess" });
     expect(ballotsWithKeys(server)).not.toContain(ballotId);
+    rmSync(keyDir, { recursive: true });
+  });
+
+  it("writes nothing to a key directory that its group reads, if BALLOT_KEY_DIR names another folder", async () => {
+    const keyDir = copyKeys();
+    writeFileSync(join(keyDir, "sealing-key"), readFileSync(join(server.keyDir, "sealing-key")));
+    const files = readdirSync(keyDir);
+    for (const name of files) chmodSync(join(keyDir, name), 0o440);
+    chmodSync(keyDir, 0o550);
+    const folders = { KEY_DIR: keyDir, BALLOT_KEY_DIR: join(server.keyDir, "ballots") };
+    secondServer = await openServer({ DATABASE_URL: server.databaseUrl, ...folders }, INTERVALS);
+    const { ballotId } = await openSecretBallot({ ...roundTable, chair: secondServer.client(roundTable.chair.token) });
+    await castSecretVote(head(0), ballotId, (await optionsOf(head(0), ballotId)).FOR);
+    expect(await close(ballotId)).toMatchObject({ __typename: "CloseBallotSuccess" });
+    expect(readdirSync(keyDir)).toEqual(files);
+    chmodSync(keyDir, 0o700);
     rmSync(keyDir, { recursive: true });
   });
 

@@ -52,8 +52,8 @@ it("creates a token with scopes for one conference", async () => {
 });
 
 it.each([
-  ["create --name Board", 2, "needs --name and --conference"],
-  ["create --name Board --conference all --scope VOTES", 2, "--scope must be one of"],
+  ["create --name Board", 2, "'--conference <name>' not specified"],
+  ["create --name Board --conference all --scope VOTES", 2, "Allowed choices are"],
   ["create --name Board --conference NONE/1", 1, "There is no conference NONE/1."],
 ])("refuses %s", async (line, code, message) => {
   expect(await run(line)).toEqual({ code, out: "", err: expect.stringContaining(message) });

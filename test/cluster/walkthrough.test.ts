@@ -17,8 +17,8 @@ interface Outcome {
 
 /** Runs the compiled command without pauses between mutations. */
 async function walkthrough(args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Outcome> {
-  const script = join(packageRoot(), "dist/scripts/walkthrough.js");
-  const child = spawn(process.execPath, [script, "--pace", "0", ...args], {
+  const script = join(packageRoot(), "dist/scripts/cli.js");
+  const child = spawn(process.execPath, [script, "walkthrough", "--pace", "0", ...args], {
     env: { PATH: process.env["PATH"], ...environment },
   });
   const outcome = { out: "", err: "" };

@@ -1,5 +1,6 @@
-import { describe, expect, it } from "@jest/globals";
-import { readFileSync } from "node:fs";
+import { afterAll, describe, expect, it } from "@jest/globals";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { ConfigError, readConfig } from "../../src/config.js";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -76,7 +77,7 @@ describe("the configuration", () => {
   it.each([{ NODE_ENV: "production" }, { HOST: "0.0.0.0" }, { HOST: "192.0.2.7" }, { HOST: "::" }])(
     "rejects DEMO=on with %j, because the access codes are public",
     (where) => {
-      expect(errorFor({ DEMO: "on", ...where } as Record<string, string>)).toMatch(/^DEMO=on is not allowed/);
+      expect(errorFor({ DEMO: "on", ...where } as Record<string, string>)).toMatch(/DEMO: must not be on/);
       expect(errorFor(where as unknown as Record<string, string>)).toBe("");
     },
   );
@@ -118,5 +119,41 @@ describe("the configuration", () => {
   it("stores the keys in the data directory unless KEY_DIR is set", () => {
     expect(readConfig({ DATA_DIR: "somewhere" }).keyDir).toBe(resolve("somewhere/keys"));
     expect(readConfig({ DATA_DIR: "somewhere", KEY_DIR: "elsewhere" }).keyDir).toBe(resolve("elsewhere"));
+  });
+});
+
+describe("a secret in a file", () => {
+  const folder = mkdtempSync(join(tmpdir(), "rotunda-secrets-"));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const file = (name: string, content: string): string => {
+    writeFileSync(join(folder, name), content, { mode: 0o440 });
+    return join(folder, name);
+  };
+
+  it("has the same effect as the variable, without the line break at its end", () => {
+    const secrets = {
+      DATABASE_URL: "postgres://rotunda:word@db/rotunda",
+      REDIS_URL: "redis://:word@redis",
+      METRICS_TOKEN: "sixteen or more characters",
+      OIDC_CLIENT_SECRET: "word",
+    };
+    const others = { OIDC_ISSUER: "https://a.example", OIDC_CLIENT_ID: "a", OIDC_REDIRECT_URI: "https://b.example" };
+    const files = Object.entries(secrets).map(([name, secret]) => [`${name}_FILE`, file(name, `${secret}\r\n`)]);
+    expect(readConfig({ ...others, ...Object.fromEntries(files) })).toEqual(readConfig({ ...others, ...secrets }));
+  });
+
+  it("is refused if it is missing, empty, invalid or also set directly, and is never quoted", () => {
+    const message = errorFor({
+      DATABASE_URL_FILE: "postgres://rotunda:hidden@db/rotunda",
+      REDIS_URL_FILE: file("invalid", "hidden"),
+      METRICS_TOKEN_FILE: file("empty", "\n"),
+      OIDC_CLIENT_SECRET: "hidden",
+      OIDC_CLIENT_SECRET_FILE: file("second", "hidden"),
+    });
+    expect(message).toContain("DATABASE_URL_FILE: names a file that does not exist");
+    expect(message).toContain("REDIS_URL: must be a URL");
+    expect(message).toContain("METRICS_TOKEN_FILE: names an empty file");
+    expect(message).toContain("OIDC_CLIENT_SECRET_FILE: cannot be set together with OIDC_CLIENT_SECRET");
+    expect(message).not.toContain("hidden");
   });
 });

@@ -15,11 +15,11 @@ export interface CommandResult {
  */
 export async function runCommand(
   server: Pick<TestServer, "databaseUrl" | "keyDir">,
-  command: "admin" | "audit" | "recount" | "token",
+  command: "admin" | "audit" | "backup" | "doctor" | "import" | "recount" | "restore" | "token",
   args: readonly string[],
   environment: Record<string, string> = {},
 ): Promise<CommandResult> {
-  const script = fileURLToPath(new URL(`../../dist/scripts/${command}.js`, import.meta.url));
+  const script = fileURLToPath(new URL("../../dist/scripts/cli.js", import.meta.url));
   const env = {
     PATH: process.env["PATH"],
     NODE_ENV: "test",
@@ -27,7 +27,7 @@ export async function runCommand(
     KEY_DIR: server.keyDir,
     ...environment,
   };
-  const child = spawn(process.execPath, [script, ...args], { env });
+  const child = spawn(process.execPath, [script, command, ...args], { env });
   const output = { out: "", err: "" };
   child.stdout.setEncoding("utf8").on("data", (text: string) => (output.out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (output.err += text));

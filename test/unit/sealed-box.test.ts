@@ -138,7 +138,7 @@ describe("the key store", () => {
     makeMaster(directory);
     makeMaster(directory);
     expect(openKeyStore(directory, false)).not.toBeNull();
-    chmodSync(join(directory, "sealing-key"), 0o640);
+    chmodSync(join(directory, "sealing-key"), 0o644);
     expect(openKeyStore(directory, true)).toBeNull();
     chmodSync(join(directory, "sealing-key"), 0o600);
     writeFileSync(join(directory, "sealing-key"), "short");

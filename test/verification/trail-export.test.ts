@@ -162,7 +162,7 @@ describe("npm run audit", () => {
 
   it("prints its usage and exits with code 2 if its arguments are invalid", async () => {
     const results = await Promise.all([run(["verify", "nothing"]), run(["verify", "--since", "nothing"])]);
-    expect(results).toMatchObject([{ code: 2, err: expect.stringMatching(/^Usage: npm run audit/) }, { code: 2 }]);
+    expect(results).toMatchObject([{ code: 2, err: expect.stringMatching(/^Usage: npm run audit/m) }, { code: 2 }]);
   });
 
   it("prints a head, and verifies that the audit trail is intact and contains this head", async () => {
@@ -207,7 +207,7 @@ describe("docs/audit.md", () => {
     const commands = [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split("\n"));
     expect(commands.length).toBeGreaterThanOrEqual(4);
     const env = { PATH: process.env["PATH"], DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir };
-    const program = `${process.execPath} ${fileURLToPath(new URL("../../dist/scripts/audit.js", import.meta.url))}`;
+    const program = `${process.execPath} ${fileURLToPath(new URL("../../dist/scripts/cli.js", import.meta.url))} audit`;
     const shell = (command: string): string => {
       const asRun = command.replace(/^npm run (--silent )?audit --/, program).replaceAll("HNCB/15", name);
       return execSync(asRun, { cwd: folder, env, encoding: "utf8", stdio: "pipe" }); // throws if the exit code is not 0

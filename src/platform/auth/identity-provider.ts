@@ -95,20 +95,23 @@ export class IdentityProvider {
    * that is down, and new signing keys work at once.
    */
   private discover(): Promise<openid.Configuration> {
-    const { issuer, clientId, clientSecret } = this.settings;
-    // The configuration allows HTTP only for a provider on this machine.
-    const execute = [
-      openid.enableNonRepudiationChecks,
-      ...(issuer.startsWith("http:") ? [openid.allowInsecureRequests] : []),
-    ];
-    return (this.discovering ??= openid
-      .discovery(new URL(issuer), clientId, undefined, authenticateWith(clientSecret), {
-        execute,
-        timeout: TIMEOUT_SECONDS,
-      })
-      .catch((error: unknown) => Promise.reject(new ProviderUnavailable(describe(error))))
-      .finally(() => (this.discovering = null)));
+    return (this.discovering ??= discoverProvider(this.settings).finally(() => (this.discovering = null)));
   }
+}
+
+/** Asks the provider for its configuration. Throws `ProviderUnavailable`. */
+export function discoverProvider({ issuer, clientId, clientSecret }: ProviderSettings): Promise<openid.Configuration> {
+  // The configuration allows HTTP only for a provider on this machine.
+  const execute = [
+    openid.enableNonRepudiationChecks,
+    ...(issuer.startsWith("http:") ? [openid.allowInsecureRequests] : []),
+  ];
+  return openid
+    .discovery(new URL(issuer), clientId, undefined, authenticateWith(clientSecret), {
+      execute,
+      timeout: TIMEOUT_SECONDS,
+    })
+    .catch((error: unknown) => Promise.reject(new ProviderUnavailable(describe(error))));
 }
 
 /** Sends the client secret with HTTP Basic, the default of the standard, unless the provider does not support this. */

@@ -57,22 +57,18 @@ export class KeyBinding {
     keys: Keys,
     keyStore: KeyStore | null,
   ) {
-    const publicKey = keys.verifying.export({ type: "spki", format: "der" });
-    this.own = {
-      pepper: keys.hash("key fingerprint", "").toString("hex").slice(0, 32),
-      signingKey: createHash("sha256").update(publicKey).digest("hex").slice(0, 32),
-      sealingKey: keyStore?.directoryId ?? null,
-    };
+    this.own = fingerprintsOf(keys, keyStore?.directoryId ?? null);
   }
 
   /** Throws `WrongKeys` if the database is used with other keys. If it does not know a key yet, stores its fingerprint. */
   async check(): Promise<void> {
     const stored = await this.database.read(storedFingerprints);
-    this.requireSame(stored);
+    requireSameKeys(stored, this.own, this.directory);
     if (KEY_NAMES.every((name) => stored[name] !== null || this.own[name] === null)) return;
     await this.database.transaction(async (tx) => {
       await tx.query(LOCK);
-      this.requireSame(await storedFingerprints(tx)); // another server may have stored its keys meanwhile
+      // Another server may have stored its keys meanwhile.
+      requireSameKeys(await storedFingerprints(tx), this.own, this.directory);
       await tx.query(COMPLETE, [this.own.pepper, this.own.signingKey, this.own.sealingKey]);
     });
   }
@@ -82,7 +78,7 @@ export class KeyBinding {
     return this.database.transaction(async (tx) => {
       await tx.query(LOCK);
       const stored = await storedFingerprints(tx);
-      const replaced = this.differencesFrom(stored);
+      const replaced = differences(stored, this.own);
       const { pepper, signingKey, sealingKey } = this.own;
       if (replaced.length > 0) await tx.query(REPLACE, [pepper, signingKey, sealingKey ?? stored.sealingKey]);
       else await tx.query(COMPLETE, [pepper, signingKey, sealingKey]);
@@ -102,26 +98,35 @@ export class KeyBinding {
       },
     );
   }
+}
 
-  private requireSame(stored: KeyFingerprints): void {
-    const wrong = this.differencesFrom(stored).map((name) => KEYS[name]);
-    if (wrong.length === 0) return;
-    const files = wrong.map(({ file }) => file).join(", ");
-    const which = wrong.length === 1 ? `The file ${files} is not the one` : `The files ${files} are not those`;
-    throw new WrongKeys(
-      `The keys in ${this.directory} do not belong to this database. ${which} that the database was used with. Restore the key directory from the backup that belongs to this database, or set KEY_DIR to that directory. Only if those keys are lost or you want to replace them, run \`${commandLine("admin", "adopt-keys")}\`. The consequences of this command: ${wrong.map(({ loss }) => loss).join(" ")}`,
-    );
-  }
+/** `sealingKey`: the id of the key store; null if there is none. */
+export function fingerprintsOf(keys: Keys, sealingKey: string | null): KeyFingerprints {
+  const publicKey = keys.verifying.export({ type: "spki", format: "der" });
+  return {
+    pepper: keys.hash("key fingerprint", "").toString("hex").slice(0, 32),
+    signingKey: createHash("sha256").update(publicKey).digest("hex").slice(0, 32),
+    sealingKey,
+  };
+}
 
-  private differencesFrom(stored: KeyFingerprints): KeyName[] {
-    return KEY_NAMES.filter(
-      (name) => stored[name] !== null && this.own[name] !== null && stored[name] !== this.own[name],
-    );
-  }
+/** Throws `WrongKeys` if the database is used with other keys than those in `directory`. */
+export function requireSameKeys(stored: KeyFingerprints, own: KeyFingerprints, directory: string): void {
+  const wrong = differences(stored, own).map((name) => KEYS[name]);
+  if (wrong.length === 0) return;
+  const files = wrong.map(({ file }) => file).join(", ");
+  const which = wrong.length === 1 ? `The file ${files} is not the one` : `The files ${files} are not those`;
+  throw new WrongKeys(
+    `The keys in ${directory} do not belong to this database. ${which} that the database was used with. Restore the key directory from the backup that belongs to this database, or set KEY_DIR to that directory. Only if those keys are lost or you want to replace them, run \`${commandLine("admin", "adopt-keys")}\`. The consequences of this command: ${wrong.map(({ loss }) => loss).join(" ")}`,
+  );
+}
+
+function differences(stored: KeyFingerprints, own: KeyFingerprints): KeyName[] {
+  return KEY_NAMES.filter((name) => stored[name] !== null && own[name] !== null && stored[name] !== own[name]);
 }
 
 /** Returns the fingerprints of the keys that the database is used with. */
-export async function storedFingerprints(tx: EntityManager): Promise<KeyFingerprints> {
+export async function storedFingerprints(tx: Pick<EntityManager, "query">): Promise<KeyFingerprints> {
   const [newest]: KeyFingerprints[] = await tx.query(READ);
   return newest ?? { pepper: null, signingKey: null, sealingKey: null };
 }

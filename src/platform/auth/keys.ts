@@ -9,7 +9,7 @@ import {
 import { mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { commandLine } from "../package-root.js";
-import { publishDurably } from "../sealing/durable-files.js";
+import { isPrivateFile, publishDurably } from "../sealing/durable-files.js";
 
 /** The secret keys of the server. They are stored in files, never in the database, and have no defaults. */
 export interface Keys {
@@ -24,6 +24,8 @@ export class KeysMissing extends Error {}
 
 const SIGNING = "signing-key.pem";
 const PEPPER = "pepper";
+/** All files that belong into the backup of a key directory. The keys of open secret ballots do not. */
+export const KEY_FILES = [PEPPER, "sealing-key", SIGNING];
 
 /**
  * Reads the keys from a directory. With `create`, creates missing keys (files 0600, directory 0700). Throws
@@ -38,10 +40,10 @@ export function loadKeys(directory: string, create: boolean): Keys {
   }
   if (!complete) makeKeys(directory);
   for (const name of [SIGNING, PEPPER]) {
-    if ((statSync(join(directory, name)).mode & 0o077) !== 0)
-      throw new KeysMissing(`${join(directory, name)} can be read by others. Run: chmod 600 ${join(directory, name)}`);
+    const path = join(directory, name);
+    if (!isPrivateFile(path)) throw new KeysMissing(notPrivate(path));
   }
-  const signing = createPrivateKey(readFileSync(join(directory, SIGNING)));
+  const signing = readSigningKey(join(directory, SIGNING));
   const pepper = Buffer.from(readFileSync(join(directory, PEPPER), "utf8").trim(), "hex");
   if (pepper.length < 32)
     throw new KeysMissing(`${join(directory, PEPPER)} is damaged: it must contain 64 hexadecimal digits.`);
@@ -50,6 +52,18 @@ export function loadKeys(directory: string, create: boolean): Keys {
     verifying: createPublicKey(signing),
     hash: (purpose, secret) => createHmac("sha256", pepper).update(purpose).update("\0").update(secret).digest(),
   };
+}
+
+export const notPrivate = (path: string): string =>
+  `${path} can be read by others, or changed by its group. Run: chmod g-wx,o= ${path}`;
+
+function readSigningKey(path: string): KeyObject {
+  const content = readFileSync(path);
+  try {
+    return createPrivateKey(content);
+  } catch {
+    throw new KeysMissing(`${path} is damaged: it must contain a private key in PEM format.`);
+  }
 }
 
 /** Creates new keys. Throws `KeysMissing` if only one file is missing: with a new pepper, no access code would work. */

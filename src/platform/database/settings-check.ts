@@ -70,7 +70,7 @@ const NAMES = [
  * Returns which settings of the database could reveal secret votes. With `isDurable`, also returns settings that could
  * lose votes.
  */
-export async function secrecyProblems(tx: EntityManager, isDurable: boolean): Promise<string[]> {
+export async function secrecyProblems(tx: Pick<EntityManager, "query">, isDurable: boolean): Promise<string[]> {
   const rows: Setting[] = await tx.query(
     `SELECT name, setting FROM pg_settings WHERE name = ANY($1)
      UNION ALL SELECT $2, CASE WHEN EXISTS (SELECT FROM pg_settings WHERE name ~ '^(auto_explain|pgaudit)[.]') THEN 'yes' ELSE 'no' END`,

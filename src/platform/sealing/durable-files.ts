@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { closeSync, fsyncSync, linkSync, openSync, rmSync, writeSync, fstatSync } from "node:fs";
+import { closeSync, fsyncSync, linkSync, openSync, rmSync, statSync, writeSync, fstatSync } from "node:fs";
 import { dirname } from "node:path";
 
 /**
@@ -58,4 +58,9 @@ export function syncDirectory(path: string): void {
   } finally {
     closeSync(directory);
   }
+}
+
+/** Returns whether only the owner of a file can change it, and only the owner and the group can read it. */
+export function isPrivateFile(path: string): boolean {
+  return (statSync(path).mode & 0o037) === 0;
 }

@@ -10,11 +10,10 @@ import {
 } from "node:crypto";
 import { accessSync, constants, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { destroyDurably, publishDurably, syncDirectory, writeDurably } from "./durable-files.js";
+import { destroyDurably, isPrivateFile, publishDurably, syncDirectory, writeDurably } from "./durable-files.js";
 import { rawPrivateKey, rawPublicKey } from "./sealed-box.js";
 
 const MASTER = "sealing-key";
-const BALLOTS = "ballots";
 const MASTER_BYTES = 48;
 
 /** A key file in the directory. */
@@ -53,19 +52,32 @@ export interface KeyStore {
 }
 
 /**
- * Opens the key store in a directory. With `create`, creates the master key if it is missing. Returns null if the
- * master key is missing, damaged or readable by other users, or if the directory is not writable. Secret ballots are
- * then not possible.
+ * Opens the key store. With `create`, creates the master key if it is missing. Returns null if the master key is
+ * missing, damaged or readable by other users, or if the folder for the keys of ballots is not writable. Secret ballots
+ * are then not possible.
  */
-export function openKeyStore(directory: string, create: boolean): KeyStore | null {
+export function openKeyStore(
+  directory: string,
+  create: boolean,
+  ballotDirectory = join(directory, "ballots"),
+): KeyStore | null {
+  if (create && !existsSync(join(directory, MASTER))) makeMaster(directory);
+  const master = readMaster(directory);
+  return master && isWritable(ballotDirectory) ? new FileKeyStore(ballotDirectory, master) : null;
+}
+
+/** Returns the master key; null if it is missing, damaged or readable by other users. */
+export function readMaster(directory: string): Buffer | null {
   const path = join(directory, MASTER);
-  if (!existsSync(path) && !create) return null;
-  if (!existsSync(path)) makeMaster(directory);
-  if ((statSync(path).mode & 0o077) !== 0) return null;
+  if (!existsSync(path) || !isPrivateFile(path)) return null;
   const master = Buffer.from(readFileSync(path, "utf8").trim(), "hex");
-  if (master.length !== MASTER_BYTES) return null;
-  if (!isWritable(join(directory, BALLOTS))) return null;
-  return new FileKeyStore(join(directory, BALLOTS), master);
+  return master.length === MASTER_BYTES ? master : null;
+}
+
+/** Returns the part of the master key that is not secret, as a UUID. */
+export function directoryIdOf(master: Buffer): string {
+  const id = master.subarray(0, 16).toString("hex");
+  return id.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
 }
 
 /** Creates the folder if necessary and returns whether it is writable. Key directories may be mounted read-only. */
@@ -93,8 +105,7 @@ class FileKeyStore implements KeyStore {
     private readonly directory: string,
     master: Buffer,
   ) {
-    const id = master.subarray(0, 16).toString("hex");
-    this.directoryId = id.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
+    this.directoryId = directoryIdOf(master);
     this.secret = master.subarray(16);
   }
 

@@ -1,0 +1,166 @@
+/** `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump, which pg_restore can also read alone. */
+import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { Sequencer } from "../src/audit-trail/sequencer.js";
+import { type Config, readConfig } from "../src/config.js";
+import { trailTerms } from "../src/domain/audit-trail/trail-terms.js";
+import { WrongKeys } from "../src/platform/auth/key-binding.js";
+import { KEY_FILES, loadKeys } from "../src/platform/auth/keys.js";
+import { commandLine, packageVersion } from "../src/platform/package-root.js";
+import { publishDurably, syncDirectory } from "../src/platform/sealing/durable-files.js";
+import { CommandRefused, say, tableOf, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
+import { requireKeysOfDatabase } from "./doctor/keys.js";
+import { migrationState } from "./migration-state.js";
+import { findPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
+
+/** Standard output may be the backup itself, so this command reports on standard error. */
+const report = (text: string): void => void process.stderr.write(`${text}\n`);
+
+/** Never migrates the database, so that the new version can make the backup before an upgrade. */
+export async function backUp(file: string, { keys: keyFolder }: { keys?: string }): Promise<void> {
+  const config = readConfig(process.env);
+  if (file === "-" && process.stdout.isTTY) throw new CommandRefused("Redirect the backup to a file: … - > FILE");
+  if (file === "-" && process.env["npm_lifecycle_event"] === "backup")
+    throw new CommandRefused(
+      "npm writes its own lines to standard output, which would damage the backup. Name a file.",
+    );
+  if (file !== "-" && existsSync(file)) throw new CommandRefused(`${file} exists already. Choose another name.`);
+  await withDatabaseUrl(config, async (url) => {
+    const version = await withConnection(url, async (client) => {
+      if ((await migrationState(client)).isNew)
+        throw new CommandRefused("The database has no tables of Rotunda. Check DATABASE_URL.");
+      if (keyFolder !== undefined) await requireKeysOfDatabase(config, client);
+      return serverVersion(client);
+    });
+    // The oldest pg_dump that fits, because an archive can be read only by the same version and newer ones.
+    const program = join(findPrograms(version)[0]!, "pg_dump");
+    const dump = async (...target: string[]): Promise<void> => {
+      const options = ["--format=custom", "--lock-wait-timeout=60s", ...target];
+      const failure = await startProgram(program, options, { url, input: "ignore", output: "inherit" }).failure;
+      if (failure) throw new CommandRefused(`${failure}\nThere is no backup.`);
+    };
+    if (keyFolder !== undefined) copyKeys(config.keyDir, keyFolder);
+    await (file === "-" ? dump() : writeCompletely(file, (draft) => dump(`--file=${draft}`)));
+  });
+  report(file === "-" ? "The backup is complete." : `The backup is in ${file} (${megabytes(file)} MB).`);
+  report(
+    keyFolder === undefined
+      ? "It does not contain the server's keys, which a restore also needs. --keys FOLDER copies them."
+      : `The keys are in ${keyFolder}. Store them apart from the backup.`,
+  );
+}
+
+/** The file gets its name only when it is complete and on the disk. Only its owner can read it. */
+async function writeCompletely(file: string, write: (draft: string) => Promise<void>): Promise<void> {
+  if (!existsSync(dirname(file))) throw new CommandRefused(`There is no folder ${dirname(file)}.`);
+  const draft = `${file}.${process.pid}.incomplete`;
+  writeFileSync(draft, "", { flag: "wx", mode: 0o600 });
+  try {
+    await write(draft); // pg_dump flushes it to the disk
+    renameSync(draft, file);
+    syncDirectory(dirname(file));
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+const megabytes = (file: string): string => (statSync(file).size / 1_000_000).toFixed(1);
+
+/** Never copies the keys of open secret ballots: together with a backup, they would reveal each vote. */
+function copyKeys(from: string, to: string): void {
+  const names = KEY_FILES.filter((name) => existsSync(join(from, name)));
+  if (names.length === 0) throw new CommandRefused(`There are no keys in ${from}.`);
+  const present = names.filter((name) => existsSync(join(to, name)));
+  if (present.some((name) => !readFileSync(join(from, name)).equals(readFileSync(join(to, name)))))
+    throw new CommandRefused(`${to} contains other keys, and keys are never replaced. Use another folder.`);
+  mkdirSync(to, { recursive: true, mode: 0o700 });
+  for (const name of names) if (!present.includes(name)) publishDurably(join(to, name), readFileSync(join(from, name)));
+}
+
+export async function restore(file: string, { keys: keyFolder }: { keys?: string }): Promise<void> {
+  const config = readConfig(process.env);
+  if (file !== "-" && (!existsSync(file) || statSync(file).isDirectory()))
+    throw new CommandRefused(`There is no file ${file}.`);
+  const input = file === "-" ? 0 : openSync(file, "r");
+  if (keyFolder === undefined && !KEY_FILES.some((name) => existsSync(join(config.keyDir, name))))
+    throw new CommandRefused(`There are no keys in ${config.keyDir}. Name their backup with --keys FOLDER.`);
+  const work = async (url: string): Promise<void> => {
+    const version = await requireEmptyDatabase(url);
+    if (keyFolder !== undefined) copyKeys(keyFolder, config.keyDir);
+    loadKeys(config.keyDir, false);
+    await load(findPrograms(version).at(-1)!, input, url);
+    await prepareForServers({ ...config, databaseUrl: url });
+  };
+  await withDatabaseUrl(config, work, { create: true });
+  say(
+    `Check the result with \`${commandLine("recount")}\` and \`${commandLine("audit", "verify")}\`, then start the servers.`,
+  );
+}
+
+/** Returns the major version of the server. */
+function requireEmptyDatabase(url: string): Promise<number> {
+  return withConnection(url, async (client) => {
+    const { rowCount } = await client.query("SELECT FROM pg_tables WHERE schemaname = current_schema()");
+    if (rowCount === 0) return serverVersion(client);
+    throw new CommandRefused(
+      "The database has tables, and a restore never replaces data. Create a new database and name it in DATABASE_URL, or choose a new DATA_DIR for the demo. Start no server on it before the restore.",
+    );
+  });
+}
+
+/**
+ * Pipes the SQL of pg_restore into psql. It is one transaction, and pg_restore writes the COMMIT last, so nothing is
+ * loaded if either program fails.
+ */
+async function load(programs: string, input: number, url: string): Promise<void> {
+  const restoreOptions = ["--single-transaction", "--no-owner", "--no-privileges", "--no-comments", "--file=-"];
+  const reader = startProgram(join(programs, "pg_restore"), restoreOptions, { input, output: "pipe" });
+  // Terse messages do not quote the rows of the backup.
+  const psqlOptions = ["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--set=VERBOSITY=terse"];
+  const writer = startProgram(join(programs, "psql"), psqlOptions, { url, input: "pipe", output: "ignore" });
+  // If the pipe breaks, one of the programs reports why.
+  await pipeline(reader.child.stdout!, withoutNewSettings, writer.child.stdin!).catch(() => reader.child.kill());
+  const failure = (await writer.failure) ?? (await reader.failure);
+  if (failure) throw new CommandRefused(`${failure}\nNothing was restored.`);
+}
+
+/** pg_restore 17 and newer begin with a setting that older servers reject. */
+async function* withoutNewSettings(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
+  let start: string | null = "";
+  for await (const chunk of chunks) {
+    if (start === null) yield chunk;
+    else start += chunk.toString("latin1");
+    if (!start?.includes("\nSET client_encoding")) continue;
+    yield Buffer.from(start.replace("\nSET transaction_timeout = 0;", ""), "latin1");
+    start = null;
+  }
+}
+
+/** Migrates the database, makes all clients reload, and adds the last events before the backup to the audit trails. */
+async function prepareForServers(config: Config): Promise<void> {
+  await withConnection(config.databaseUrl!, async (client) => {
+    if ((await migrationState(client)).isNew)
+      throw new CommandRefused("The file was loaded, but it is no backup of Rotunda.");
+    await client.query("ANALYZE");
+  });
+  const rows = await withInfrastructure(config, async ({ database, journal, keys }) => {
+    await journal.raiseEpoch();
+    await new Sequencer(database, trailTerms(keys, packageVersion())).run();
+    return database.read<Record<string, string>[]>((tx) => tx.query(CONFERENCES));
+  }).catch((error: unknown) => {
+    throw error instanceof WrongKeys ? new CommandRefused(`The database was restored. ${error.message}`) : error;
+  });
+  say("The backup was restored.\n");
+  const columns = ["CONFERENCE", "BALLOTS", "OPEN SECRET BALLOTS", "LAST CHANGE (UTC)"];
+  say(tableOf(columns, rows.map(Object.values)));
+}
+
+const CONFERENCES = `
+  SELECT s.code || '/' || c.number AS name, count(b.id) AS ballots,
+    count(b.id) FILTER (WHERE b.mode = 'SECRET' AND b.state IN ('OPEN', 'LOCKING')) AS secret,
+    coalesce((SELECT to_char(max(at) AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS') FROM trail_entry
+      WHERE scope_id = c.id AND topic_id IS NOT NULL), '') AS changed
+  FROM conference c JOIN series s ON s.id = c.series_id
+  LEFT JOIN round_table r ON r.conference_id = c.id LEFT JOIN ballot b ON b.round_table_id = r.id
+  GROUP BY c.id, s.code ORDER BY s.code, c.number`;

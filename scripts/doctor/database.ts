@@ -1,0 +1,111 @@
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import type { Client } from "pg";
+import { type Config, isLoopback, requireDatabaseServer } from "../../src/config.js";
+import { WrongKeys } from "../../src/platform/auth/key-binding.js";
+import { secrecyProblems } from "../../src/platform/database/settings-check.js";
+import { CommandRefused, withConnection } from "../command.js";
+import { migrationState } from "../migration-state.js";
+import { findPrograms, serverVersion } from "../postgresql-programs.js";
+import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
+import { queriesOf, requireKeysOfDatabase } from "./keys.js";
+
+const SUBJECT = "DATABASE_URL";
+/** Access tokens are accepted for this long after they have expired, so clocks may differ by as much. */
+const CLOCK_TOLERANCE_SECONDS = 5;
+
+export async function* checkDatabase(config: Config): AsyncFindings {
+  requireDatabaseServer(config);
+  const url = config.databaseUrl;
+  if (url === null)
+    return yield ok(SUBJECT, `It is not set, so the demo uses an embedded database in ${config.dataDir}.`);
+  const findings: Finding[] = [];
+  try {
+    await withConnection(url, async (client) => {
+      await client.query("SET statement_timeout = '10s'");
+      for (const check of [checkServer, checkTables, checkNotifications])
+        for await (const finding of check(config, client)) findings.push(finding);
+    });
+  } finally {
+    yield* findings; // also those before a failure
+  }
+}
+
+interface ServerFacts {
+  readonly encoding: string;
+  readonly isReadOnly: boolean;
+  readonly mayCreate: boolean;
+  readonly isSuperuser: boolean;
+  readonly connections: number;
+  readonly now: Date;
+}
+
+const FACTS = `
+  SELECT current_setting('server_encoding') AS encoding, current_setting('transaction_read_only')::bool AS "isReadOnly",
+    coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS "mayCreate", rolsuper AS "isSuperuser",
+    least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
+      nullif(rolconnlimit, -1), nullif(datconnlimit, -1)) AS connections, clock_timestamp() AS now
+  FROM pg_roles, pg_database WHERE rolname = current_user AND datname = current_database()`;
+
+async function* checkServer(config: Config, client: Client): AsyncFindings {
+  const version = await serverVersion(client);
+  if (version < 15) return yield error(SUBJECT, `This is PostgreSQL ${version}, but Rotunda needs 15 or newer.`);
+  yield ok(SUBJECT, `PostgreSQL ${version} responds.`);
+  const before = Date.now();
+  const facts = (await client.query<ServerFacts>(FACTS)).rows[0]!;
+  const seconds = Math.max(before - facts.now.getTime(), facts.now.getTime() - Date.now()) / 1_000;
+  if (seconds > CLOCK_TOLERANCE_SECONDS)
+    yield error(
+      "clock",
+      `The clocks of this machine and the database differ by ${Math.round(seconds)} s. Use NTP on both.`,
+    );
+  if (facts.encoding !== "UTF8")
+    yield error(SUBJECT, `The database has the encoding ${facts.encoding}. Create one with ENCODING 'UTF8'.`);
+  if (facts.isReadOnly) yield error(SUBJECT, "The database is read-only. If it is a standby, name the primary.");
+  if (!facts.mayCreate) yield error(SUBJECT, "The role cannot create tables. Make it the owner of the database.");
+  if (facts.isSuperuser && config.production)
+    yield warning(SUBJECT, "The role is a superuser. Use a role that only owns the database.");
+  const needed = config.databasePool + 2; // the transport and the migrations have connections of their own
+  if (facts.connections < needed)
+    yield error(
+      "DATABASE_POOL",
+      `Each server needs ${needed} connections, but PostgreSQL allows ${facts.connections} in all. Lower DATABASE_POOL, or raise max_connections.`,
+    );
+  for (const problem of await secrecyProblems(queriesOf(client), config.isDurable))
+    yield error("PostgreSQL", `${problem}. Until then, secret ballots are not possible.`);
+  try {
+    findPrograms(version);
+  } catch (cause) {
+    if (!(cause instanceof CommandRefused)) throw cause;
+    yield warning("backup", cause.message);
+  }
+}
+
+async function* checkTables(config: Config, client: Client): AsyncFindings {
+  const { isNew, pending, unknown } = await migrationState(client);
+  if (isNew) return yield ok("tables", "There are none yet. The first start creates them.");
+  if (unknown.length > 0)
+    yield warning("tables", "A newer version of Rotunda has changed them. This is normal only during an upgrade.");
+  else if (pending.length > 0)
+    yield warning("tables", `The next start changes them (${pending.join(", ")}). Make a backup before.`);
+  else yield ok("tables", "They are up to date.");
+  const { rowCount: hasDemo } = await client.query("SELECT FROM conference WHERE is_demo LIMIT 1");
+  if (hasDemo && (config.production || !isLoopback(config.host)))
+    yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
+  try {
+    await requireKeysOfDatabase(config, client);
+  } catch (cause) {
+    if (cause instanceof WrongKeys) yield error("KEY_DIR", cause.message); // `checkKeys` reports the other causes
+  }
+}
+
+/** A connection pooler in transaction mode accepts LISTEN, but delivers no notifications. */
+async function* checkNotifications({ transport, databaseUrl }: Config, client: Client): AsyncFindings {
+  if (transport !== "postgres") return;
+  const channel = `rotunda_doctor_${randomBytes(8).toString("hex")}`;
+  await client.query(`LISTEN ${channel}`);
+  const arrival = once(client, "notification", { signal: AbortSignal.timeout(5_000) }).then(Boolean, () => false);
+  await withConnection(databaseUrl!, (other) => other.query(`NOTIFY ${channel}`));
+  if (!(await arrival))
+    yield error(SUBJECT, "Notifications do not arrive. Connect directly, or use a pooler in session mode.");
+}

@@ -1,0 +1,55 @@
+import { accessSync, constants, existsSync, statfsSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Client } from "pg";
+import type { Config } from "../../src/config.js";
+import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../src/platform/auth/key-binding.js";
+import { KEY_FILES, loadKeys, notPrivate } from "../../src/platform/auth/keys.js";
+import { commandLine } from "../../src/platform/package-root.js";
+import { isPrivateFile } from "../../src/platform/sealing/durable-files.js";
+import { directoryIdOf, readMaster } from "../../src/platform/sealing/key-store.js";
+import { error, type Findings, ok } from "./finding.js";
+
+const NO_SECRET_BALLOTS = "Secret ballots are not possible.";
+
+export function* checkKeys({ keyDir, ballotKeyDir, production }: Config): Findings {
+  const folderProblem = problemOfFolder(ballotKeyDir);
+  yield folderProblem
+    ? error("BALLOT_KEY_DIR", `${folderProblem} ${NO_SECRET_BALLOTS} Choose a folder that the server can write to.`)
+    : ok("BALLOT_KEY_DIR", `The server can write the keys of secret ballots to ${ballotKeyDir}.`);
+  const files = KEY_FILES.map((name) => join(keyDir, name)).filter((path) => existsSync(path));
+  if (files.length === 0 && !production) return yield ok("KEY_DIR", `The first start creates keys in ${keyDir}.`);
+  const exposed = files.filter((path) => !isPrivateFile(path));
+  for (const path of exposed) yield error("KEY_DIR", notPrivate(path));
+  if (exposed.length > 0) return;
+  loadKeys(keyDir, false); // throws what the server would report
+  if (readMaster(keyDir)) return yield ok("KEY_DIR", `The keys in ${keyDir} are complete and private.`);
+  yield error(
+    "KEY_DIR",
+    `${join(keyDir, "sealing-key")} is missing or damaged. ${NO_SECRET_BALLOTS} Restore it from the backup. If there never was one, run \`${commandLine("admin", "make-keys")}\`.`,
+  );
+}
+
+/** The server creates a missing folder, so then the nearest existing one counts. */
+function problemOfFolder(folder: string): string | null {
+  let existing = folder;
+  while (!existsSync(existing)) existing = dirname(existing);
+  if (!statSync(existing).isDirectory()) return `${existing} is a file.`;
+  try {
+    accessSync(existing, constants.W_OK);
+  } catch {
+    return `This user cannot write to ${existing}.`;
+  }
+  return statfsSync(existing).bavail === 0 ? `The disk of ${existing} is full.` : null;
+}
+
+/** Throws `KeysMissing` if KEY_DIR has no usable keys, and `WrongKeys` if they are not those of the database. */
+export async function requireKeysOfDatabase({ keyDir }: Config, client: Client): Promise<void> {
+  const master = readMaster(keyDir);
+  const own = fingerprintsOf(loadKeys(keyDir, false), master && directoryIdOf(master));
+  requireSameKeys(await storedFingerprints(queriesOf(client)), own, keyDir);
+}
+
+/** Lets functions of the server run their queries on a plain connection. */
+export function queriesOf(client: Client): Parameters<typeof storedFingerprints>[0] {
+  return { query: async (sql: string, parameters?: unknown[]) => (await client.query(sql, parameters)).rows as never };
+}

@@ -1,0 +1,67 @@
+import { createServer } from "node:http";
+import { Redis } from "ioredis";
+import type { Config } from "../../src/config.js";
+import { discoverProvider } from "../../src/platform/auth/identity-provider.js";
+import { listen, PortBusy } from "../../src/server/startup-errors.js";
+import { type AsyncFindings, error, ok, warning } from "./finding.js";
+
+const TIMEOUT_MS = 5_000;
+
+export async function* checkPort({ host, port }: Config): AsyncFindings {
+  const server = createServer();
+  try {
+    await listen(server, { host, port });
+    server.close();
+    yield ok("PORT", `Port ${port} on ${host} is free.`);
+  } catch (cause) {
+    const status = cause instanceof PortBusy ? await readiness(host, port) : null;
+    if (status === null) throw cause;
+    yield status === "ok"
+      ? ok("PORT", `Rotunda runs on port ${port} and is ready.`)
+      : warning("PORT", `Rotunda runs on port ${port}, but is not ready. Look at its log.`);
+  }
+}
+
+/** Returns what /readyz reports; null if another program uses the port. */
+async function readiness(host: string, port: number): Promise<string | null> {
+  try {
+    const url = `http://${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
+    const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const { status } = (await response.json()) as { status: string };
+    return ["ok", "unavailable"].includes(status) ? status : null;
+  } catch {
+    return null;
+  }
+}
+
+export async function* checkRedis({ redisUrl, transport }: Config): AsyncFindings {
+  if (redisUrl === null) return;
+  if (transport !== "redis") return yield warning("REDIS_URL", `It is not used, because TRANSPORT is ${transport}.`);
+  const timeouts = { connectTimeout: TIMEOUT_MS, commandTimeout: TIMEOUT_MS };
+  const redis = new Redis(redisUrl, { ...timeouts, lazyConnect: true, retryStrategy: () => null });
+  let firstError: Error | undefined; // `connect` itself says only that the connection is closed
+  redis.on("error", (cause: Error) => (firstError ??= cause));
+  try {
+    await redis.connect();
+    const info = await redis.info("server");
+    const version = /redis_version:(\S+)/.exec(info)?.[1] ?? "";
+    const isUsable =
+      version.localeCompare("6.2", "en", { numeric: true }) >= 0 && !/_mode:(cluster|sentinel)/.test(info);
+    yield isUsable
+      ? ok("REDIS_URL", `Redis ${version} responds.`)
+      : error("REDIS_URL", `Redis ${version} responds, but Rotunda needs a single server of version 6.2 or newer.`);
+  } catch (cause) {
+    const reason = firstError?.message || (cause as Error).message;
+    yield error("REDIS_URL", `Redis cannot be used (${reason}). Check the address and the password.`);
+  } finally {
+    redis.disconnect();
+  }
+}
+
+export async function* checkIdentityProvider({ identityProvider }: Config): AsyncFindings {
+  if (identityProvider === null) return;
+  yield await discoverProvider(identityProvider).then(
+    () => ok("OIDC_ISSUER", "The provider responds. Only a real sign-in tests the client id and its secret."),
+    (cause: Error) => error("OIDC_ISSUER", `The provider cannot be used (${cause.message}). Check the address.`),
+  );
+}

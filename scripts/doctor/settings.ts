@@ -1,0 +1,53 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { diffChars } from "diff";
+import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../src/config.js";
+import { PDF_FONTS, PDF_MISSING } from "../../src/domain/documents/available-files.js";
+import { packageRoot, packageVersion } from "../../src/platform/package-root.js";
+import { isPrivateFile } from "../../src/platform/sealing/durable-files.js";
+import { error, type Findings, ok, warning } from "./finding.js";
+
+export function* checkInstallation({ web, maxSockets }: Config): Findings {
+  const isCurrent = process.versions.node.localeCompare("20.19", "en", { numeric: true }) >= 0;
+  const versions = `Rotunda ${packageVersion()} on Node ${process.versions.node}.`;
+  yield isCurrent ? ok("installation", versions) : error("installation", `${versions} It needs Node 20.19 or newer.`);
+  if (web && !existsSync(join(packageRoot(), "dist/clients/web")))
+    yield error("WEB", "The web app was not built. Run `npm run build`, or set WEB=off.");
+  if (!PDF_FONTS) yield warning("installation", PDF_MISSING);
+  const limits = existsSync("/proc/self/limits") ? readFileSync("/proc/self/limits", "utf8") : "";
+  const allowed = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity);
+  const needed = 2 * maxSockets + 500; // WebSockets, other connections, and the server's own files
+  if (allowed < needed)
+    yield warning("MAX_SOCKETS", `It needs ${needed} open files, but ${allowed} are allowed. Raise this limit.`);
+}
+
+/** Finds settings that the server accepts, but that are probably mistakes. */
+export function* checkSettings(config: Config, environment: NodeJS.ProcessEnv): Findings {
+  for (const name of Object.keys(environment).filter((one) => !VARIABLE_NAMES.includes(one))) {
+    const meant = VARIABLE_NAMES.find((known) => isMisspelling(name, known));
+    if (meant) yield warning(name, `Rotunda does not read this variable. Did you mean ${meant}?`);
+  }
+  for (const name of SECRET_NAMES) {
+    const path = environment[`${name}_FILE`];
+    if (path && existsSync(path) && !isPrivateFile(path))
+      yield warning(`${name}_FILE`, `Other users may be able to read or change ${path}. Run: chmod g-wx,o= ${path}`);
+  }
+  for (const origin of config.allowedOrigins.filter((one) => !URL.canParse(one) || new URL(one).origin !== one))
+    yield error("ALLOWED_ORIGINS", `${origin} matches no page. Write it like https://example.org, without a path.`);
+  if (!config.production && !isLoopback(config.host))
+    yield warning(
+      "NODE_ENV",
+      "Other machines can reach this server, but it is not in production. Set NODE_ENV=production.",
+    );
+  if (config.production && !config.trustProxy)
+    yield warning(
+      "TRUST_PROXY",
+      "It is off. Behind a reverse proxy, set it to on; otherwise everybody shares the limits of the proxy's address.",
+    );
+}
+
+/** Short names are too similar to variables of other programs: HOST and HOME, for example. */
+function isMisspelling(name: string, known: string): boolean {
+  const changes = diffChars(known, name).filter(({ added, removed }) => added || removed);
+  return known.length >= 7 && changes.reduce((sum, { count }) => sum + count, 0) <= 2;
+}

@@ -1,0 +1,76 @@
+import { type ChildProcess, spawn, spawnSync, type StdioOptions } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import type { Client } from "pg";
+import { packageRoot } from "../src/platform/package-root.js";
+import { CommandRefused } from "./command.js";
+
+/** Returns the major version of the database server, such as 15. */
+export async function serverVersion(client: Client): Promise<number> {
+  const { rows } = await client.query<{ server_version_num: string }>("SHOW server_version_num");
+  return Math.floor(Number(rows[0]!.server_version_num) / 10_000);
+}
+
+/**
+ * Returns the folders with pg_dump, pg_restore and psql that work with a server of this major version, the oldest
+ * version first. Throws `CommandRefused` if there is none.
+ */
+export function findPrograms(server: number): string[] {
+  const found = candidates().flatMap((folder) => {
+    if (!["pg_dump", "pg_restore", "psql"].every((name) => existsSync(join(folder, name)))) return [];
+    const { stdout } = spawnSync(join(folder, "pg_dump"), ["--version"], { encoding: "utf8" });
+    const version = Number(/\d+/.exec(stdout)?.[0]);
+    return version >= server ? [{ folder, version }] : [];
+  });
+  if (found.length > 0) return found.sort((a, b) => a.version - b.version).map(({ folder }) => folder);
+  throw new CommandRefused(
+    `Backups need pg_dump, pg_restore and psql of PostgreSQL ${server} or newer. Install them, for example as the package postgresql-client-${server}.`,
+  );
+}
+
+/** Debian and Red Hat install each version in a folder of its own, outside of the PATH. */
+function candidates(): string[] {
+  const below = (parent: string, name: RegExp): string[] =>
+    (existsSync(parent) ? readdirSync(parent) : [])
+      .filter((entry) => name.test(entry))
+      .map((entry) => join(parent, entry, "bin"));
+  return [
+    ...below("/usr/lib/postgresql", /^\d+$/),
+    ...below("/usr", /^pgsql-\d+$/),
+    ...(process.env["PATH"] ?? "").split(delimiter).filter(Boolean),
+    join(packageRoot(), "dist/postgresql/bin"),
+  ];
+}
+
+export interface RunningProgram {
+  readonly child: ChildProcess;
+  /** Resolves when the program has ended: with null after success, otherwise with what it has reported. */
+  readonly failure: Promise<string | null>;
+}
+
+/** Starts a program. With `url` it connects to this database; the password is not visible in the list of processes. */
+export function startProgram(
+  program: string,
+  options: readonly string[],
+  { url, input, output }: { url?: string; input: StdioOptions[number]; output: StdioOptions[number] },
+): RunningProgram {
+  const env = { ...process.env };
+  const connection: string[] = [];
+  if (url !== undefined) {
+    const address = new URL(url);
+    const password = address.searchParams.get("password") ?? decodeURIComponent(address.password);
+    if (password) env["PGPASSWORD"] = password;
+    address.password = "";
+    // `searchParams.delete` would encode the other parameters again, in a way that PostgreSQL does not read.
+    address.search = address.search.replace(/(?<=[?&])password=[^&]*&?/, "");
+    connection.push("--no-password", `--dbname=${address.href}`);
+  }
+  const child = spawn(program, [...connection, ...options], { env, stdio: [input, output, "pipe"] as StdioOptions });
+  let reported = "";
+  child.stderr!.setEncoding("utf8").on("data", (text: string) => (reported += text));
+  const failure = once(child, "close").then(([code, signal]) =>
+    code === 0 ? null : reported.trim() || `${program} ended with ${String(signal ?? code)}.`,
+  );
+  return { child, failure };
+}
