@@ -113,6 +113,25 @@ function hasPrograms(): boolean {
     await expectCleanResults({ databaseUrl: "", keyDir: keys }, { DATA_DIR });
   }, 120_000);
 
+  it("passes the restore drill of docs/operations.md, command by command", async () => {
+    const guide = readFileSync(join(packageRoot(), "docs/operations.md"), "utf8");
+    const blocks = [...guide.matchAll(/```sh\n([^]*?)```/g)].map(([, block]) => block!);
+    const script = blocks.filter((block) => /rotunda (backup|restore)|export /.test(block)).join("");
+    const { databaseUrl } = await newTarget();
+    const rotunda = `rotunda() { ${process.execPath} ${join(packageRoot(), "scripts/rotunda.mjs")} "$@"; }`;
+    const commands = script.replace(/postgres:\S+/, databaseUrl).replace("PORT=4100", "PORT=0");
+    // NODE_ENV=test, because the PostgreSQL of the tests runs without fsync.
+    const env = {
+      PATH: process.env["PATH"],
+      NODE_ENV: "test",
+      DATABASE_URL: server.databaseUrl,
+      KEY_DIR: server.keyDir,
+    };
+    const cwd = mkdtempSync(join(folder, "drill-"));
+    const output = execSync(`set -e; ${rotunda}\n${commands}`, { cwd, env, encoding: "utf8", stdio: "pipe" });
+    expect(output).toMatch(/was restored[^]*every decision matches its rows[^]*the audit trail is intact[^]*0 errors/);
+  }, 120_000);
+
   it("loads nothing from a file that is cut off, empty or no backup", async () => {
     const target = { ...(await newTarget()), keyDir: keys };
     const whole = readFileSync(file);
