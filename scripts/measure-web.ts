@@ -5,7 +5,7 @@
  * phone.
  */
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -169,10 +169,12 @@ async function paint(browser: Browser, origin: string): Promise<void> {
 }
 
 function sizes(): void {
-  const manifest = JSON.parse(readFileSync(join(packageRoot(), "dist/clients/web/manifest.json"), "utf8")) as {
-    files: Record<string, { file: string; gzip: number; br: number }>;
-  };
-  const files = Object.values(manifest.files).toSorted((a, b) => b.gzip - a.gzip);
+  const assets = join(packageRoot(), "dist/clients/web/assets");
+  const sizeOf = (name: string): number => statSync(join(assets, name)).size;
+  const files = readdirSync(assets)
+    .filter((file) => !/\.(br|gz)$/.test(file))
+    .map((file) => ({ file, gzip: sizeOf(`${file}.gz`), br: sizeOf(`${file}.br`) }))
+    .toSorted((a, b) => b.gzip - a.gzip);
   for (const { file, gzip, br } of files.slice(0, 14)) console.log(`${file.padEnd(44)} gzip ${gzip}  br ${br}`);
 }
 

@@ -15,7 +15,6 @@ import { readRoles } from "./roles.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const PUBLIC_PATH = "/playground/";
-const TYPES = { js: "text/javascript; charset=utf-8", css: "text/css; charset=utf-8", svg: "image/svg+xml" };
 /** A module must come after the modules that it imports, because their hashed names are part of its content. */
 const MODULES = [
   "environment",
@@ -38,18 +37,16 @@ export async function buildPlayground(target = join(here, "../../dist/clients/pl
   rmSync(staging, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
   const assets = await collectAssets();
-  const index = Buffer.from(fill(read("index.html"), assets));
-  const files = Object.fromEntries(
-    await Promise.all([...assets.values()].map(async (asset) => [asset.file, await write(staging, asset)])),
-  );
-  const indexEntry = await write(staging, { file: "index.html", content: index, type: "text/html; charset=utf-8" });
-  writeFileSync(join(staging, "manifest.json"), JSON.stringify({ version: 1, index: indexEntry, files }, null, 2));
-  rmSync(out, { recursive: true, force: true });
+  const files = [...assets.values(), { file: "index.html", content: Buffer.from(fill(read("index.html"), assets)) }];
+  await Promise.all(files.map((file) => write(staging, file)));
+  // A running server reads this directory. Renaming takes less time than deleting.
+  if (existsSync(out)) renameSync(out, `${staging}.old`);
   renameSync(staging, out);
-  return { out, files, index: indexEntry };
+  rmSync(`${staging}.old`, { recursive: true, force: true });
+  return { out, files };
 }
 
-/** @returns {Promise<Map<string, { file: string, content: Buffer, type: string }>>} by name without hash, e.g. "graphiql.js" */
+/** @returns {Promise<Map<string, { file: string, content: Buffer }>>} by name without hash, e.g. "graphiql.js" */
 async function collectAssets() {
   const assets = new Map();
   const add = (name, text) => assets.set(name, hashed(name, Buffer.from(text)));
@@ -104,14 +101,11 @@ function fill(template, assets) {
 function hashed(name, content) {
   const [extension] = name.split(".").slice(-1);
   const stem = name.slice(0, -extension.length - 1);
-  return { file: `${stem}.${hash(content)}.${extension}`, content, type: TYPES[extension] };
+  return { file: `${stem}.${hash(content)}.${extension}`, content };
 }
 
-/**
- * Writes a Brotli and a gzip file. For clients that accept neither, the server decompresses the gzip file. Brotli quality 6 takes a
- * fraction of a second; quality 11 would take half a minute.
- */
-async function write(directory, { file, content, type }) {
+/** Writes the file and its compressed copies. Brotli quality 6 takes a fraction of a second; quality 11 would take half a minute. */
+async function write(directory, { file, content }) {
   const quality = {
     params: { [constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_SIZE_HINT]: content.length },
   };
@@ -119,9 +113,9 @@ async function write(directory, { file, content, type }) {
     promisify(gzip)(content, { level: 9 }),
     promisify(brotliCompress)(content, quality),
   ]);
+  writeFileSync(join(directory, file), content);
   writeFileSync(join(directory, `${file}.gz`), gz);
   writeFileSync(join(directory, `${file}.br`), br);
-  return { file, type, hash: hash(content), size: content.length };
 }
 
 const hash = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
@@ -129,5 +123,5 @@ const read = (file) => readFileSync(join(here, file), "utf8");
 
 if (process.argv[1] && existsSync(process.argv[1]) && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {
   const { out, files } = await buildPlayground(process.argv[2]);
-  console.log(`playground: ${Object.keys(files).length} files in ${out}`);
+  console.log(`playground: ${files.length} files in ${out}`);
 }

@@ -1,11 +1,13 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { loadPlayground } from "../../src/platform/http/playground.js";
+import { eventually } from "../support/eventually.js";
 import { type PlaygroundServer, startPlaygroundServer } from "../support/playground-server.js";
 
 const HTML = { accept: "text/html,application/xhtml+xml,*/*;q=0.8" };
@@ -89,7 +91,7 @@ describe("serving the playground", () => {
     const gzip = await ask(script, { "accept-encoding": "gzip, br;q=0" });
     expect(gzip.headers["content-encoding"]).toBe("gzip");
     expect(gunzipSync(gzip.body).equals(plain.body)).toBe(true);
-    expect(plain.headers["content-type"]).toBe("text/javascript; charset=utf-8");
+    expect(plain.headers["content-type"]).toBe("text/javascript");
   });
 
   it("reports whether the server has demo data, and false if the database is unavailable", async () => {
@@ -122,7 +124,10 @@ describe("serving the playground", () => {
   });
 
   it.each([
-    "/playground/manifest.json",
+    "/playground/.sources",
+    "/playground/%",
+    "/playground/%00.0123456789abcdef.js",
+    `/playground/${"x".repeat(300)}.0123456789abcdef.js`,
     "/playground/index.html",
     "/playground/../package.json",
     "/playground/..%2fpackage.json",
@@ -134,6 +139,47 @@ describe("serving the playground", () => {
     "/playground/constructor",
   ])("responds with 404 to %s", async (path) => {
     expect((await ask(path)).status).toBe(404);
+  });
+
+  it("ignores the Range header", async () => {
+    const { body } = await ask("/graphql", HTML);
+    for (const range of ["bytes=9-1", "bytes=-5", "bytes=0-0,5-", "bytes=1e99-", "nonsense"])
+      expect(await ask("/graphql", { ...HTML, range })).toMatchObject({ status: 200, body });
+  });
+
+  it("serves a file that a new build has added, and lets nobody cache the 404 for a deleted one", async () => {
+    const name = "new.0123456789abcdef.js";
+    writeFileSync(join(directory, name), "new");
+    expect((await ask(`/playground/${name}`)).body.toString()).toBe("new");
+    rmSync(join(directory, name));
+    expect(await ask(`/playground/${name}`)).toMatchObject({ status: 404, headers: { "cache-control": "no-store" } });
+  });
+
+  it("closes the connection if it finds a file but cannot open it", async () => {
+    // Opening a Unix socket fails, like opening a file that was deleted a moment ago.
+    const name = "a.0123456789abcdef.js";
+    const unreadable = createServer();
+    await new Promise<void>((resolve) => unreadable.listen(join(directory, name), resolve));
+    await expect(ask(`/playground/${name}`).finally(() => unreadable.close())).rejects.toThrow("socket hang up");
+    expect((await ask(script)).status).toBe(200);
+  });
+
+  (existsSync("/proc/self/fd") ? it : it.skip)("closes the files of a client that leaves", async () => {
+    const name = "large.0123456789abcdef.js";
+    writeFileSync(join(directory, name), Buffer.alloc(32 * 1024 * 1024)); // more than the kernel buffers
+    const isLargeFile = (descriptor: string): boolean => {
+      try {
+        return readlinkSync(`/proc/self/fd/${descriptor}`).endsWith(name);
+      } catch {
+        return false; // closed meanwhile
+      }
+    };
+    const openFiles = (): number => readdirSync("/proc/self/fd").filter(isLargeFile).length;
+    const connection = connect(Number(new URL(server.origin).port), "127.0.0.1");
+    connection.write(`GET /playground/${name} HTTP/1.1\r\nHost: x\r\n\r\n`.repeat(2));
+    await eventually(() => openFiles() === 2);
+    connection.destroy();
+    await eventually(() => openFiles() === 0);
   });
 
   it("does not handle other methods", async () => {

@@ -1,18 +1,17 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
 
 const DIST = join(packageRoot(), "dist/clients/web");
-const { files } = JSON.parse(readFileSync(join(DIST, "manifest.json"), "utf8")) as {
-  files: Record<string, { readonly file: string; readonly gzip: number }>;
-};
+const files = readdirSync(join(DIST, "assets")).map((name) => `assets/${name}`);
+const gzippedBytes = (name: string): number => statSync(join(DIST, `${name}.gz`)).size;
 
 /** Returns the built script whose name starts with `start`. */
 function findScript(start: string): string {
-  const found = Object.keys(files).filter((name) => name.startsWith(`assets/${start}-`) && name.endsWith(".js"));
+  const found = files.filter((name) => name.startsWith(`assets/${start}-`) && name.endsWith(".js"));
   // The entry point is called "index", like the entries of some packages. It is the largest of them.
-  return found.sort((a, b) => files[b]!.gzip - files[a]!.gzip)[0]!;
+  return found.sort((a, b) => gzippedBytes(b) - gzippedBytes(a))[0]!;
 }
 
 /** Returns the given files with all their imports. */
@@ -29,7 +28,7 @@ function withImports(names: readonly string[]): Set<string> {
 }
 
 const gzippedKilobytes = (names: Iterable<string>): number =>
-  [...names].reduce((sum, name) => sum + files[name]!.gzip, 0) / 1000;
+  [...names].reduce((sum, name) => sum + gzippedBytes(name), 0) / 1000;
 
 it.each([
   ["facilitator", 110],

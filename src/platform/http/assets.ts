@@ -1,32 +1,51 @@
-import { readFileSync } from "node:fs";
-import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { join } from "node:path";
-import { pipeline, Readable } from "node:stream";
-import { createGunzip } from "node:zlib";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Readable } from "node:stream";
+import sirv from "sirv";
+import { whenEnded } from "./response-end.js";
 
-/** One file in the manifest of a build. Its compressed versions are `FILE.br` and `FILE.gz`. */
-export interface ManifestEntry {
-  readonly file: string;
-  readonly type: string;
-  readonly hash: string;
-  readonly size: number;
-}
+/** Sends a file of the directory, or 404. `file` must be a checked name, never just the path of a request. */
+export type SendFile = (request: IncomingMessage, response: ServerResponse, file: string) => void;
 
-/** A built file, compressed and in memory. No request leads to a path on the disk. */
-export interface Asset extends ManifestEntry {
-  readonly br: Buffer;
-  readonly gzip: Buffer;
-}
+/** A page can have the same address as the API or as its other languages. */
+const VARY = "accept, accept-encoding, accept-language";
 
-/** For files whose names change with their content. */
-export const CACHE_FOREVER = "public, max-age=31536000, immutable";
-
-export function readAsset(directory: string, entry: ManifestEntry): Asset {
-  return {
-    ...entry,
-    br: readFileSync(join(directory, `${entry.file}.br`)),
-    gzip: readFileSync(join(directory, `${entry.file}.gz`)),
+/**
+ * Serves built files with sirv, compressed if there is a `FILE.br` or `FILE.gz`. Browsers cache everything except pages
+ * without limit, because the names contain a hash. `styles`: see `securityHeaders`.
+ */
+export function fileSender(directory: string, styles = ""): SendFile {
+  // With `dev`, sirv looks at the disk for each request, so a new build works without a restart.
+  const options = { dev: true, brotli: true, gzip: true, extensions: [], setHeaders: setVary };
+  // Pages have no ETag. That of sirv consists of size and time, and both can be equal in two releases.
+  const [pages, files] = [sirv(directory, options), sirv(directory, { ...options, etag: true })];
+  return (request, response, file) => {
+    const isPage = file.endsWith(".html");
+    for (const [name, value] of Object.entries(securityHeaders(request.headers.host, styles)))
+      response.setHeader(name, value);
+    setVary(response).setHeader("cache-control", isPage ? "no-cache" : "public, max-age=31536000, immutable");
+    // sirv neither handles errors of reading, which would end the process, nor closes the file if the client leaves.
+    response.once("pipe", (source: Readable) => {
+      source.on("error", () => response.destroy());
+      whenEnded(response, () => source.destroy());
+    });
+    // sirv gets only these headers: it ignores "q=0", and throws for some values of Range.
+    const headers = {
+      "accept-encoding": ["br", "gzip"].filter((name) => acceptsEncoding(request, name)).join(),
+      "if-none-match": request.headers["if-none-match"],
+    };
+    (isPage ? pages : files)({ url: `/${file}`, headers } as IncomingMessage, response, () => {
+      response.writeHead(404, { "cache-control": "no-store" }).end();
+    });
   };
+}
+
+function setVary(response: ServerResponse): ServerResponse {
+  return response.setHeader("vary", VARY);
+}
+
+export function acceptsEncoding({ headers }: IncomingMessage, name: string): boolean {
+  const accepted = headers["accept-encoding"] ?? "";
+  return (quality(accepted, name) ?? quality(accepted, "*") ?? 0) > 0;
 }
 
 /** Returns the q-value of a name in an Accept header; undefined if the header does not contain it. */
@@ -40,60 +59,11 @@ export function quality(header: string, name: string): number | undefined {
   return undefined;
 }
 
-type Encoding = "br" | "gzip" | "identity";
-
-/** Prefers Brotli to gzip if the client accepts both, and sends the file uncompressed if it accepts neither. */
-function encodingFor(header: string | undefined): Encoding {
-  const wanted = (name: string): number => quality(header ?? "", name) ?? quality(header ?? "", "*") ?? 0;
-  const [br, gzip] = [wanted("br"), wanted("gzip")];
-  if (br > 0 && br >= gzip) return "br";
-  return gzip > 0 ? "gzip" : "identity";
-}
-
-/**
- * Responds to GET and HEAD with a file in an encoding that the client accepts, or with 304 if the file is unchanged.
- */
-export function sendAsset(
-  req: IncomingMessage,
-  res: ServerResponse,
-  asset: Asset,
-  cacheControl: string,
-  security: OutgoingHttpHeaders,
-): void {
-  const encoding = encodingFor(req.headers["accept-encoding"]);
-  const etag = `"${asset.hash}-${encoding}"`;
-  const headers = { ...security, ...cachingHeaders(etag, cacheControl) };
-  if (matches(req.headers["if-none-match"], etag)) {
-    res.writeHead(304, headers).end();
-    return;
-  }
-  const body = encoding === "identity" ? undefined : asset[encoding];
-  res.writeHead(200, {
-    ...headers,
-    "content-type": asset.type,
-    "content-length": body?.length ?? asset.size,
-    ...(body ? { "content-encoding": encoding } : {}),
-  });
-  if (req.method === "HEAD") res.end();
-  else if (body) res.end(body);
-  // Decompressed in the thread pool. Doing 5 MB at once would block the event loop for about 20 ms.
-  else pipeline(Readable.from([asset.gzip]), createGunzip(), res, () => undefined);
-}
-
-function matches(header: string | undefined, etag: string): boolean {
-  return (header ?? "").split(",").some((candidate) => candidate.trim().replace(/^W\//, "") === etag);
-}
-
-/** A page can have the same address as the API or as its other languages, so caches need `vary`. */
-function cachingHeaders(etag: string, cacheControl: string): OutgoingHttpHeaders {
-  return { etag, "cache-control": cacheControl, vary: "accept, accept-encoding, accept-language" };
-}
-
 /**
  * Returns the security headers of a page. Pages contain access tokens, so they may load and contact only this server.
  * `styles`: further sources of styles.
  */
-export function securityHeaders(host: string | undefined, styles = ""): OutgoingHttpHeaders {
+export function securityHeaders(host: string | undefined, styles = ""): Record<string, string> {
   // Safari before 15.4 does not include WebSockets in 'self'. The Host header is client input, so it is validated
   // first.
   const sockets = host && /^[\w.-]+(:\d+)?$|^\[[\da-f:.]+\](:\d+)?$/i.test(host) ? ` ws://${host} wss://${host}` : "";

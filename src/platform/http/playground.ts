@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
-import { CACHE_FOREVER, type ManifestEntry, quality, readAsset, securityHeaders, sendAsset } from "./assets.js";
+import { fileSender, quality, securityHeaders } from "./assets.js";
 
 /**
  * The playground, which works offline: an HTML page for browsers at `GET /graphql`, its files under `/playground/`, and
@@ -12,31 +12,21 @@ export interface Playground {
   handle(req: IncomingMessage, res: ServerResponse): boolean;
 }
 
-/**
- * Loads all files of the built playground into memory (about 5 MB). A new build therefore cannot mix two versions, and
- * no request leads to a path on the disk. Returns null if the playground was not built. Throws if files are missing.
- */
+/** The name of a file contains a hash of its content. */
+const FILE = /^\/playground\/([\w-]+\.[0-9a-f]{16}\.\w+)$/;
+
+/** Returns null if the playground was not built. */
 export function loadPlayground(directory: string, hasDemoData: () => Promise<boolean>): Playground | null {
-  const manifest = join(directory, "manifest.json");
-  if (!existsSync(manifest)) return null;
-  const { index, files } = JSON.parse(readFileSync(manifest, "utf8")) as {
-    index: ManifestEntry;
-    files: Record<string, ManifestEntry>;
-  };
-  const page = readAsset(directory, index);
-  const assets = new Map(
-    Object.values(files).map((entry) => [`/playground/${entry.file}`, readAsset(directory, entry)]),
-  );
+  if (!existsSync(join(directory, "index.html"))) return null;
+  // The editor (Monaco) sets style attributes and adds a `<style>` element at run time.
+  const send = fileSender(directory, " 'unsafe-inline'");
   return {
     handle(req, res) {
       if (req.method !== "GET" && req.method !== "HEAD") return false;
       const url = req.url ?? "";
-      const asset = assets.get(url);
-      // The editor (Monaco) sets style attributes and adds a `<style>` element at run time.
-      const security = securityHeaders(req.headers.host, " 'unsafe-inline'");
+      const file = isPageRequest(url, req.headers) ? "index.html" : FILE.exec(url)?.[1];
       if (url === DEMO_PATH) void sendDemoStatus(req, res, hasDemoData);
-      else if (asset) sendAsset(req, res, asset, CACHE_FOREVER, security);
-      else if (isPageRequest(url, req.headers)) sendAsset(req, res, page, "no-cache", security);
+      else if (file) send(req, res, file);
       else return false;
       return true;
     },

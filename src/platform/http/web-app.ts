@@ -1,15 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
-import {
-  type Asset,
-  CACHE_FOREVER,
-  type ManifestEntry,
-  quality,
-  readAsset,
-  securityHeaders,
-  sendAsset,
-} from "./assets.js";
+import { fileSender, quality } from "./assets.js";
 
 /** The web app: a page at `/` and below each language (`/ar/…`), and its files under `/web/`. */
 export interface WebApp {
@@ -18,44 +10,27 @@ export interface WebApp {
 }
 
 /** The first one is the default. */
-const LANGUAGES = ["en", "ar", "fr", "es"] as const;
+const LANGUAGES = ["en", "ar", "fr", "es"];
+const FILE = /^\/web\/(assets\/\w[\w.-]{0,200})$/;
 
-/** Loads all files of the built web app into memory (about 1 MB). Returns null if it was not built. */
+/** Returns null if the web app was not built. */
 export function loadWebApp(directory: string): WebApp | null {
-  const manifest = join(directory, "manifest.json");
-  if (!existsSync(manifest)) return null;
-  const { pages, files } = JSON.parse(readFileSync(manifest, "utf8")) as {
-    pages: Record<string, ManifestEntry>;
-    files: Record<string, ManifestEntry>;
-  };
-  const page = new Map(Object.entries(pages).map(([language, entry]) => [language, readAsset(directory, entry)]));
-  const assets: ReadonlyMap<string, Asset> = new Map(
-    Object.values(files).map((entry) => [`/web/${entry.file}`, readAsset(directory, entry)]),
-  );
+  if (!existsSync(join(directory, "index.en.html"))) return null;
+  const send = fileSender(directory);
   return {
     handle(req, res) {
       if (req.method !== "GET" && req.method !== "HEAD") return false;
       const [path] = (req.url ?? "/").split("?", 1) as [string];
-      const security = securityHeaders(req.headers.host);
-      const asset = assets.get(path);
-      const file = asset ?? pageOf(page, path, req.headers["accept-language"]);
-      if (!file) return false;
-      sendAsset(req, res, file, asset ? CACHE_FOREVER : "no-cache", security);
-      return true;
+      const language = path === "/" ? preferredLanguage(req) : (path.split("/", 2)[1] ?? "");
+      const file = LANGUAGES.includes(language) ? `index.${language}.html` : FILE.exec(path)?.[1];
+      if (file) send(req, res, file);
+      return file !== undefined;
     },
   };
 }
 
-function pageOf(
-  pages: ReadonlyMap<string, Asset>,
-  path: string,
-  acceptLanguage: string | undefined,
-): Asset | undefined {
-  const named = path.split("/", 2)[1] ?? "";
-  if (named !== "") return pages.get(named);
-  if (path !== "/") return undefined;
-  const preference = (language: string): number =>
-    quality((acceptLanguage ?? "").replaceAll(/-\w+/g, ""), language) ?? 0;
-  const [best] = LANGUAGES.toSorted((a, b) => preference(b) - preference(a));
-  return pages.get(best!);
+function preferredLanguage({ headers }: IncomingMessage): string {
+  const accepted = (headers["accept-language"] ?? "").replaceAll(/-\w+/g, "");
+  const preference = (language: string): number => quality(accepted, language) ?? 0;
+  return LANGUAGES.toSorted((a, b) => preference(b) - preference(a))[0]!;
 }
