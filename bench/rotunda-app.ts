@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+import { join } from "node:path";
 import type { DocumentNode, GraphQLSchema } from "graphql";
 import { pino } from "pino";
 import { type App, createApp } from "../src/server/app.js";
@@ -21,6 +21,8 @@ export interface DataLocation {
 export interface RotundaOptions extends DataLocation {
   /** False: each request is executed separately. */
   readonly sharedReads?: boolean;
+  /** True: with metrics, and with the request log in a file. The servers that Rotunda is compared with have neither. */
+  readonly isMonitored?: boolean;
 }
 
 /** Rotunda's schema and services, without an HTTP server. */
@@ -30,14 +32,15 @@ export interface RotundaApi {
   readonly makeContext: (authorization: string | undefined) => Promise<Context>;
 }
 
-const log = pino({ level: "fatal" }, pino.destination(2));
-
 export function openBenchInfrastructure(location: DataLocation): Promise<Infrastructure> {
   return openInfrastructure(configOf(location), { log: () => undefined });
 }
 
 /** Returns the complete server. It does not listen yet. */
 export async function openRotundaApp(options: RotundaOptions): Promise<App> {
+  const log = options.isMonitored
+    ? pino(pino.destination(join(options.dataDir, "requests.log")))
+    : pino({ level: "fatal" }, pino.destination(2));
   return createApp(configOf(options), await openBenchInfrastructure(options), log);
 }
 
@@ -52,7 +55,7 @@ export async function openRotundaApi(location: DataLocation): Promise<RotundaApi
       const token = authorization?.replace(/^Bearer /, "");
       const principal = token ? await infrastructure.signIns.authenticate(token) : null;
       if (token && !principal) throw new Error("The token is not valid.");
-      return new Context(serverContext, principal, "127.0.0.1", randomUUID());
+      return new Context(serverContext, principal, "127.0.0.1", null);
     },
   };
 }
@@ -62,12 +65,13 @@ export function prepareContext(context: Context, document: DocumentNode, operati
   if (wantsSnapshot(document, operation)) context.useSnapshot();
 }
 
-function configOf({ databaseUrl, dataDir, sharedReads = true }: RotundaOptions): Config {
+function configOf({ databaseUrl, dataDir, sharedReads = true, isMonitored }: RotundaOptions): Config {
   return readConfig({
     DATA_DIR: dataDir,
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
     PORT: "0",
     LOG_LEVEL: "fatal",
+    METRICS: isMonitored ? "on" : "off",
     PLAYGROUND: "off",
     SHARED_READS: sharedReads ? "on" : "off",
   });

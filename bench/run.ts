@@ -11,6 +11,7 @@ import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
 import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
+import { monitoring } from "./scenarios/monitoring.js";
 import { polls } from "./scenarios/polls.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
@@ -27,6 +28,7 @@ const SCENARIOS: readonly Scenario[] = [
   stalled,
   growth,
   requests,
+  monitoring,
   arrivals,
   votes,
   secret,

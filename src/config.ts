@@ -58,7 +58,10 @@ const Environment = z.object({
     ),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
-  LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).default("warn"),
+  LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).optional(),
+  OTEL_EXPORTER_OTLP_ENDPOINT: z
+    .url({ protocol: /^https?$/, error: "must be a URL such as http://host:4318" })
+    .optional(),
 });
 
 type Variables = z.infer<typeof Environment>;
@@ -114,6 +117,8 @@ export interface Config {
   /** After SIGTERM, /readyz responds with 503 for this time before the server accepts no more connections. */
   readonly drainSeconds: number;
   readonly logLevel: string;
+  /** The URL of an OpenTelemetry collector; null while traces are off. */
+  readonly otlpEndpoint: string | null;
 }
 
 /** The environment variables are not valid. The message lists all problems. */
@@ -240,7 +245,8 @@ function configOf(env: Variables): Config {
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
     drainSeconds: env.DRAIN_SECONDS,
-    logLevel: env.LOG_LEVEL,
+    logLevel: env.LOG_LEVEL ?? (production ? "info" : "warn"),
+    otlpEndpoint: env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,
   });
 }
 

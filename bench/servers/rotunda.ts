@@ -123,9 +123,10 @@ function makeSockets(database: Database, journal: Journal, hub: Hub): Sockets {
     accountOf: async () => null,
     queue: new FairQueue({ limitFor: () => LIMITS.parallelOperations, hasPriorityWork: () => false }),
     endedSessions: async () => [],
-    makeContext: (principal, clientAddress, requestId) =>
-      new Context({ database, services }, principal, clientAddress, requestId),
+    makeContext: (principal, clientAddress, record) =>
+      new Context({ database, services }, principal, clientAddress, record),
     clientAddressOf: () => "127.0.0.1",
+    observers: [],
     allowsOrigin: () => true,
     mask: (formatted) => formatted,
     subscribe: (args, operation) => subscribeToEvents(args, operation, { hub, maskErrors: formatErrors }),

@@ -1,7 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import { join } from "node:path";
 import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
-import type { Pool } from "pg";
 import type { Logger } from "pino";
 import type { Config } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
@@ -15,7 +14,7 @@ import { trailTerms } from "../domain/audit-trail/trail-terms.js";
 import { Hub } from "../event-log/hub.js";
 import { pruneEvents } from "../event-log/retention.js";
 import { subscribeToEvents } from "../event-log/subscribe.js";
-import { createMetrics } from "./metrics.js";
+import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
 import type { Database } from "../platform/database/database.js";
 import { withoutParameters } from "../platform/database/errors.js";
@@ -25,12 +24,13 @@ import { LIMITS } from "../platform/graphql/limits.js";
 import { startApollo } from "../platform/http/apollo.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { HttpConnections } from "../platform/http/http-connections.js";
-import { clientAddressReader, mayReadMetrics, originCheck } from "../platform/http/network.js";
+import { clientAddressReader, originCheck } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
 import { maskAll, Sockets } from "../platform/http/sockets.js";
+import type { RequestRecord } from "../platform/monitoring/request-record.js";
 import { isUuid } from "../platform/kernel/ids.js";
 import { FairQueue } from "../platform/kernel/fair-queue.js";
 import { repeat } from "../platform/kernel/repeat.js";
@@ -82,7 +82,8 @@ export async function createApp(
   const services = createServices(infrastructure, report, simulation);
   await prepareSecrecy(services, infrastructure, report);
   const hub = makeHub(infrastructure, services, log, intervals);
-  const common = commonOptions(config, infrastructure, services, log);
+  const monitoring = await startMonitoring(config, infrastructure, log);
+  const common = { ...commonOptions(config, infrastructure, services, log), observers: monitoring.observers };
   const { database, keys } = infrastructure;
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);
@@ -106,7 +107,7 @@ export async function createApp(
     ...pagesAndFiles(config, infrastructure, services, common),
     connections: new HttpConnections(server, config.maxSockets),
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
-    metrics: metricsFor(config, infrastructure, { hub, sockets, sharedReads, trail: sequencer }),
+    metrics: monitoring.metricsOf({ live: hub.counters, sockets, sharedReads, trail: sequencer }),
     isReady: async () => !isDraining && (await isDatabaseReady()),
   });
   server.on("request", handle);
@@ -128,7 +129,7 @@ export async function createApp(
       await hub.close();
       await closed;
       // No further events can occur, so the audit trail can be completed and signed.
-      await sequencer.stop();
+      await Promise.all([sequencer.stop(), monitoring.close()]);
     },
   };
 }
@@ -145,7 +146,7 @@ function pagesAndFiles(
   { schema, makeContext }: CommonOptions,
 ): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
-  const files = new FileService(schema, (principal) => makeContext(principal, "", "file"));
+  const files = new FileService(schema, (principal) => makeContext(principal, "", null));
   return {
     routes: [...routes, files.route],
     webApp: config.web ? loadWebApp(join(built, "web")) : null,
@@ -199,25 +200,6 @@ function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOp
   });
 }
 
-/** Returns the function that serves metrics; see `mayReadMetrics` for who may read them. */
-function metricsFor(
-  config: Config,
-  { database }: Infrastructure,
-  {
-    hub,
-    ...sources
-  }: { readonly hub: Hub; readonly sockets: Sockets; readonly sharedReads: SharedReads; readonly trail: Sequencer },
-): RequestHandlerOptions["metrics"] {
-  if (!config.metrics) return async () => null;
-  const { master: pool } = database.source.driver as unknown as { master: Pool };
-  const text = createMetrics({
-    ...sources,
-    live: hub.counters,
-    pool: () => ({ total: pool.totalCount, idle: pool.idleCount, waiting: pool.waitingCount }),
-  });
-  return async (request) => (mayReadMetrics(request, config.metricsToken) ? text() : null);
-}
-
 function makeHub(
   { journal, transport }: Infrastructure,
   services: Services,
@@ -244,10 +226,10 @@ interface CommonOptions {
   readonly authenticate: (token: string) => Promise<Principal | null>;
   readonly accountOf: (token: string) => Promise<string | null>;
   readonly queue: FairQueue;
-  readonly makeContext: (principal: Principal | null, clientAddress: string, requestId: string) => Context;
+  readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord | null) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
   readonly mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError;
-  readonly log: (message: string, error: unknown) => void;
+  readonly log: (message: string, error: unknown, ids?: object) => void;
 }
 
 function commonOptions(
@@ -270,11 +252,10 @@ function commonOptions(
         isUuid(key.replace("expired ", "")) ? LIMITS.parallelOperations : LIMITS.parallelOperationsPerAddress,
       hasPriorityWork: () => services.isVoting(),
     }),
-    makeContext: (principal, clientAddress, requestId) =>
-      new Context(serverContext, principal, clientAddress, requestId),
+    makeContext: (principal, clientAddress, record) => new Context(serverContext, principal, clientAddress, record),
     clientAddressOf: clientAddressReader(config.trustProxy),
     mask: (formatted, thrown) => maskError(formatted, thrown, { revealSchema: introspection, log: report }),
-    log: (message, error) => log.error({ err: withoutParameters(error) }, message),
+    log: (message, error, ids) => log.error({ err: withoutParameters(error), ...ids }, message),
   };
 }
 

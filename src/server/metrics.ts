@@ -1,4 +1,4 @@
-import { collectDefaultMetrics, Counter, Gauge, Registry } from "prom-client";
+import { collectDefaultMetrics, Counter, Gauge, type Registry } from "prom-client";
 import type { LiveCounters } from "../event-log/counters.js";
 import type { SharedReads } from "../platform/http/shared-reads.js";
 
@@ -25,11 +25,13 @@ const TOTALS: readonly (readonly [keyof LiveCounters, string, string])[] = [
 ];
 
 /**
- * Returns a function that renders the metrics in the format of Prometheus. They contain no names, ids or other personal
- * data.
+ * Adds the metrics of the server to the registry, and returns a function that renders all in the format of Prometheus. They
+ * contain no names, ids or other personal data.
  */
-export function createMetrics({ live, sockets, sharedReads, trail, pool }: MetricSources): () => Promise<string> {
-  const registry = new Registry();
+export function createMetrics(
+  registry: Registry,
+  { live, sockets, sharedReads, trail, pool }: MetricSources,
+): () => Promise<string> {
   const total = (name: string, help: string, value: () => number): void => {
     new Counter({
       name: `rotunda_${name}_total`,

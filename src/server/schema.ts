@@ -5,6 +5,7 @@ import { enforcePolicies } from "../platform/graphql/policy.js";
 import { enforceRowBudget } from "../platform/graphql/row-budget.js";
 import { DateTime } from "../platform/graphql/scalars.js";
 import { enforceScopes } from "../platform/graphql/scopes.js";
+import { recordDomainErrors } from "../platform/monitoring/operation.js";
 import { MUTATIONS_BY_SCOPE } from "../domain/identity/api-token.enums.js";
 
 /** type-graphql requires a PubSub, but events do not use it (see src/event-log/). */
@@ -31,5 +32,6 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);
   enforceRowBudget(schema);
+  recordDomainErrors(schema);
   return schema;
 }

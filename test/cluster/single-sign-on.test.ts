@@ -7,6 +7,7 @@ import { participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
 import { TestProvider } from "../support/identity-provider.js";
 import { RawSocket } from "../support/raw-requests.js";
+import { linesWith } from "../support/request-log.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
 import { verifiedTrail } from "../support/verified-trail.js";
@@ -129,6 +130,22 @@ describe("signing in", () => {
       expect(await finish(body)).toMatchObject({ status: 400 });
     provider.publishWrongKey();
     expect(await finish(await attempt())).toMatchObject({ status: 401 });
+  });
+
+  it("logs a rejected response, an identity without a link and a used one-time code as failed sign-ins", async () => {
+    const failures = (): number =>
+      [first, second].flatMap((node) =>
+        linesWith(node, { signInMethod: "single_sign_on", clientAddress: node.client().address }),
+      ).length;
+    const before = failures();
+    await finish(await attempt(subject, { nonce: "wrong" }));
+    await offers();
+    await link({ subject });
+    const [offer] = await offers();
+    await signIn(offer);
+    expect(failures()).toBe(before + 2);
+    await signIn(offer);
+    expect(failures()).toBe(before + 3);
   });
 
   it("accepts a one-time code once, and for five minutes", async () => {

@@ -93,6 +93,11 @@ describe("the configuration", () => {
     expect(readConfig(production)).toMatchObject({ playground: true, introspection: true });
   });
 
+  it("shows the request log by default only in production", () => {
+    const environments = [{}, { NODE_ENV: "production" }, { NODE_ENV: "production", LOG_LEVEL: "warn" }];
+    expect(environments.map((one) => readConfig(one).logLevel)).toEqual(["warn", "info", "warn"]);
+  });
+
   it("accepts only complete and secure settings for single sign-on", () => {
     const valid = {
       OIDC_ISSUER: "https://login.example.org",

@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "@jest/globals";
 import pg from "pg";
@@ -114,7 +114,11 @@ export class OpenServer implements TestServer {
   }
 
   get logged(): string[] {
-    const text = readFileSync(this.connection.logFile).subarray(this.logStart).toString();
+    // A shared server has logged every request of the earlier files, so only the end is read.
+    const file = openSync(this.connection.logFile, "r");
+    const end = Buffer.alloc(fstatSync(file).size - this.logStart);
+    const text = end.toString("utf8", 0, readSync(file, end, { position: this.logStart }));
+    closeSync(file);
     return text.split("\n").filter((line) => line !== "");
   }
 

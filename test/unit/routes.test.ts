@@ -3,6 +3,7 @@ import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { NotFound } from "../../src/platform/graphql/domain-errors.js";
 import { HttpConnections } from "../../src/platform/http/http-connections.js";
+import { startRecord } from "../../src/platform/http/request-records.js";
 import { type HttpRoute, routeHandler } from "../../src/platform/http/routes.js";
 import { refuse } from "../../src/platform/kernel/refusal.js";
 
@@ -13,6 +14,7 @@ const routes: HttpRoute[] = [
   {
     method: "GET",
     path: /^\/calendar\/(?<secret>\w+)\.ics$/,
+    template: "/calendar/{secret}.ics",
     access: "secret",
     parallelRequests: 2,
     handle: async ({ parameters, principal }, response) => {
@@ -26,6 +28,7 @@ const routes: HttpRoute[] = [
   {
     method: "PUT",
     path: /^\/files\/1$/,
+    template: "/files/1",
     access: "token",
     parallelRequests: 2,
     requestTimeout: 30_000,
@@ -52,6 +55,7 @@ const handle = routeHandler(routes, {
   connections: new HttpConnections(server, 100),
 });
 server.on("request", (request, response) => {
+  startRecord([], request);
   void handle(request, response).then((isHandled) => isHandled || response.writeHead(418).end());
 });
 const send = async (path: string, init?: RequestInit): Promise<string> => {

@@ -1,6 +1,7 @@
 import { Field, ID, InputType, Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { confidential } from "../../platform/monitoring/operation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ArrangementService } from "./arrangement.service.js";
@@ -83,6 +84,7 @@ export class BilateralMutations {
     RequestBilateralMeeting,
     `Asks another delegation for a bilateral meeting, or accepts its request if it has already asked. A repetition can change the priority. A delegation can ask ${MAXIMUM_REQUESTS} others, ${MAXIMUM_MUSTS} of them with the priority MUST. It publishes no event. ${REPRESENTATIVES_ONLY}`,
   )
+  @confidential
   async requestBilateralMeeting(
     @input(RequestBilateralMeetingInput) { delegationId, priority }: RequestBilateralMeetingInput,
     @currentViewer viewer: Viewer,
@@ -94,6 +96,7 @@ export class BilateralMutations {
     AnswerBilateralRequest,
     `Accepts or declines the request of another delegation. The answer can change at any time; declining cancels a meeting that was arranged. It publishes no event. ${REPRESENTATIVES_ONLY}`,
   )
+  @confidential
   async answerBilateralRequest(
     @input(AnswerBilateralRequestInput) { delegationId, isAccepted }: AnswerBilateralRequestInput,
     @currentViewer viewer: Viewer,
@@ -105,6 +108,7 @@ export class BilateralMutations {
     WithdrawBilateralRequest,
     `Withdraws a request of the viewer's delegation, which also cancels a meeting that was arranged. A request that was declined cannot be withdrawn. Repeating it changes nothing. It publishes no event. ${REPRESENTATIVES_ONLY}`,
   )
+  @confidential
   async withdrawBilateralRequest(
     @input(WithdrawBilateralRequestInput) { delegationId }: WithdrawBilateralRequestInput,
     @currentViewer viewer: Viewer,

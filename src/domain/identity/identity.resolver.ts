@@ -16,6 +16,7 @@ import { returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { readTogether } from "../../platform/graphql/read-plan.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import { isOneTimeCode } from "./one-time-codes.js";
 import type { NewCode } from "./open-sessions.js";
 import type { SignedIn, SignInService } from "./sign-in.service.js";
 import { viewerOf } from "./viewer.policy.js";
@@ -137,15 +138,18 @@ export class IdentityResolver {
     description:
       "Signs in with a personal access code and returns tokens. Does not require an access token. Allowed once per operation.",
   })
-  signIn(
+  async signIn(
     @Arg("input", () => SignInInput, { description: "The input of the mutation." }) input: SignInInput,
     @Ctx() context: Context,
   ): Promise<object> {
-    return returnDomainErrors(async () => {
+    const result = await returnDomainErrors(async () => {
       const signedIn = await this.signIns.signIn(input.accessCode, context.clientAddress);
       context.signInAs(signedIn.viewer);
       return new SignInSuccess(signedIn);
     });
+    const method = isOneTimeCode(input.accessCode) ? "single_sign_on" : "access_code";
+    if (!(result instanceof SignInSuccess)) context.record?.noteFailedSignIn(method, context.clientAddress);
+    return result;
   }
 
   @guard(anyone)

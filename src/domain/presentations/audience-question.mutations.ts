@@ -1,6 +1,7 @@
 import { type ClassType, Field, ID, InputType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AudienceQuestion } from "./audience-question.entity.js";
 import type { AudienceQuestionService } from "./audience-question.service.js";
@@ -69,6 +70,7 @@ export class AudienceQuestionMutations {
     AskQuestion,
     "Asks the speakers of a presentation a question, which the viewer then also supports. A person can have 3 open questions in a presentation. Everybody admitted to the round table may do this.",
   )
+  @confidential
   async askQuestion(@input(AskQuestionInput) input: AskQuestionInput, @currentViewer viewer: Viewer) {
     return AskQuestion.success({ question: await this.questions.ask(viewer, input) });
   }
@@ -77,6 +79,7 @@ export class AudienceQuestionMutations {
     SupportQuestion,
     "Supports a question, so that it moves up on the list. Each person counts once. It publishes no event. Repeating it changes nothing. Everybody admitted to the round table may do this.",
   )
+  @confidential
   async supportQuestion(
     @input(SupportQuestionInput) { questionId }: SupportQuestionInput,
     @currentViewer viewer: Viewer,
@@ -88,6 +91,7 @@ export class AudienceQuestionMutations {
     WithdrawQuestionSupport,
     "Takes back the support of a question. It publishes no event. Repeating it changes nothing. Everybody admitted to the round table may do this.",
   )
+  @confidential
   async withdrawQuestionSupport(
     @input(WithdrawQuestionSupportInput) { questionId }: WithdrawQuestionSupportInput,
     @currentViewer viewer: Viewer,
@@ -99,6 +103,7 @@ export class AudienceQuestionMutations {
     WithdrawQuestion,
     "Withdraws a question. Other questions that were merged into it are open again. Only the author may do this.",
   )
+  @confidential
   async withdrawQuestion(
     @input(WithdrawQuestionInput) { questionId }: WithdrawQuestionInput,
     @currentViewer viewer: Viewer,

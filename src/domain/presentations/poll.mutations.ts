@@ -1,6 +1,7 @@
 import { Field, ID, InputType, Int, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { PollAnswerService } from "./poll-answer.service.js";
 import { Poll, PollKind } from "./poll.entity.js";
@@ -159,6 +160,7 @@ export class PollMutations {
     AnswerPoll,
     "Answers a poll, or replaces the viewer's earlier answer while the poll is open. Each person has one answer. Everybody admitted to the round table may do this. A poll is not a ballot: it decides nothing.",
   )
+  @confidential
   async answerPoll(@input(AnswerPollInput) input: AnswerPollInput, @currentViewer viewer: Viewer) {
     const { poll, answer } = await this.answers.answer(viewer, input);
     return AnswerPoll.success({ poll, answer: new PollAnswerObject(answer) });

@@ -35,6 +35,7 @@ export class SlidesService {
     {
       method: "GET",
       path: PATH,
+      template: "/slides/{presentationId}/{locale}",
       access: "token",
       parallelRequests: 100,
       handle: (request, response) => this.download(request, response),
@@ -42,6 +43,7 @@ export class SlidesService {
     {
       method: "PUT",
       path: PATH,
+      template: "/slides/{presentationId}/{locale}",
       access: "token",
       parallelRequests: 4,
       scope: ApiTokenScope.PROGRAMME,

@@ -7,6 +7,7 @@ import type { CalendarService } from "./calendar.service.js";
 export const calendarRoute = (calendars: CalendarService): HttpRoute => ({
   method: "GET",
   path: /^\/calendar\/(?<secret>[\w-]{32})\.ics$/,
+  template: "/calendar/{secret}.ics",
   access: "secret",
   parallelRequests: 4,
   handle: async ({ parameters }, response) => {

@@ -5,6 +5,7 @@ import { type IdentityProvider, ProviderUnavailable, ResponseRejected } from "..
 import type { Keys } from "../../platform/auth/keys.js";
 import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
+import { recordOf } from "../../platform/http/request-records.js";
 import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
 import { FairQueue } from "../../platform/kernel/fair-queue.js";
 import { offerParticipations } from "./offer-participations.js";
@@ -32,18 +33,25 @@ export function singleSignOnRoutes(
   { database, keys, identityProvider: provider }: Dependencies,
   log: Log,
 ): HttpRoute[] {
-  const status = jsonRoute("GET", /^\/single-sign-on$/, async () => ({ provider: provider?.settings.name ?? null }));
+  const status = jsonRoute("GET", "/single-sign-on", async () => ({ provider: provider?.settings.name ?? null }));
   if (!provider) return [status];
   const queue = new FairQueue({ limitFor: () => PARALLEL_PER_ADDRESS, hasPriorityWork: () => false });
   const fail = failureHandler(log);
   return [
     status,
-    jsonRoute("POST", /^\/single-sign-on\/start$/, () => provider.start().catch(fail)),
-    jsonRoute("POST", /^\/single-sign-on\/finish$/, async ({ message, clientAddress }) => {
+    jsonRoute("POST", "/single-sign-on/start", () => provider.start().catch(fail)),
+    jsonRoute("POST", "/single-sign-on/finish", async ({ message, clientAddress }) => {
       const { socket } = message;
       const { secret, query } = await readFinishRequest(message);
-      const identity = await queue.run(clientAddress, socket, () => provider.finish(secret, query).catch(fail));
+      const noteFailure = (): void => recordOf(message).noteFailedSignIn("single_sign_on", clientAddress);
+      const identity = await queue.run(clientAddress, socket, () =>
+        provider.finish(secret, query).catch((error: unknown) => {
+          if (error instanceof ResponseRejected) noteFailure();
+          return fail(error);
+        }),
+      );
       const participations = await database.transaction((tx) => offerParticipations(tx, keys, identity));
+      if (participations.length === 0) noteFailure();
       return { subject: identity.subject, email: identity.email, participations };
     }),
   ];
@@ -51,12 +59,13 @@ export function singleSignOnRoutes(
 
 function jsonRoute(
   method: HttpRoute["method"],
-  path: RegExp,
+  path: string,
   respond: (request: RouteRequest) => Promise<object>,
 ): HttpRoute {
   return {
     method,
-    path,
+    path: new RegExp(`^${path}$`),
+    template: path,
     access: "public",
     // With a limit here, a few clients that send slowly could keep all others waiting.
     parallelRequests: Infinity,

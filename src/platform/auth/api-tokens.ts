@@ -29,6 +29,11 @@ export function readApiToken(keys: Keys, text: string): SentApiToken | null {
   return { id: id!.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-"), hash: keys.hash("api-token", body), suffix };
 }
 
+/** Returns whether a client has meant the text as an API token, even if it is not valid. */
+export function isLikeApiToken(text: string): boolean {
+  return text.startsWith("rotunda_");
+}
+
 function signatureOf(keys: Keys, body: string): Buffer {
   return keys.hash("api-token-signature", body).subarray(0, 8);
 }

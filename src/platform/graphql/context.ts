@@ -1,5 +1,6 @@
 import DataLoader from "dataloader";
 import type { Database, Reader, SnapshotReader } from "../database/database.js";
+import type { RequestRecord } from "../monitoring/request-record.js";
 import { RowBudget } from "./row-budget.js";
 import { NotShareable } from "./sharing.js";
 
@@ -40,7 +41,8 @@ export class Context {
     private readonly server: ServerContext,
     private currentPrincipal: Principal | null,
     readonly clientAddress: string,
-    readonly requestId: string,
+    /** What the request log will show; null if the operation is not a request of its own. */
+    readonly record: RequestRecord | null,
     // Created only when needed, because thousands of subscriptions have a context that loads nothing.
     private loaders: Loaders | null = null,
     /** Set if several viewers share the execution: the attributes that all of them have in common. */
@@ -87,8 +89,8 @@ export class Context {
    * with all requests that are answered from the same snapshot.
    */
   withLoaders(loaders: Loaders, snapshot: SnapshotReader | null = null): Context {
-    const { server, currentPrincipal, clientAddress, requestId } = this;
-    const context = new Context(server, currentPrincipal, clientAddress, requestId, loaders);
+    const { server, currentPrincipal, clientAddress, record } = this;
+    const context = new Context(server, currentPrincipal, clientAddress, record, loaders);
     context.snapshotReader = snapshot;
     return context;
   }
@@ -99,7 +101,7 @@ export class Context {
     loaders: Loaders,
     snapshot: SnapshotReader | null = null,
   ): Context {
-    const context = new Context(this.server, null, "", this.requestId, loaders, attributes);
+    const context = new Context(this.server, null, "", null, loaders, attributes);
     context.snapshotReader = snapshot;
     return context;
   }

@@ -11,6 +11,7 @@ import type { Context } from "../graphql/context.js";
 import { RequestError } from "../graphql/errors.js";
 import { limitRules, LIMITS } from "../graphql/limits.js";
 import { wantsSnapshot } from "../graphql/snapshot.js";
+import { describeOperation } from "../monitoring/operation.js";
 import type { ReadResponse, SharedReads } from "./shared-reads.js";
 
 export interface ApolloOptions {
@@ -25,11 +26,12 @@ export interface ApolloOptions {
  * Rejects subscriptions, answers queries by shared reads where possible, and starts a snapshot for other queries that
  * select a live cursor.
  */
-const perOperation = ({ sharedReads, mask }: ApolloOptions): ApolloServerPlugin<Context> => ({
+const perOperation = ({ schema, sharedReads, mask }: ApolloOptions): ApolloServerPlugin<Context> => ({
   requestDidStart: async () => {
     let response: ReadResponse | null = null;
     return {
       didResolveOperation: async ({ document, operation, operationName, contextValue, queryHash, request }) => {
+        if (operation) contextValue.record!.operation = describeOperation(schema, document, operation);
         if (operation?.operation === OperationTypeNode.SUBSCRIPTION) {
           throw new RequestError(
             "BAD_REQUEST",
@@ -65,6 +67,7 @@ const perOperation = ({ sharedReads, mask }: ApolloOptions): ApolloServerPlugin<
         await contextValue.release();
         if (body.kind === "single" && body.singleResult.errors) {
           body.singleResult.errors = body.singleResult.errors.slice(0, LIMITS.validationErrors);
+          contextValue.record!.noteErrors(body.singleResult.errors);
         }
       },
     };

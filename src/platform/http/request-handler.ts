@@ -2,15 +2,17 @@ import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { type ApolloServer, HeaderMap } from "@apollo/server";
-import type { GraphQLSchema } from "graphql";
+import type { FormattedExecutionResult, GraphQLSchema } from "graphql";
 import { LIMITS } from "../graphql/limits.js";
 import type { Context, Principal } from "../graphql/context.js";
 import { invalidToken } from "../graphql/errors.js";
 import { bearerToken } from "../auth/tokens.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
+import type { RequestObserver, RequestRecord } from "../monitoring/request-record.js";
 import type { HttpConnections } from "./http-connections.js";
 import type { WebApp } from "./web-app.js";
 import type { Playground } from "./playground.js";
+import { finishWithResponse, noteRejectedToken, recordOf, startRecord } from "./request-records.js";
 import { type HttpRoute, routeHandler } from "./routes.js";
 import { sendSchema } from "./schema-file.js";
 
@@ -29,7 +31,7 @@ export interface RequestHandlerOptions {
   readonly accountOf: (token: string) => Promise<string | null>;
   /** Runs operations by account; those of people who are not signed in by client address. */
   readonly queue: FairQueue;
-  readonly makeContext: (principal: Principal | null, clientAddress: string, requestId: string) => Context;
+  readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly connections: HttpConnections;
   readonly clientAddressOf: (request: IncomingMessage) => string;
   /** The largest request body that an account may send. Called only for bodies above `LIMITS.payloadBytes`. */
@@ -37,7 +39,8 @@ export interface RequestHandlerOptions {
   readonly isReady: () => Promise<boolean>;
   /** Returns metrics for Prometheus; null if they are switched off or the request may not read them. */
   readonly metrics: (request: IncomingMessage) => Promise<string | null>;
-  readonly log: (message: string, error: unknown) => void;
+  readonly observers: readonly RequestObserver[];
+  readonly log: (message: string, error: unknown, ids?: object) => void;
 }
 
 /**
@@ -46,6 +49,8 @@ export interface RequestHandlerOptions {
  * a moment before Node has finished it.
  */
 const UNFINISHED_PER_CONNECTION = 2;
+
+const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql"]);
 
 /** Returns the handler for all HTTP requests: health checks, metrics, schema, playground, web app, files and GraphQL. */
 export function requestHandler(
@@ -62,12 +67,17 @@ export function requestHandler(
     }
     unfinished.set(socket, count);
     response.once("finish", () => unfinished.set(socket, unfinished.get(socket)! - 1));
+    const record = startRecord(options.observers, request);
+    finishWithResponse(record, response);
     handle(options, handleRoute, request, response).catch((error: unknown) => {
       if (request.errored) return; // the client has disconnected, or Node has already responded with 408
-      options.log("a request failed", error);
+      const extensions = { code: "INTERNAL_SERVER_ERROR", errorId: randomUUID() };
+      options.log("a request failed", error, { errorId: extensions.errorId, requestId: record.id });
+      record.fail("http_error", extensions.code);
+      record.errorId = extensions.errorId;
       if (!response.headersSent)
         sendJson(response, 500, {
-          errors: [{ message: "Something went wrong on the server.", extensions: { code: "INTERNAL_SERVER_ERROR" } }],
+          errors: [{ message: "Something went wrong on the server.", extensions }],
         });
       else response.destroy();
     });
@@ -80,7 +90,9 @@ async function handle(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const path = (request.url ?? "/").split("?", 1)[0];
+  const [path] = (request.url ?? "/").split("?", 1) as [string];
+  const record = recordOf(request);
+  if (FIXED_PATHS.has(path)) record.route = path;
   response.setHeader("X-Content-Type-Options", "nosniff");
   if (path === "/healthz") return sendJson(response, 200, { status: "ok" });
   if (path === "/readyz")
@@ -95,7 +107,11 @@ async function handle(
   if (path === "/schema.graphql" && options.introspection && ["GET", "HEAD"].includes(request.method!))
     return sendSchema(options.schema, request, response);
   if (await handleRoute(request, response)) return;
-  if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) return;
+  if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) {
+    // The files of the playground and the web app, or a page below a language.
+    record.route ??= `${/^\/(playground|web)\//.exec(path)?.[0] ?? "/{language}/"}*`;
+    return;
+  }
   if (path === "/" && options.playground) {
     response.writeHead(302, { Location: "/graphql" }).end();
     return;
@@ -151,13 +167,15 @@ async function execute(
       body,
     },
     context: async () =>
-      (context = options.makeContext(await authenticate(), options.clientAddressOf(request), randomUUID())),
+      (context = options.makeContext(await authenticate(), options.clientAddressOf(request), recordOf(request))),
   });
   for (const [name, value] of result.headers) response.setHeader(name, value);
   response.setHeader("Cache-Control", "no-store");
   response.setHeader("Vary", "Accept, Accept-Encoding, Authorization");
   response.statusCode = result.status ?? 200;
   if (result.body.kind === "complete") {
+    // Apollo rejects some requests before its plugins see them, for example those with an invalid token.
+    if (response.statusCode >= 400 && recordOf(request).outcome === "ok") noteErrorsIn(result.body.string, request);
     const encoded = response.statusCode === 200 ? (context as Context | null)?.response.body : null;
     response.end(encoded ?? result.body.string);
     return;
@@ -166,10 +184,16 @@ async function execute(
   response.end();
 }
 
+function noteErrorsIn(body: string, request: IncomingMessage): void {
+  const { errors } = JSON.parse(body) as FormattedExecutionResult;
+  if (errors) recordOf(request).noteErrors(errors);
+}
+
 /** Returns the person who sends the request; null without a token. Throws if the token does not work. */
 async function principalOf(options: RequestHandlerOptions, request: IncomingMessage): Promise<Principal | null> {
   const token = bearerToken(request.headers.authorization);
   const principal = token ? await options.authenticate(token) : null;
+  if (!principal) noteRejectedToken(recordOf(request), token, options.clientAddressOf(request));
   if (token === undefined || (token && !principal)) throw invalidToken();
   return principal;
 }

@@ -8,6 +8,7 @@ import { Refusal } from "../kernel/refusal.js";
 import { FairQueue } from "../kernel/fair-queue.js";
 import { Semaphore } from "../kernel/semaphore.js";
 import type { HttpConnections } from "./http-connections.js";
+import { noteRejectedToken, recordOf } from "./request-records.js";
 import { requireScope } from "../graphql/scopes.js";
 
 /** An address outside of GraphQL, for example for files. A module of the domain declares it and handles its requests. */
@@ -16,6 +17,8 @@ export interface HttpRoute {
   readonly method: "GET" | "POST" | "PUT";
   /** Matches the whole path. Its named groups are the parameters. */
   readonly path: RegExp;
+  /** The path as the log and the metrics show it, without values: `/calendar/{secret}.ics`. */
+  readonly template: string;
   /** With `token`, clients must send an access token. With `secret`, the path itself contains a secret. */
   readonly access: "token" | "secret" | "public";
   /**
@@ -71,6 +74,7 @@ export function routeHandler(
     const method = request.method === "HEAD" ? "GET" : request.method;
     const route = routes.find((one) => one.method === method && one.path.test(path));
     if (!route) return false;
+    recordOf(request).route = route.template;
     try {
       const principal = route.access === "token" ? await signedInAccount(options, request) : null;
       if (route.method !== "GET") requireScope(principal, route.scope);
@@ -84,7 +88,9 @@ export function routeHandler(
       );
     } catch (error) {
       if (response.headersSent) throw error;
-      sendError(response, errorFor(error));
+      const expected = errorFor(error);
+      recordOf(request).fail("http_error", expected.code);
+      sendError(response, expected);
       request.resume(); // browsers show the response only after they have sent the whole file
     }
     return true;
@@ -102,13 +108,16 @@ function queueFor({ parallelRequests }: HttpRoute): Queue {
 }
 
 async function signedInAccount(
-  { authenticate, connections }: RouteOptions,
-  { headers, socket }: IncomingMessage,
+  { authenticate, connections, clientAddressOf }: RouteOptions,
+  request: IncomingMessage,
 ): Promise<Principal> {
-  const token = bearerToken(headers.authorization);
+  const token = bearerToken(request.headers.authorization);
   const principal = token ? await authenticate(token) : null;
-  if (!principal) throw invalidToken();
-  connections.assign(socket, principal.accountId);
+  if (!principal) {
+    noteRejectedToken(recordOf(request), token, clientAddressOf(request));
+    throw invalidToken();
+  }
+  connections.assign(request.socket, principal.accountId);
   return principal;
 }
 

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import {
@@ -6,6 +5,7 @@ import {
   type ExecutionArgs,
   type ExecutionResult,
   type FormattedExecutionResult,
+  getOperationAST,
   GraphQLError,
   type GraphQLFormattedError,
   type GraphQLSchema,
@@ -18,8 +18,11 @@ import { RequestError } from "../graphql/errors.js";
 import { LIMITS, readDocument } from "../graphql/limits.js";
 import { wantsSnapshot } from "../graphql/snapshot.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
+import { describeOperation } from "../monitoring/operation.js";
+import type { RequestObserver, RequestRecord } from "../monitoring/request-record.js";
 import { ConnectionTable } from "./connection-table.js";
 import { CLOSE, CONNECTION_LIMITS, type CONNECTION_INTERVALS } from "./limits.js";
+import { noteRejectedToken, PendingOperations, recordOf, startRecord } from "./request-records.js";
 import { SubscriptionSink } from "./subscription-sink.js";
 import { Socket } from "./socket.js";
 
@@ -35,7 +38,7 @@ export interface SocketsOptions {
   readonly queue: FairQueue;
   /** Returns those of the sessions that have ended. */
   readonly endedSessions: (sessionIds: readonly string[]) => Promise<string[]>;
-  readonly makeContext: (principal: Principal | null, clientAddress: string, requestId: string) => Context;
+  readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
   readonly allowsOrigin: (request: IncomingMessage) => boolean;
   readonly mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError;
@@ -47,12 +50,15 @@ export interface SocketsOptions {
     args: ExecutionArgs,
     operation: SubscriptionSink,
   ) => Promise<AsyncIterableIterator<never> | ExecutionResult>;
+  readonly observers: readonly RequestObserver[];
   readonly log: (message: string, error: unknown) => void;
 }
 
 /** The data that graphql-ws passes to the hooks of a connection. */
 interface Extra {
   readonly socket: Socket;
+  /** The request that opened the socket. */
+  readonly upgrade: RequestRecord;
 }
 /** The data that `prepare` passes to `subscribe` through graphql-ws. */
 interface Prepared extends ExecutionArgs {
@@ -71,6 +77,7 @@ export class Sockets {
     handleProtocols,
   });
   private readonly open: ConnectionTable<Socket>;
+  private readonly pending: PendingOperations;
   private readonly server: Server<Extra>;
   private readonly timer: NodeJS.Timeout;
   private closing = false;
@@ -81,13 +88,19 @@ export class Sockets {
     this.open = new ConnectionTable(options.maxSockets, CONNECTION_LIMITS.socketsPerIdentity, (socket) =>
       socket.drop(...CLOSE.full),
     );
+    this.pending = new PendingOperations(options.observers);
+    this.wss.on("headers", (headers, request) => headers.push(`X-Request-Id: ${recordOf(request).id}`));
     this.server = makeServer<Params, Extra>({
       connectionInitWaitTimeout: options.intervals.initWait,
-      onConnect: (context) => this.connect(context.extra.socket, context.connectionParams),
-      onSubscribe: ({ extra: { socket }, subscriptions }, id, payload) => {
+      onConnect: (context) => this.connect(context.extra, context.connectionParams),
+      onSubscribe: async ({ extra: { socket }, subscriptions }, id, payload) => {
+        const record = this.pending.start(payload, socket);
         // Checked before the operation waits, because it uses memory while it does.
         const error = tooManyOperations(socket, Object.keys(subscriptions).length);
-        return error ? [error] : this.takeTurn(socket, () => this.prepare(socket, id, payload));
+        const prepared = error ? [error] : await this.takeTurn(socket, () => this.prepare(socket, id, payload, record));
+        // graphql-ws now calls `onError`, unless the client has cancelled the operation.
+        if (Array.isArray(prepared)) setImmediate(() => this.pending.take(payload)?.abandon());
+        return prepared;
       },
       execute: (args) =>
         this.takeTurn((args as Prepared).operation.socket, async () => {
@@ -101,9 +114,14 @@ export class Sockets {
         const { operation, ...rest } = args as Prepared;
         return this.takeTurn(operation.socket, () => options.subscribe(rest, operation));
       },
-      onNext: (_context, _id, _payload, _args, result) =>
-        result.errors ? ({ ...result, errors: this.masked(result.errors) } as FormattedExecutionResult) : undefined,
-      onError: (_context, _id, _payload, errors) => this.masked(errors),
+      onOperation: (_context, _id, payload, _args, result) =>
+        void (Symbol.asyncIterator in result && this.finish(payload)),
+      onNext: (_context, _id, payload, _args, result) => {
+        const errors = this.finish(payload, result.errors);
+        return errors && ({ ...result, errors } as FormattedExecutionResult);
+      },
+      onError: (_context, _id, payload, errors) => this.finish(payload, errors),
+      onComplete: (_context, _id, payload) => this.pending.take(payload)?.abandon(),
     });
     // One timer for all sockets, because thousands of timers would be expensive.
     this.timer = setInterval(() => {
@@ -127,6 +145,8 @@ export class Sockets {
     // Node applies no timeout from here on, and the client may neither read the rejection nor close the connection.
     const timeout = setTimeout(() => connection.destroy(), REJECTION_TIMEOUT_MS).unref();
     const path = (request.url ?? "").split("?", 1)[0];
+    const record = startRecord(this.options.observers, request);
+    if (path === "/graphql") record.route = path;
     const refusal =
       path !== "/graphql"
         ? "404 Not Found"
@@ -137,13 +157,18 @@ export class Sockets {
             : null;
     if (refusal) {
       connection.once("finish", () => connection.destroy());
-      connection.end(`HTTP/1.1 ${refusal}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
-      return;
+      connection.end(
+        `HTTP/1.1 ${refusal}\r\nConnection: close\r\nContent-Length: 0\r\nX-Request-Id: ${record.id}\r\n\r\n`,
+      );
+      return record.finish(parseInt(refusal));
     }
     this.wss.handleUpgrade(request, connection, head, (ws) => {
       clearTimeout(timeout);
-      this.accept(ws, connection, this.options.clientAddressOf(request));
+      record.finish(101);
+      this.accept(ws, connection, this.options.clientAddressOf(request), record);
     });
+    // ws calls back at once, unless it has rejected the handshake.
+    record.finish(request.method === "GET" ? 400 : 405);
   }
 
   /** Closes the sockets of sign-in sessions that have ended. */
@@ -175,10 +200,10 @@ export class Sockets {
     }
   }
 
-  private accept(ws: WebSocket, connection: Duplex, clientAddress: string): void {
+  private accept(ws: WebSocket, connection: Duplex, clientAddress: string, upgrade: RequestRecord): void {
     const socket = new Socket(ws, connection, clientAddress, (error) => this.options.log("a socket failed", error));
     this.open.addAnonymous(socket, clientAddress);
-    const closed = this.server.opened(socket.adapter, { socket });
+    const closed = this.server.opened(socket.adapter, { socket, upgrade });
     ws.once("close", (code, reason) => {
       this.open.remove(socket);
       socket.dispose();
@@ -192,13 +217,14 @@ export class Sockets {
    * Accepts sockets without a token, because they may still sign in. Closes sockets with an invalid token. A valid
    * signature is enough to no longer give way to others, so that this does not wait for the database.
    */
-  private async connect(socket: Socket, params: Params | undefined): Promise<boolean> {
+  private async connect({ socket, upgrade }: Extra, params: Params | undefined): Promise<boolean> {
     const token = bearerToken(params?.["authorization"] ?? params?.["Authorization"]);
     if (token === null) return true;
     const accountId = token ? await this.options.accountOf(token) : null;
     if (accountId) this.open.claim(socket, accountId);
     const principal = token && accountId ? await this.authenticate(token) : null;
     if (!principal) {
+      if (principal === null) noteRejectedToken(upgrade, token, socket.clientAddress);
       if (principal === undefined) socket.close(...CLOSE.unavailable);
       else socket.close(...CLOSE.badToken);
       // Never resolves, so that graphql-ws sends no acknowledgement before the socket closes.
@@ -242,17 +268,21 @@ export class Sockets {
     socket: Socket,
     id: string,
     payload: SubscribePayload,
+    record: RequestRecord,
   ): Promise<readonly GraphQLError[] | Prepared> {
     try {
       if (!socket.isOpen) throw new RequestError("UNAVAILABLE", "The socket was closed before the operation started.");
       const { schema, introspection } = this.options;
       const read = readDocument(schema, payload.query, introspection);
       if ("errors" in read) return read.errors;
+      const definition = getOperationAST(read.document, payload.operationName);
+      if (!definition) return [new GraphQLError("Unable to identify operation")];
+      record.operation = describeOperation(schema, read.document, definition);
       // graphql-ws keeps the message during the subscription. Sharing the text of the document saves memory.
       (payload as { query: string }).query = read.text;
       const variableValues = payload.variables ?? {};
       await this.requireSession(socket);
-      const contextValue = this.options.makeContext(socket.principal, socket.clientAddress, randomUUID());
+      const contextValue = this.options.makeContext(socket.principal, socket.clientAddress, record);
       if (wantsSnapshot(read.document, payload.operationName)) contextValue.useSnapshot();
       return {
         schema,
@@ -269,8 +299,13 @@ export class Sockets {
     }
   }
 
-  private masked(errors: readonly GraphQLError[]): GraphQLFormattedError[] {
-    return maskAll(errors, this.options.mask);
+  /** Finishes the record of an operation at its first result, and returns the errors in the form that clients may see. */
+  private finish(payload: SubscribePayload, errors?: readonly GraphQLError[]): GraphQLFormattedError[] | undefined {
+    const masked = errors && maskAll(errors, this.options.mask);
+    const record = this.pending.take(payload);
+    if (masked) record?.noteErrors(masked);
+    record?.finish();
+    return masked;
   }
 
   private async checkSessions(): Promise<void> {

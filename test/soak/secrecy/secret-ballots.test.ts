@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { linesWith } from "../../support/request-log.js";
 import { SeededRandom } from "../random/seeded-random.js";
 import { type AttackedCluster, startAttackedCluster } from "./attacked-cluster.js";
 import { ActivitySampler } from "./capture/activity.js";
@@ -44,6 +45,13 @@ function linkLogs(phase: string, ballot: TestBallot, postgres: readonly string[]
   scoreboard.record("server log", phase, ballot, linkLines(server, reader));
 }
 
+/** The database shows who voted when. So the lines of the votes must differ in nothing that could depend on a choice. */
+function expectEqualLines(ballot: TestBallot, logged: readonly string[]): void {
+  const lines = linesWith({ logged }, { operationName: "(confidential)", outcome: "ok" });
+  expect(lines.length).toBeGreaterThanOrEqual(ballot.voters.length);
+  expect(new Set(lines.map((line) => JSON.stringify({ ...line, time: 0, requestId: 0, durationMs: 0 }))).size).toBe(1);
+}
+
 function linkShown(ballot: TestBallot, shown: ObservedTraffic, activity: readonly Line[], evidence: Evidence): void {
   const reader = new EvidenceReader([ballot]);
   const marks = evidence.rows.flatMap((row) => {
@@ -80,6 +88,7 @@ async function playOne(number: number): Promise<void> {
   await cluster.settle();
   linkDatabase(scoreboard, "closed", ballot, await collectEvidence(cluster.client, since));
   linkLogs("closed", ballot, cluster.log.slice(postgresFrom), serverLines(serverFrom));
+  expectEqualLines(ballot, voting.app.logged.slice(serverFrom));
   await cluster.client.query("VACUUM");
   linkDatabase(scoreboard, "vacuumed", ballot, await collectEvidence(cluster.client, since));
 }

@@ -3,6 +3,7 @@ import type { Keys } from "../../../platform/auth/keys.js";
 import { type Context, joinKey } from "../../../platform/graphql/context.js";
 import { InvalidInput, NotEntitled, NotFound, successType } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, resultOf } from "../../../platform/graphql/mutation.js";
+import { confidential } from "../../../platform/monitoring/operation.js";
 import { guard, type Policy } from "../../../platform/graphql/policy.js";
 import { rowBy } from "../../../platform/graphql/row-loaders.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -88,6 +89,7 @@ export class SecretBallotResolver {
     CastSecretVote,
     "Casts the vote of the viewer's delegation in a SECRET ballot. The vote is final and cannot be read back. A retry with the same idempotencyKey is safe.",
   )
+  @confidential
   async castSecretVote(@input(CastSecretVoteInput) input: CastSecretVoteInput, @currentViewer viewer: Viewer) {
     return new CastSecretVoteSuccess(await this.casting.cast(viewer, input));
   }

@@ -1,0 +1,44 @@
+import { type Logger, pino } from "pino";
+import type { RequestObserver } from "./request-record.js";
+
+/** Without a proxy in front of the server, TRUST_PROXY lets clients choose their address. */
+const MAX_ADDRESS_LENGTH = 64;
+const MAX_UNWRITTEN_BYTES = 1024 * 1024;
+
+/** Writes a line for each request and each failed sign-in. docs/monitoring.md explains the fields. */
+export function requestLog(log: Logger): RequestObserver {
+  return {
+    finished(record) {
+      const level = record.isProbe ? "debug" : "info";
+      if (!log.isLevelEnabled(level)) return;
+      const { id, method, route, status, operation, outcome, code, errorId, traceId, milliseconds } = record;
+      const line = {
+        requestId: id,
+        transport: method ? "http" : "websocket",
+        method,
+        route,
+        status,
+        operationType: operation?.type,
+        operationName: operation?.name,
+        outcome,
+        code,
+        errorId,
+        traceId,
+        durationMs: Math.round(milliseconds! * 10) / 10,
+      };
+      log[level](line, "request");
+    },
+    signInFailed(signInMethod, address, requestId) {
+      log.info({ requestId, signInMethod, clientAddress: address.slice(0, MAX_ADDRESS_LENGTH) }, "sign-in failed");
+    },
+  };
+}
+
+/** Returns the log of the server, on stderr. While it cannot be written, as on a full disk, lines are lost and the server continues. */
+export function openLog(level: string): Logger {
+  const stderr = pino.destination({ dest: 2, sync: true, maxLength: MAX_UNWRITTEN_BYTES });
+  stderr.on("error", () => undefined);
+  // Once its buffer is full, the destination would never try to write again.
+  stderr.on("drop", () => stderr.write(""));
+  return pino({ level }, stderr);
+}

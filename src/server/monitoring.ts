@@ -1,0 +1,41 @@
+import type { IncomingMessage } from "node:http";
+import type { Pool } from "pg";
+import type { Logger } from "pino";
+import { Registry } from "prom-client";
+import type { Config } from "../config.js";
+import { mayReadMetrics } from "../platform/http/network.js";
+import { requestLog } from "../platform/monitoring/request-log.js";
+import { requestMetrics } from "../platform/monitoring/request-metrics.js";
+import type { RequestObserver } from "../platform/monitoring/request-record.js";
+import type { Infrastructure } from "./infrastructure.js";
+import { createMetrics, type MetricSources } from "./metrics.js";
+
+/** The request log, the metrics and the traces, as far as the configuration enables them. */
+export interface Monitoring {
+  readonly observers: readonly RequestObserver[];
+  /** Returns the function that serves metrics; see `mayReadMetrics` for who may read them. */
+  metricsOf(sources: Omit<MetricSources, "pool">): (request: IncomingMessage) => Promise<string | null>;
+  /** Call it after the last request. */
+  close(): Promise<void>;
+}
+
+export async function startMonitoring(config: Config, { database }: Infrastructure, log: Logger): Promise<Monitoring> {
+  const registry = new Registry();
+  const traces = config.otlpEndpoint
+    ? (await import("../platform/monitoring/traces.js")).startTraces(config.otlpEndpoint, (text) => log.warn(text))
+    : null;
+  return {
+    // The traces come first, because the log shows the id of the trace.
+    observers: [traces, requestLog(log), config.metrics ? requestMetrics(registry) : null].filter((one) => !!one),
+    metricsOf: (sources) => {
+      if (!config.metrics) return async () => null;
+      const { master: pool } = database.source.driver as unknown as { master: Pool };
+      const text = createMetrics(registry, {
+        ...sources,
+        pool: () => ({ total: pool.totalCount, idle: pool.idleCount, waiting: pool.waitingCount }),
+      });
+      return async (request) => (mayReadMetrics(request, config.metricsToken) ? text() : null);
+    },
+    close: async () => traces?.close(),
+  };
+}
