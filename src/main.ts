@@ -1,8 +1,8 @@
 import { withoutParameters } from "./platform/database/errors.js";
 import "reflect-metadata";
+import { pino } from "pino";
 import { type App, createApp } from "./server/app.js";
 import { readConfig } from "./config.js";
-import { openLog } from "./platform/monitoring/request-log.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
 import { stopAfterDraining } from "./server/drain.js";
@@ -12,7 +12,7 @@ import { startupBanner } from "./server/startup-banner.js";
 const startedAt = Date.now();
 try {
   const config = readConfig(process.env);
-  const log = openLog(config.logLevel);
+  const log = pino({ level: config.logLevel }, pino.destination(2));
   const infrastructure = await openInfrastructure(config, {
     log: (message, error) =>
       error === undefined ? log.debug(message) : log.warn({ err: withoutParameters(error) }, message),

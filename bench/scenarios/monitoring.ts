@@ -10,7 +10,7 @@ import { table } from "../tables.js";
 
 /** The third server is the same as the first, and shows how much the results differ by chance. */
 const IS_MONITORED = [false, true, false];
-const WARM_UP_ROUNDS = 5;
+const WARM_UP_ROUNDS = 20;
 
 /** The CPU microseconds per request of each server, for each round. */
 type Rounds = readonly (readonly number[])[];
@@ -28,14 +28,14 @@ async function run({ short, rounds = null }: Settings): Promise<Outcome> {
       const roundTable = await client.roundTable(QUERIED_REGION);
       const token = await client.token(headCodesOf(roundTable)[0]!);
       for (const [request, repeat] of [
-        [{ query: "query Smallest { __typename }", operationName: "Smallest", variables: {}, token }, 1_000],
-        [contractRequest("Room", { roundTableId: roundTable.id }, token), 300],
+        [{ query: "query Smallest { __typename }", operationName: "Smallest", variables: {}, token }, 500],
+        [contractRequest("Room", { roundTableId: roundTable.id }, token), 40],
       ] as const) {
         const measured: number[][] = [];
-        for (let round = 0; round < WARM_UP_ROUNDS + (rounds ?? (short ? 1 : 21)); round += 1) {
+        for (let round = 0; round < WARM_UP_ROUNDS + (rounds ?? (short ? 1 : 41)); round += 1) {
           const cpu = new Map<Child, number>();
           for (const server of alternateOrder(servers, round))
-            cpu.set(server, await cpuPerRequest(server, loadGenerator, request, short ? 20 : repeat));
+            cpu.set(server, await cpuPerRequest(server, loadGenerator, request, short ? 4 : repeat));
           measured.push(servers.map((server) => cpu.get(server)!));
         }
         samples[request.operationName] = measured.slice(WARM_UP_ROUNDS);

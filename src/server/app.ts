@@ -30,7 +30,7 @@ import { loadPlayground } from "../platform/http/playground.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
 import { maskAll, Sockets } from "../platform/http/sockets.js";
-import type { RequestRecord } from "../platform/monitoring/request-record.js";
+import type { RequestObserver, RequestRecord } from "../platform/monitoring/request-record.js";
 import { isUuid } from "../platform/kernel/ids.js";
 import { FairQueue } from "../platform/kernel/fair-queue.js";
 import { repeat } from "../platform/kernel/repeat.js";
@@ -83,20 +83,12 @@ export async function createApp(
   await prepareSecrecy(services, infrastructure, report);
   const hub = makeHub(infrastructure, services, log, intervals);
   const monitoring = await startMonitoring(config, infrastructure, log);
-  const common = { ...commonOptions(config, infrastructure, services, log), observers: monitoring.observers };
+  const common = commonOptions(config, infrastructure, services, log, monitoring.observers);
   const { database, keys } = infrastructure;
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);
   const apollo = await startApollo({ ...common, sharedReads: config.sharedReads ? sharedReads : null });
-  const sockets = new Sockets({
-    ...common,
-    maxSockets: config.maxSockets,
-    intervals,
-    endedSessions: (ids) => infrastructure.signIns.endedSessions(ids),
-    allowsOrigin: originCheck(config.allowedOrigins),
-    subscribe: (args, operation) =>
-      subscribeToEvents(args, operation, { hub, maskErrors: (errors) => maskAll(errors, common.mask) }),
-  });
+  const sockets = makeSockets(config, infrastructure, common, hub, intervals);
   infrastructure.signIns.onSessionsEnded((ids) => sockets.endSessions(ids));
   let isDraining = false;
   const isDatabaseReady = databaseCheck(infrastructure);
@@ -192,6 +184,24 @@ async function prepareSecrecy(
   if (problem) report(`secret ballots are not possible on this server: ${problem}`);
 }
 
+function makeSockets(
+  config: Config,
+  infrastructure: Infrastructure,
+  common: CommonOptions,
+  hub: Hub,
+  intervals: typeof INTERVALS,
+): Sockets {
+  return new Sockets({
+    ...common,
+    maxSockets: config.maxSockets,
+    intervals,
+    endedSessions: (ids) => infrastructure.signIns.endedSessions(ids),
+    allowsOrigin: originCheck(config.allowedOrigins),
+    subscribe: (args, operation) =>
+      subscribeToEvents(args, operation, { hub, maskErrors: (errors) => maskAll(errors, common.mask) }),
+  });
+}
+
 function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOptions): SharedReads {
   return new SharedReads({
     ...common,
@@ -226,6 +236,7 @@ interface CommonOptions {
   readonly authenticate: (token: string) => Promise<Principal | null>;
   readonly accountOf: (token: string) => Promise<string | null>;
   readonly queue: FairQueue;
+  readonly observers: readonly RequestObserver[];
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord | null) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
   readonly mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError;
@@ -237,6 +248,7 @@ function commonOptions(
   infrastructure: Infrastructure,
   services: ServerServices,
   log: Logger,
+  observers: readonly RequestObserver[],
 ): CommonOptions {
   const { introspection } = config;
   const report = (error: unknown, errorId: string): void => log.error({ err: error, errorId }, "an operation failed");
@@ -244,6 +256,7 @@ function commonOptions(
   return {
     schema: buildRotundaSchema(services.resolvers),
     introspection,
+    observers,
     authenticate: (token) => infrastructure.signIns.authenticate(token),
     accountOf: (token) => infrastructure.signIns.accountOf(token),
     queue: new FairQueue({

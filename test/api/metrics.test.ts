@@ -53,7 +53,10 @@ describe("GET /metrics", () => {
     const labels = new Set([...text.matchAll(/[{,](\w+)="/g)].map(([, name]) => name));
     for (const known of ["le", "quantile", "kind", "type", "space", "version", "major", "minor", "patch"])
       labels.delete(known);
-    expect([...labels]).toEqual([]);
+    // test/api/request-log.test.ts checks the values of these.
+    expect([...labels].sort().join(" ")).toBe(
+      "code http_request_method http_response_status_code http_route method outcome",
+    );
     expect(text).not.toContain(roundTable.id);
   });
 });

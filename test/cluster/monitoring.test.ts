@@ -1,13 +1,10 @@
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { pathToFileURL } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { packageRoot } from "../../src/platform/package-root.js";
 import { createTestDatabase } from "../support/database.mjs";
 import { eventually } from "../support/eventually.js";
 import { overWebSocket, post } from "../support/raw-requests.js";
@@ -125,21 +122,4 @@ describe("traces", () => {
     await stop();
     await eventually(() => server.output().includes("SDK loaded: false"));
   });
-});
-
-it("the log survives a full disk, and continues when there is space again", () => {
-  const file = join(directory, "log");
-  const module = pathToFileURL(join(packageRoot(), "dist/src/platform/monitoring/request-log.js"));
-  const script = `import { truncateSync } from "node:fs";
-    import { openLog } from "${module.href}";
-    const log = openLog("info");
-    for (let line = 0; line < 3_000; line += 1) log.info("x".repeat(1_000));
-    for (let line = 0; line < 200; line += 1) {
-      truncateSync(process.argv[1]);
-      log.info("y".repeat(1_000));
-    }`;
-  // With the limit on the size of files, writing fails as on a full disk.
-  const command = 'ulimit -f 128; exec "$0" --input-type=module -e "$1" "$2" 2>>"$2"';
-  expect(spawnSync("sh", ["-c", command, process.execPath, script, file]).status).toBe(0);
-  expect(readFileSync(file, "utf8")).toContain("yyy");
 });

@@ -9,14 +9,7 @@ import {
 import { Extensions } from "type-graphql";
 import type { Context } from "../graphql/context.js";
 import { DomainError } from "../graphql/domain-errors.js";
-
-/** A GraphQL operation as the log and the traces show it. */
-export interface Operation {
-  readonly type: OperationTypeNode;
-  /** Client input, so never a label of a metric. Without a name, it is the first field. */
-  readonly name: string | undefined;
-  readonly isConfidential: boolean;
-}
+import type { Operation } from "./request-record.js";
 
 /**
  * Marks a mutation whose sender is a secret. The log and the traces show neither the name of its operation, which a client

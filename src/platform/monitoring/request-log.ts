@@ -1,9 +1,8 @@
-import { type Logger, pino } from "pino";
+import type { Logger } from "pino";
 import type { RequestObserver } from "./request-record.js";
 
 /** Without a proxy in front of the server, TRUST_PROXY lets clients choose their address. */
 const MAX_ADDRESS_LENGTH = 64;
-const MAX_UNWRITTEN_BYTES = 1024 * 1024;
 
 /** Writes a line for each request and each failed sign-in. docs/monitoring.md explains the fields. */
 export function requestLog(log: Logger): RequestObserver {
@@ -32,13 +31,4 @@ export function requestLog(log: Logger): RequestObserver {
       log.info({ requestId, signInMethod, clientAddress: address.slice(0, MAX_ADDRESS_LENGTH) }, "sign-in failed");
     },
   };
-}
-
-/** Returns the log of the server, on stderr. While it cannot be written, as on a full disk, lines are lost and the server continues. */
-export function openLog(level: string): Logger {
-  const stderr = pino.destination({ dest: 2, sync: true, maxLength: MAX_UNWRITTEN_BYTES });
-  stderr.on("error", () => undefined);
-  // Once its buffer is full, the destination would never try to write again.
-  stderr.on("drop", () => stderr.write(""));
-  return pino({ level }, stderr);
 }

@@ -1,11 +1,18 @@
 import { randomUUID } from "node:crypto";
-import type { GraphQLFormattedError } from "graphql";
-import type { Operation } from "./operation.js";
+import type { GraphQLFormattedError, OperationTypeNode } from "graphql";
 
 export type Outcome = "ok" | "domain_error" | "graphql_error" | "http_error" | "client_gone";
 
 export const SIGN_IN_METHODS = ["access_code", "single_sign_on", "api_token"] as const;
 export type SignInMethod = (typeof SIGN_IN_METHODS)[number];
+
+/** A GraphQL operation as the log and the traces show it. */
+export interface Operation {
+  readonly type: OperationTypeNode;
+  /** Client input, so never a label of a metric. Without a name, it is the first field. */
+  readonly name: string | undefined;
+  readonly isConfidential: boolean;
+}
 
 /** The log, the metrics or the traces. */
 export interface RequestObserver {
