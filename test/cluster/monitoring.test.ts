@@ -42,6 +42,7 @@ describe("traces", () => {
     server = await startServer({
       ...{ DATABASE_URL: database.url, DATA_DIR: directory, DEMO: "off", PORT: String(await freePort()) },
       LOG_LEVEL: "info",
+      OTEL_EXPORTER_OTLP_HEADERS: "authorization=Bearer%20TOKEN",
       NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(report)}`,
       OTEL_EXPORTER_OTLP_ENDPOINT: port ? `http://127.0.0.1:${port}` : "",
     });
@@ -58,7 +59,8 @@ describe("traces", () => {
     const spans: any[] = [];
     collector.on("request", (request, response) => {
       void json(request).then((body: any) => {
-        if (request.url === "/v1/traces") spans.push(...body.resourceSpans[0].scopeSpans[0].spans);
+        if (request.url === "/v1/traces" && request.headers.authorization === "Bearer TOKEN")
+          spans.push(...body.resourceSpans[0].scopeSpans[0].spans);
         response.end("{}");
       });
     });
