@@ -71,6 +71,13 @@ describe("the request log", () => {
     ).finally(() => server.sql("ALTER TABLE comment DROP CONSTRAINT planted"));
     expect(code).toBe("INTERNAL_SERVER_ERROR");
     expect(linesWith(server, { errorId, level: 50 })[0]!["err"].message).toContain("planted");
+    await server.sql("ALTER TABLE calendar_feed RENAME TO planted");
+    const response = await get(`/calendar/${"x".repeat(32)}.ics`).finally(() =>
+      server.sql("ALTER TABLE planted RENAME TO calendar_feed"),
+    );
+    const line = await lineOf(response);
+    expect(line).toMatchObject({ status: 500, outcome: "http_error", errorId: expect.any(String) });
+    expect(linesWith(server, { errorId: line["errorId"], level: 50 })).toHaveLength(1);
   });
 
   it("shows the form of a path, but no path, no query string and at most 64 characters of a name", async () => {
@@ -126,10 +133,11 @@ describe("the request log", () => {
       connect(Number(new URL(server.url).port), "127.0.0.1")
         .end(request.repeat(2))
         .resume();
-      socket.subscribe("waiting", { query });
+      // Four operations of a person run, and the others wait in the queue.
+      for (const id of "123456") socket.subscribe(id, { query });
       await socket.close();
       await eventually(() => count({ outcome: "client_gone", status: 499, route: "/graphql" }) === 2);
-      await eventually(() => count({ transport: "websocket" }) === 2);
+      await eventually(() => count({ transport: "websocket" }) === 7);
     });
     expect(linesWith(server, { transport: "websocket" }).at(-1)).toMatchObject({ outcome: "client_gone" });
   });
