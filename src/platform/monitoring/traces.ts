@@ -31,6 +31,7 @@ export function startTraces(endpoint: string, warn: (message: string) => void): 
     warn(`could not send traces: ${message || code}`);
   };
   setGlobalErrorHandler(report);
+  // The exporter reads OTEL_EXPORTER_OTLP_HEADERS itself.
   const exporter = new OTLPTraceExporter({ url: `${endpoint.replace(/\/$/, "")}/v1/traces` });
   const service = { "service.name": "rotunda", "service.version": packageVersion(), "host.name": hostname() };
   const provider = new TracerProvider({
