@@ -1,6 +1,6 @@
 import type { DataSource, EntityManager } from "typeorm";
 import { Semaphore } from "../kernel/semaphore.js";
-import { sqlState } from "./errors.js";
+import { isDiskFull, sqlState } from "./errors.js";
 
 /** Runs read-only queries, either on the connection pool or in a snapshot. Loaders do not need to know which. */
 export interface Reader {
@@ -26,6 +26,8 @@ export class Database implements Reader {
   private readonly transactions: Semaphore;
   private readonly reads: Semaphore;
   private readonly snapshots: Semaphore;
+  /** When a transaction last failed because a disk was full, in milliseconds of `performance.now()`. */
+  diskFullAt = -Infinity;
 
   constructor(
     readonly source: DataSource,
@@ -50,6 +52,7 @@ export class Database implements Reader {
       try {
         return await this.transactions.run(() => this.source.transaction(work));
       } catch (error) {
+        if (isDiskFull(error)) this.diskFullAt = performance.now();
         if (sqlState(error) !== DEADLOCK) throw error;
         this.onDeadlock(error);
         if (attempt >= ATTEMPTS) throw error;
@@ -61,7 +64,7 @@ export class Database implements Reader {
     return this.reads.run(() => work(this.source.manager));
   }
 
-  /** Like `read`, but before all reads that wait. Only for the short check of sessions that every request needs. */
+  /** Like `read`, but before all reads that wait. Only for the short checks of sessions and of readiness. */
   readUrgently<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     return this.reads.run(() => work(this.source.manager), true);
   }

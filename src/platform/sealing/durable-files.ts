@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
-import { closeSync, fsyncSync, linkSync, openSync, rmSync, statSync, writeSync, fstatSync } from "node:fs";
+import { closeSync, fstatSync, fsyncSync, linkSync, openSync, rmSync, statSync } from "node:fs";
+import { writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 
 /**
@@ -9,8 +10,11 @@ import { dirname } from "node:path";
 export function writeDurably(path: string, content: Buffer): void {
   const file = openSync(path, "wx", 0o600);
   try {
-    writeSync(file, content);
+    writeFileSync(file, content); // unlike writeSync, it throws if the disk has room for only a part
     fsyncSync(file);
+  } catch (error) {
+    rmSync(path, { force: true });
+    throw error;
   } finally {
     closeSync(file);
   }
