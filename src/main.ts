@@ -5,6 +5,7 @@ import { type App, createApp } from "./server/app.js";
 import { readConfig } from "./config.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
+import { logDestination } from "./platform/kernel/log-destination.js";
 import { stopAfterDraining } from "./server/drain.js";
 import { explainStartupError, listen } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
@@ -12,7 +13,7 @@ import { startupBanner } from "./server/startup-banner.js";
 const startedAt = Date.now();
 try {
   const config = readConfig(process.env);
-  const log = pino({ level: config.logLevel }, pino.destination(2));
+  const log = pino({ level: config.logLevel }, logDestination());
   const infrastructure = await openInfrastructure(config, {
     log: (message, error) =>
       error === undefined ? log.debug(message) : log.warn({ err: withoutParameters(error) }, message),
