@@ -72,14 +72,14 @@ export async function startEmbeddedServer(options: EmbeddedOptions): Promise<Emb
 }
 
 async function startWithRetries(layout: Layout, runAs: RunAs, options: PostmasterOptions): Promise<Postmaster> {
-  const deadline = Date.now() + START_TIMEOUT_MS;
+  const deadline = performance.now() + START_TIMEOUT_MS;
   for (;;) {
     const pid = await runningPostgres(layout.cluster);
     if (pid === undefined && (await ensureCluster(layout, runAs, options.durable))) {
       const outcome = await startPostmaster(layout, runAs, options);
       if (typeof outcome === "object") return outcome;
     }
-    if (Date.now() > deadline) throw new DataDirectoryInUse(layout.dataDir, pid);
+    if (performance.now() > deadline) throw new DataDirectoryInUse(layout.dataDir, pid);
     await sleep(RETRY_MS);
   }
 }

@@ -66,12 +66,12 @@ function settings(port: number, options: PostmasterOptions): string[] {
 
 /** Resolves with undefined when the server accepts connections, or with the exit if the process ended before. */
 async function untilReady(layout: Layout, port: number, process: GuardedProcess): Promise<GuardedExit | undefined> {
-  const deadline = Date.now() + READY_TIMEOUT_MS;
+  const deadline = performance.now() + READY_TIMEOUT_MS;
   let ended: GuardedExit | undefined;
   const watched = process.exited.then((exit) => {
     ended = exit;
   });
-  while (ended === undefined && Date.now() < deadline) {
+  while (ended === undefined && performance.now() < deadline) {
     if (await isReady(layout.cluster, port)) return undefined;
     await Promise.race([watched, sleep(POLL_MS)]);
   }

@@ -20,13 +20,13 @@ export async function runningServerUrl(dataDir: string): Promise<string | null> 
   const found = await realpath(dataDir).catch(() => undefined);
   if (found === undefined) return null;
   const layout = layoutOf(found);
-  const deadline = Date.now() + TIMEOUT_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   while ((await runningPostgres(layout.cluster)) !== undefined) {
     const port = await portOf(layout);
     if (port !== undefined && (await isReady(layout.cluster, port)) && (await listens(port))) {
       return `postgresql://${SUPERUSER}:${await passwordOf(layout)}@127.0.0.1:${port}/${DATABASE}`;
     }
-    if (Date.now() > deadline) return null;
+    if (performance.now() > deadline) return null;
     await sleep(POLL_MS);
   }
   return null;

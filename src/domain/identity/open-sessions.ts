@@ -20,13 +20,17 @@ export interface NewCode {
   readonly identity: string | null;
 }
 
-export interface OpenedSession {
+/** A session that has not ended, and the time of the database at which this was checked. */
+export interface CheckedSession {
   readonly viewer: Viewer;
+  readonly now: Date;
+}
+
+export interface OpenedSession extends CheckedSession {
   readonly newCodes: readonly NewCode[];
 }
 
-export interface RenewedSession {
-  readonly viewer: Viewer;
+export interface RenewedSession extends CheckedSession {
   /** The id of the refresh token that the client presented. */
   readonly exchangedTokenId: string;
 }
@@ -48,6 +52,12 @@ export const VALID_CODE = "c.revoked_at IS NULL AND c.expires_at > now() AND a.s
 export const ACTIVE_SESSION = `s.ended_at IS NULL AND s.expires_at > now() AND ${VALID_CODE}`;
 export const SESSION =
   "sign_in_session s JOIN account a ON a.id = s.account_id JOIN access_code c ON c.id = s.access_code_id";
+
+/**
+ * The column for `CheckedSession.now`. Tests move now() and clock_timestamp() to reach deadlines. They do not move this function,
+ * so their access tokens stay valid.
+ */
+export const CHECKED_AT = "statement_timestamp() AS now";
 
 const SESSION_HOURS = 12;
 /**
@@ -80,7 +90,7 @@ const openStatement = (ifLocked: IfLocked): string => `
 // A sign-in with another code does not count: it may be that of somebody who should not have this code. Codes that were
 // revoked before anybody used them did no harm.
 const PEOPLE_WITH_NEW_CODES = `
-  SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, (
+  SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, ${CHECKED_AT}, (
     SELECT coalesce(jsonb_agg(n ORDER BY n."issuedAt" DESC), '[]') FROM (
       SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity
       FROM access_code c LEFT JOIN account i ON i.id = c.created_by
@@ -96,6 +106,7 @@ interface PersonRow extends AccountRow {
   session_id: string;
   account_id: string;
   access_code_id: string;
+  now: Date;
   new_codes: { id: string; issuedAt: string; issuedBy: string | null; identity: string | null }[];
 }
 
@@ -121,7 +132,7 @@ export async function openSessions(
   const bySession = new Map(rows.map((row) => [row.session_id, row]));
   return sessionIds.map((id) => {
     const row = bySession.get(id);
-    return row ? { viewer: toViewer(row.account_id, id, row), newCodes: newCodesOf(row) } : null;
+    return row ? { viewer: toViewer(row.account_id, id, row), now: row.now, newCodes: newCodesOf(row) } : null;
   });
 }
 
@@ -160,10 +171,11 @@ const RENEW = `
   ), issued AS (
     INSERT INTO refresh_token (id, session_id, token_hash, replaces_id) SELECT $2, session_id, $3, exchanged_id FROM renewed
   )
-  SELECT exchanged_id, session_id, account_id, display_name, is_admin FROM renewed`;
+  SELECT exchanged_id, session_id, account_id, display_name, is_admin, ${CHECKED_AT} FROM renewed`;
 
 interface RenewedRow extends AccountRow {
   exchanged_id: string;
+  now: Date;
   session_id: string;
   account_id: string;
 }
@@ -175,5 +187,5 @@ export async function renewSession(
 ): Promise<RenewedSession | null> {
   const [row] = await queryPrepared<RenewedRow>(tx, "renew_session", RENEW, [secretHash, uuidv7(), refreshTokenHash]);
   if (!row) return null;
-  return { viewer: toViewer(row.account_id, row.session_id, row), exchangedTokenId: row.exchanged_id };
+  return { viewer: toViewer(row.account_id, row.session_id, row), now: row.now, exchangedTokenId: row.exchanged_id };
 }

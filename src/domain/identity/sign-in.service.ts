@@ -3,7 +3,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 import { readApiToken, type SentApiToken } from "../../platform/auth/api-tokens.js";
 import { FailedAttempts } from "../../platform/auth/failed-attempts.js";
 import type { Keys } from "../../platform/auth/keys.js";
-import type { AccessTokens, TokenClaims } from "../../platform/auth/tokens.js";
+import { type AccessTokens, hasExpired, type TokenClaims } from "../../platform/auth/tokens.js";
 import type { Database, Reader } from "../../platform/database/database.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -14,6 +14,8 @@ import { isOneTimeCode, redeemOneTimeCode } from "./one-time-codes.js";
 import {
   type AccountRow,
   ACTIVE_SESSION,
+  CHECKED_AT,
+  type CheckedSession,
   type NewCode,
   type OpenedSession,
   isValidCode,
@@ -43,11 +45,11 @@ export class SignInService {
   private readonly signIns: BatchQueue<TokenRequest, OpenedSession | null>;
   private readonly endedListeners: ((sessionIds: readonly string[]) => void)[] = [];
   /** Reads the sessions of all requests that arrive while the previous query runs with one query. Caches nothing. */
-  private readonly sessions: BatchQueue<string, Viewer | null>;
+  private readonly sessions: BatchQueue<string, CheckedSession | null>;
   /** The same for each API token, so that a program with many requests uses only one connection to the database here. */
   private readonly apiTokens: BatchQueue<SentApiToken, Viewer | null>;
 
-  /** Access tokens whose first use is recorded, as the objects that `AccessTokens.verify` returns. */
+  /** Access tokens whose first use is recorded, as the objects that `AccessTokens.verifyIssuer` returns. */
   private readonly received = new WeakSet<TokenClaims>();
 
   constructor(
@@ -58,8 +60,8 @@ export class SignInService {
     this.failures = new FailedAttempts(database, keys);
     this.sessions = new BatchQueue(
       async (_key, ids) => {
-        const viewers = await this.loadViewers(ids);
-        return viewers.map((value) => ({ value }));
+        const sessions = await this.checkSessions(ids);
+        return sessions.map((value) => ({ value }));
       },
       { maximumBatchSize: MAX_BATCH },
     );
@@ -97,7 +99,7 @@ export class SignInService {
       const wait = await this.failures.recordFailure(source);
       return refuse(wait > 0 ? new TooManyAttempts(wait) : new AccessCodeRejected());
     }
-    return { ...(await this.issue(opened.viewer, refreshToken, null)), newCodes: opened.newCodes };
+    return { ...(await this.issue(opened, refreshToken, null)), newCodes: opened.newCodes };
   }
 
   /** Returns null if the code is invalid. */
@@ -122,7 +124,7 @@ export class SignInService {
     };
     const renewed = await this.database.transaction((tx) => renewSession(tx, request));
     if (!renewed) return refuse(new RefreshTokenRejected());
-    return this.issue(renewed.viewer, refreshToken, renewed.exchangedTokenId);
+    return this.issue(renewed, refreshToken, renewed.exchangedTokenId);
   }
 
   /** Ends the current session of the viewer. */
@@ -150,11 +152,12 @@ export class SignInService {
   async authenticate(token: string): Promise<Viewer | null> {
     const apiToken = readApiToken(this.keys, token);
     if (apiToken) return this.apiTokens.run(apiToken.hash.toString("hex"), apiToken);
-    const claims = await this.tokens.verify(token);
+    const claims = await this.tokens.verifyIssuer(token);
     if (!claims) return null;
+    const session = await this.sessions.run("", claims.sessionId);
+    if (session?.viewer.accountId !== claims.accountId || hasExpired(claims, session.now)) return null;
     this.recordReceipt(claims);
-    const viewer = await this.sessions.run("", claims.sessionId);
-    return viewer?.accountId === claims.accountId ? viewer : null;
+    return session.viewer;
   }
 
   /** Returns those of the given sessions that have ended, including those that another node ended. */
@@ -162,8 +165,8 @@ export class SignInService {
     // The regular check of all sockets has its own query, so that no request waits for it.
     const [id, ...others] = sessionIds;
     const isAlone = id !== undefined && others.length === 0 && !snapshot;
-    const viewers = isAlone ? [await this.sessions.run("", id)] : await this.loadViewers(sessionIds, snapshot);
-    const missing = sessionIds.filter((_, index) => viewers[index] === null);
+    const sessions = isAlone ? [await this.sessions.run("", id)] : await this.checkSessions(sessionIds, snapshot);
+    const missing = sessionIds.filter((_, index) => sessions[index] === null);
     if (missing.length === 0) return [];
     const apiTokenIds = await (snapshot ?? this.database).read((tx) => findValidApiTokens(tx, missing));
     return missing.filter((one) => !apiTokenIds.has(one));
@@ -185,16 +188,18 @@ export class SignInService {
     this.database.transaction((tx) => markReplaced(tx, exchangedTokenId)).catch(() => this.received.delete(claims));
   }
 
-  /** Returns the viewers of the sessions; null for those that have ended. */
-  private async loadViewers(sessionIds: readonly string[], snapshot?: Reader): Promise<(Viewer | null)[]> {
-    const select = (tx: EntityManager): Promise<(AccountRow & { id: string; account_id: string })[]> =>
+  /** Returns null for sessions that have ended. */
+  private async checkSessions(sessionIds: readonly string[], snapshot?: Reader): Promise<(CheckedSession | null)[]> {
+    const select = (tx: EntityManager): Promise<(AccountRow & { id: string; account_id: string; now: Date })[]> =>
       tx.query(
-        `SELECT s.id, s.account_id, a.display_name, a.is_admin FROM ${SESSION} WHERE s.id = ANY($1::uuid[]) AND ${ACTIVE_SESSION}`,
+        `SELECT s.id, s.account_id, a.display_name, a.is_admin, ${CHECKED_AT} FROM ${SESSION} WHERE s.id = ANY($1::uuid[]) AND ${ACTIVE_SESSION}`,
         [sessionIds],
       );
     const rows = await (snapshot ? snapshot.read(select) : this.database.readUrgently(select));
-    const viewers = new Map(rows.map((row) => [row.id, toViewer(row.account_id, row.id, row)]));
-    return sessionIds.map((id) => viewers.get(id) ?? null);
+    const sessions = new Map(
+      rows.map((row) => [row.id, { viewer: toViewer(row.account_id, row.id, row), now: row.now }]),
+    );
+    return sessionIds.map((id) => sessions.get(id) ?? null);
   }
 
   /** Calls the listeners of `onSessionsEnded`. */
@@ -206,8 +211,12 @@ export class SignInService {
     return this.keys.hash("refresh-token", refreshToken);
   }
 
-  private async issue(viewer: Viewer, refreshToken: string, exchangedTokenId: string | null): Promise<SignedIn> {
-    const { token, expiresAt } = await this.tokens.issue(viewer.accountId, viewer.sessionId, exchangedTokenId);
+  private async issue(
+    { viewer, now }: CheckedSession,
+    refreshToken: string,
+    exchangedTokenId: string | null,
+  ): Promise<SignedIn> {
+    const { token, expiresAt } = await this.tokens.issue(viewer.accountId, viewer.sessionId, exchangedTokenId, now);
     return { accessToken: token, accessTokenExpiresAt: expiresAt, refreshToken, viewer };
   }
 }

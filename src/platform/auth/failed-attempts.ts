@@ -35,7 +35,8 @@ export class FailedAttempts {
       await this.database.read(() => this.limiter.consume(key));
       return 0;
     } catch (error) {
-      if (error instanceof RateLimiterRes) return Math.ceil(error.msBeforeNext / 1000);
+      // The library uses the clock of the server, which may have been set back since the window began.
+      if (error instanceof RateLimiterRes) return Math.min(Math.ceil(error.msBeforeNext / 1000), WINDOW_SECONDS);
       throw error;
     }
   }

@@ -22,7 +22,10 @@ const SESSION_SECONDS = 12 * 3_600;
 /** How many verified tokens are cached. Verifying a signature takes a fifth of the time of a cheap request. */
 const MAX_VERIFIED = 5_000;
 
-/** Signs and verifies access tokens: JWT, EdDSA, ten minutes. */
+/**
+ * Signs and verifies access tokens: JWT, EdDSA, ten minutes. Their times are those of the database. By its own clock, a server
+ * whose clock is ahead would reject all tokens of the other servers.
+ */
 export class AccessTokens {
   /** By hash, so that the tokens themselves are not kept in memory. */
   private readonly verified = new Map<string, TokenClaims>();
@@ -33,7 +36,7 @@ export class AccessTokens {
     accountId: string,
     sessionId: string,
     exchangedTokenId: string | null,
-    now: Date = new Date(),
+    now: Date,
   ): Promise<{ token: string; expiresAt: Date }> {
     const issued = Math.floor(now.getTime() / 1000);
     const token = await new SignJWT({ sid: sessionId, ...(exchangedTokenId && { rti: exchangedTokenId }) })
@@ -47,13 +50,10 @@ export class AccessTokens {
     return { token, expiresAt: new Date((issued + ACCESS_TOKEN_SECONDS) * 1000) };
   }
 
-  /** Returns the claims of a valid token; null for any other text. Usually the same object for the same token. */
-  async verify(token: string): Promise<TokenClaims | null> {
-    const claims = await this.verifyIssuer(token);
-    return claims && claims.expiresAt.getTime() + TOLERANCE_SECONDS * 1_000 > Date.now() ? claims : null;
-  }
-
-  /** Like `verify`, but a token may have expired, though not longer ago than a session lasts. */
+  /**
+   * Returns the claims of a token that this server or another one has issued; null for any other text. Usually the same object
+   * for the same token. The token may have expired (see `hasExpired`), though not longer ago than a session lasts.
+   */
   async verifyIssuer(token: string): Promise<TokenClaims | null> {
     if (token.length > 2_000) return null;
     const digest = createHash("sha256").update(token).digest("base64");
@@ -90,6 +90,11 @@ export class AccessTokens {
       throw error;
     }
   }
+}
+
+/** `now` is the time of the database. */
+export function hasExpired({ expiresAt }: TokenClaims, now: Date): boolean {
+  return expiresAt.getTime() + TOLERANCE_SECONDS * 1_000 <= now.getTime();
 }
 
 /**

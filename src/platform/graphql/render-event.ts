@@ -56,9 +56,9 @@ function encode({ data, errors }: ExecutionResult, mask: RenderOptions["maskErro
 /** Returns the shared loaders of an event. Rows that depend on a viewer have the account in their key. */
 function sharedRowsOf(event: object): Loaders {
   const known = sharedRows.get(event);
-  if (known && Date.now() - known.since < SHARED_FOR_MS) return known.rows;
+  if (known && performance.now() - known.since < SHARED_FOR_MS) return known.rows;
   const rows: Loaders = new Map();
-  sharedRows.set(event, { rows, since: Date.now() });
+  sharedRows.set(event, { rows, since: performance.now() });
   // The event may stay in memory much longer than its rows should.
   setTimeout(() => {
     if (sharedRows.get(event)?.rows === rows) sharedRows.delete(event);

@@ -49,7 +49,7 @@ export class SendWindow {
     const read = /^\d{1,15}$/.test(payload) ? Number(payload) : -1;
     if (read < this.acknowledged || read > this.pinged) return;
     this.acknowledged = read;
-    this.waitingSince = read === this.pinged ? null : Date.now();
+    this.waitingSince = read === this.pinged ? null : performance.now();
     this.notifyWaiting();
   }
 
@@ -70,7 +70,7 @@ export class SendWindow {
    */
   heartbeat(sendPing: boolean, intervals: typeof CONNECTION_INTERVALS): "fine" | "stalled" | "gone" {
     this.notifyWaiting();
-    const waited = this.waitingSince === null ? 0 : Date.now() - this.waitingSince;
+    const waited = this.waitingSince === null ? 0 : performance.now() - this.waitingSince;
     const isBehind = this.inFlight > 0 || this.connection.writableLength > 0;
     if (isBehind && waited > intervals.stalledAfter) return "stalled";
     if (!isBehind && waited > intervals.pongWait) return "gone";
@@ -80,7 +80,7 @@ export class SendWindow {
 
   private ping(): void {
     this.pinged = this.sent;
-    this.waitingSince ??= Date.now();
+    this.waitingSince ??= performance.now();
     this.socket.ping(String(this.sent));
   }
 }

@@ -31,10 +31,11 @@ export class Socket {
   principal: Principal | null = null;
   /** How many operations are waiting or running, even if the client has cancelled them. Subscriptions only until they start. */
   operations = 0;
-  readonly openedAt = Date.now();
+  /** In milliseconds of `performance.now()`, which does not jump when the clock is set. */
+  readonly openedAt = performance.now();
   readonly window: SendWindow;
   private messages: number = CONNECTION_LIMITS.messageBurst;
-  private refilledAt = Date.now();
+  private refilledAt = performance.now();
   private heartbeats = 0;
   private closeCallbacks: (() => void)[] = NO_CALLBACKS;
   private readonly canWriteFrames: boolean;
@@ -152,7 +153,7 @@ export class Socket {
   }
 
   private takeToken(): boolean {
-    const now = Date.now();
+    const now = performance.now();
     const refill = ((now - this.refilledAt) / 60_000) * CONNECTION_LIMITS.messagesPerMinute;
     this.messages = Math.min(CONNECTION_LIMITS.messageBurst, this.messages + refill);
     this.refilledAt = now;

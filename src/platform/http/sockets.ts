@@ -127,7 +127,7 @@ export class Sockets {
     this.timer = setInterval(() => {
       for (const socket of this.open) {
         if (socket.heartbeat(options.intervals) === "stalled") this.closedSlow += 1;
-        if (!socket.principal && Date.now() - socket.openedAt > options.intervals.signInWait)
+        if (!socket.principal && performance.now() - socket.openedAt > options.intervals.signInWait)
           socket.close(...CLOSE.notSignedIn);
       }
       void this.checkSessions();
