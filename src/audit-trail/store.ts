@@ -146,14 +146,14 @@ export async function databaseTime(tx: EntityManager): Promise<string> {
 
 /**
  * Returns the scopes with new entries whose last signed head is at least `seconds` old, and those without a signed
- * head.
+ * head. A head from the future counts as old, because the clock was set back.
  */
 export async function scopesToSign(tx: EntityManager, seconds: number): Promise<string[]> {
   const rows: { scope_id: string }[] = await tx.query(
     `SELECT t.scope_id FROM live_topic t
      CROSS JOIN LATERAL (SELECT number FROM trail_entry WHERE scope_id = t.scope_id ORDER BY number DESC LIMIT 1) e
      LEFT JOIN LATERAL (SELECT number, at FROM trail_head WHERE scope_id = t.scope_id ORDER BY number DESC LIMIT 1) h ON true
-     WHERE t.topic_id = t.scope_id AND (h.number IS NULL OR (h.number < e.number AND h.at <= clock_timestamp() - make_interval(secs => $1)))`,
+     WHERE t.topic_id = t.scope_id AND (h.number IS NULL OR (h.number < e.number AND h.at NOT BETWEEN clock_timestamp() - make_interval(secs => $1) AND clock_timestamp()))`,
     [seconds],
   );
   return rows.map((row) => row.scope_id);

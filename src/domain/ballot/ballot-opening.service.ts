@@ -126,6 +126,9 @@ export class BallotOpeningService {
         state: BallotState.OPEN,
       },
       ...{ ...subjectColumns, ...input.question, ...terms, ...counts, closesAt },
+      // Rounds and annulments depend on the order of the ballots on a text. It must hold even if the clock was set back.
+      openedAt: () =>
+        `(SELECT greatest(clock_timestamp(), max(opened_at) + interval '1 millisecond') FROM ballot WHERE recommendation_id = '${recommendationId}')`,
       supersedesId: await annulledBefore(tx, recommendationId, amendmentId),
       round: (previous?.ballot.round ?? 0) + 1,
       previousRoundId: previous?.ballot.id ?? null,
@@ -216,7 +219,7 @@ async function annulledBefore(
 ): Promise<string | null> {
   const [row]: { id: string }[] = await tx.query(
     `SELECT id FROM ballot b WHERE recommendation_id = $1 AND amendment_id IS NOT DISTINCT FROM $2 AND state = 'ANNULLED'
-       AND NOT EXISTS (SELECT FROM ballot n WHERE n.supersedes_id = b.id) ORDER BY closed_at DESC LIMIT 1`,
+       AND NOT EXISTS (SELECT FROM ballot n WHERE n.supersedes_id = b.id) ORDER BY opened_at DESC LIMIT 1`,
     [recommendationId, amendmentId],
   );
   return row?.id ?? null;

@@ -6,9 +6,16 @@ import { checkPresence, participantsOf } from "./presence.js";
 import type { BallotRow, DecisionRow, RecordRow, SeatRow, VoteRow } from "./rows.js";
 import { checkSubject } from "./subject.js";
 
-/** Recounts a ballot from its rows and compares the result with everything that is stored about it. */
-export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[]): Sheet {
+/**
+ * Recounts a ballot from its rows and compares the result with everything that is stored about it. Without `comparesTimes`, it
+ * leaves out the checks that depend on the order of times.
+ */
+export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[], comparesTimes: boolean): Sheet {
   const sheet = new Sheet(ballot.id);
+  if (!comparesTimes)
+    sheet.note(
+      "The audit trail shows that the clock was set back around this ballot. The times of its votes, calls and check-ins were not compared.",
+    );
   const wasCounted = ["CLOSED", "DECLARED", "ANNULLED"].includes(ballot.state);
   sheet.compare("DECISION", wasCounted ? "a decision" : "no decision", ballot.decision ? "a decision" : "no decision");
   const annulment = (is: boolean): string => (is ? "annulled by two persons" : "not annulled");
@@ -17,12 +24,12 @@ export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[]): Sheet
   checkSubject(sheet, ballot);
   checkRound(sheet, ballot);
   if (ballot.mode === "SECRET") checkSecret(sheet, ballot);
-  else checkVotes(sheet, ballot);
+  else checkVotes(sheet, ballot, comparesTimes);
   if (!ballot.decision) return sheet;
   sheet.compare("ROLL", `${ballot.roll.length} on the roll`, `${ballot.decision.eligible} on the roll`);
   if (ballot.mode !== "SECRET") checkTally(sheet, ballot, ballot.decision);
-  checkPresence(sheet, ballot, ballot.decision, seats);
-  checkAbsences(sheet, ballot, seats);
+  checkPresence(sheet, ballot, ballot.decision, seats, comparesTimes);
+  if (comparesTimes) checkAbsences(sheet, ballot, seats);
   checkVerdict(sheet, ballot, ballot.decision);
   checkHashes(sheet, ballot, ballot.decision);
   return sheet;
@@ -34,7 +41,7 @@ function checkText(sheet: Sheet, { version, text, versionHash }: BallotRow): voi
   sheet.compare("TEXT", versionHash, hash);
 }
 
-function checkVotes(sheet: Sheet, ballot: BallotRow): void {
+function checkVotes(sheet: Sheet, ballot: BallotRow, comparesTimes: boolean): void {
   const { roll, votes, records } = ballot;
   const newest = checkRecords(sheet, votes, records);
   sheet.none(
@@ -51,10 +58,10 @@ function checkVotes(sheet: Sheet, ballot: BallotRow): void {
     ballot.objections.filter((one) => !listed.has(one.delegation)),
   );
   sheet.none("ROLL", "second votes of a delegation", repeated(votes.map((vote) => vote.delegation)));
-  checkTimes(sheet, ballot);
+  if (comparesTimes) checkTimes(sheet, ballot);
   if (ballot.mode === "CONSENSUS") sheet.none("MODE", "votes in a consensus", [...votes, ...records]);
   else sheet.none("MODE", "objections in a ballot with votes", ballot.objections);
-  if (ballot.mode === "ROLL_CALL") checkCalls(sheet, ballot);
+  if (ballot.mode === "ROLL_CALL" && comparesTimes) checkCalls(sheet, ballot);
   const confirmed = new Set(ballot.readIns.map((one) => `${one.delegation} ${one.choice}`));
   const readIn = records.filter((record) => record.source === "READ_IN");
   sheet.none(

@@ -12,7 +12,13 @@ const UNCERTAIN = 5_000_000;
 type Presence = "PRESENT" | "ABSENT" | "UNCERTAIN";
 
 /** Replays all check-ins and check-outs, and compares them with the stored numbers and marks of present delegations. */
-export function checkPresence(sheet: Sheet, ballot: BallotRow, decision: DecisionRow, seats: readonly SeatRow[]): void {
+export function checkPresence(
+  sheet: Sheet,
+  ballot: BallotRow,
+  decision: DecisionRow,
+  seats: readonly SeatRow[],
+  comparesTimes: boolean,
+): void {
   const { compare, none } = bound(sheet);
   compare(
     "PRESENCE",
@@ -35,6 +41,11 @@ export function checkPresence(sheet: Sheet, ballot: BallotRow, decision: Decisio
   none("PRESENCE", "delegations marked present at the close beyond the number of those present", [
     ...Array<null>(Math.max(0, marked - decision.presentAtClose)),
   ]);
+  if (comparesTimes) replayPresence(sheet, ballot, decision, seats);
+}
+
+function replayPresence(sheet: Sheet, ballot: BallotRow, decision: DecisionRow, seats: readonly SeatRow[]): void {
+  const { compare, none } = bound(sheet);
   // Delegations that took part and then left count as present, but their mark says that they were not checked in.
   const participants = decision.countingVersion === 1 ? new Set<string>() : participantsOf(ballot);
   const moments = [

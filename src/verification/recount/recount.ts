@@ -1,4 +1,5 @@
 import { checkBallot } from "./checks.js";
+import { ranAtRepeatedTimes } from "./clock.js";
 import type { Finding, Note } from "./findings.js";
 import { type BallotRow, ballotRows, decidedBallots, type Query, seatRows, type SeatRow } from "./rows.js";
 
@@ -61,7 +62,7 @@ export async function recountBallots(query: Query, ids: readonly string[]): Prom
     await readSeats(query, rows, seats);
     for (const row of rows) {
       await aTurn();
-      found.set(row.id, recountOf(row, seats.get(row.roundTableId) ?? []));
+      found.set(row.id, await recountOf(query, row, seats.get(row.roundTableId) ?? []));
     }
   }
   return found;
@@ -80,8 +81,11 @@ async function readSeats(query: Query, ballots: readonly BallotRow[], seats: Map
   for (const seat of await seatRows(query, [...roundTableIds])) seats.get(seat.roundTableId)?.push(seat);
 }
 
-function recountOf(ballot: BallotRow, seats: readonly SeatRow[]): BallotRecount {
-  const { findings, notes } = checkBallot(ballot, seats);
+async function recountOf(query: Query, ballot: BallotRow, seats: readonly SeatRow[]): Promise<BallotRecount> {
+  const first = checkBallot(ballot, seats, true);
+  // This reads all entries of the round table, so it is done only if there is something to explain.
+  const wasSetBack = first.findings.length > 0 && (await ranAtRepeatedTimes(query, ballot));
+  const { findings, notes } = wasSetBack ? checkBallot(ballot, seats, false) : first;
   const { decision } = ballot;
   return {
     ...{ ballotId: ballot.id, conferenceId: ballot.conferenceId, symbol: ballot.symbol, question: ballot.question },

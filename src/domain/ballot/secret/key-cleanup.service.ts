@@ -1,7 +1,7 @@
 import { storedIdentity } from "../../../event-log/database-identity.js";
 import type { Transactions } from "../../../event-log/transactions.js";
 import type { KeyStore, StoredKey } from "../../../platform/sealing/key-store.js";
-import { ownerOf } from "./sealing.service.js";
+import { lockKey, ownerOf } from "./sealing.service.js";
 import { recordSealFault } from "./seal-faults.js";
 
 /** A key that is older than this and has no ballot belongs to an opening that failed. No opening takes that long. */
@@ -27,7 +27,7 @@ export class KeyCleanupService {
     const overByBallot = await this.readOver(keys.map(({ id }) => id));
     let destroyed = 0;
     for (const key of keys) {
-      const isUnused = overByBallot.get(key.id) ?? this.isOrphan(key, identity);
+      const isUnused = overByBallot.get(key.id) ?? (await this.isOrphan(key, identity));
       if (isUnused && this.tryDestroy(store, key)) destroyed += 1;
     }
     return destroyed;
@@ -37,8 +37,14 @@ export class KeyCleanupService {
    * Returns whether a key without a ballot belongs to an opening that was rolled back. Returns false if another
    * database may have created the key (this one can be a copy of it), or if the opening may still commit.
    */
-  private isOrphan({ owner, madeAt }: StoredKey, identity: string | null): boolean {
-    return identity !== null && owner === ownerOf(identity) && this.now() - madeAt > ORPHAN_MS;
+  private async isOrphan({ id, owner, madeAt }: StoredKey, identity: string | null): Promise<boolean> {
+    if (identity === null || owner !== ownerOf(identity) || this.now() - madeAt <= ORPHAN_MS) return false;
+    // A new key looks old if the clock has jumped or the file server has another time. The lock waits for its opening.
+    return this.transactions.run(null, async (tx) => {
+      await lockKey(tx, id);
+      const ballots: unknown[] = await tx.query("SELECT FROM ballot WHERE id::text = $1", [id]);
+      return ballots.length === 0;
+    });
   }
 
   /** Returns false if the key cannot be removed, so that the others are still destroyed. */

@@ -54,6 +54,7 @@ export class SealingService {
 
   /** Creates the keys of a ballot. The private key is on disk when this resolves. Returns warnings for the chair. */
   async createSeal(tx: EntityManager, ballot: Ballot): Promise<string[]> {
+    await lockKey(tx, ballot.id);
     const publicKey = this.store!.createKeyPair(ownerOf(await storedIdentity(tx)), ballot.id);
     const directoryId = this.store!.directoryId;
     await tx.insert(BallotSeal, { ballotId: ballot.id, directoryId, publicKey, fault: null });
@@ -202,6 +203,11 @@ export class SealingService {
  */
 export function ownerOf(identity: string | null): string {
   return identity === null ? "unknown" : createHash("sha256").update(identity).digest("hex").slice(0, 32);
+}
+
+/** Locks the key of a ballot until the commit. The transaction that opens the ballot holds this lock before the key exists. */
+export async function lockKey(tx: EntityManager, ballotId: string): Promise<void> {
+  await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('ballot key ' || $1::text, 0))", [ballotId]);
 }
 
 function bytesOf(uuid: string): Buffer {
