@@ -11,6 +11,7 @@ import { FileService } from "../domain/documents/file.service.js";
 import { FeedService } from "../domain/feed/feed.service.js";
 import type { Viewer } from "../domain/identity/viewer.policy.js";
 import { trailTerms } from "../domain/audit-trail/trail-terms.js";
+import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
 import { pruneEvents } from "../event-log/retention.js";
 import { subscribeToEvents } from "../event-log/subscribe.js";
@@ -35,6 +36,7 @@ import { isUuid } from "../platform/kernel/ids.js";
 import { FairQueue } from "../platform/kernel/fair-queue.js";
 import { repeat } from "../platform/kernel/repeat.js";
 import { Sequencer } from "../audit-trail/sequencer.js";
+import { readinessCheck } from "./readiness.js";
 import { RehearsalProcess } from "./rehearsal-process.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
@@ -91,7 +93,7 @@ export async function createApp(
   const sockets = makeSockets(config, infrastructure, common, hub, intervals);
   infrastructure.signIns.onSessionsEnded((ids) => sockets.endSessions(ids));
   let isDraining = false;
-  const isDatabaseReady = databaseCheck(infrastructure);
+  const readiness = readinessCheck(database);
   const server = createHttpServer(intervals);
   const handle = requestHandler({
     ...common,
@@ -100,7 +102,7 @@ export async function createApp(
     connections: new HttpConnections(server, config.maxSockets),
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
     metrics: monitoring.metricsOf({ live: hub.counters, sockets, sharedReads, trail: sequencer }),
-    isReady: async () => !isDraining && (await isDatabaseReady()),
+    readiness: async () => (isDraining ? "unavailable" : readiness()),
   });
   server.on("request", handle);
   server.on("upgrade", (request, connection, head) => sockets.upgrade(request, connection, head));
@@ -164,10 +166,13 @@ function startJobs(
   onError: (message: string, error: unknown) => void,
 ): { stop(): Promise<void> }[] {
   const { database } = infrastructure;
+  const prune = (signal: AbortSignal): Promise<number> =>
+    pruneEvents(database, config.eventRetentionDays, { lastReadSql: READ_BY_WEBHOOKS, signal });
   return [
     repeat(intervals.closeDueBallots, () => closing.closeDue(), onError),
     repeat(intervals.deleteBallotKeys, () => wiping.cleanUp(), onError),
-    repeat(intervals.pruneEvents, () => pruneEvents(database, config.eventRetentionDays), onError),
+    // Also at the start, because a server may never run as long as the interval.
+    repeat(intervals.pruneEvents, prune, onError, 0),
     repeat(intervals.deleteBilateralRequests, () => deleteOldRequests(database), onError),
     ...startWebhookJobs(infrastructure, intervals, onError),
   ];
@@ -285,20 +290,4 @@ function createHttpServer({
     connectionsCheckingInterval: checkRequests,
     maxHeaderSize: CONNECTION_LIMITS.headerBytes,
   });
-}
-
-/** Returns a function that checks whether the database responds. Calls during a check share its result. */
-function databaseCheck({ database }: Infrastructure): () => Promise<boolean> {
-  let running: Promise<boolean> | null = null;
-  const check = async (): Promise<boolean> => {
-    try {
-      await database.read((tx) => tx.query("SELECT 1"));
-      return true;
-    } catch {
-      return false;
-    } finally {
-      running = null;
-    }
-  };
-  return () => (running ??= check());
 }

@@ -17,6 +17,6 @@ export function startWebhookJobs(
   return [
     sender,
     repeat(intervals.pollWebhooks, () => sender.poll(), onError),
-    repeat(intervals.pruneDeliveries, () => pruneDeliveries(database), onError),
+    repeat(intervals.pruneDeliveries, () => pruneDeliveries(database, onError), onError),
   ];
 }

@@ -5,7 +5,10 @@ import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 
 /** Longer than any attempt. If a server crashes during one, another server repeats it after this time. */
 const LEASE_SECONDS = 45;
-const IS_FREE = "(leased_until IS NULL OR leased_until < now())";
+// The last part of both conditions is true only if the clock was set back. Without it, deliveries would pause that long.
+const IS_FREE = `(leased_until IS NULL OR leased_until < now() OR leased_until > clock_timestamp() + interval '${LEASE_SECONDS} seconds')`;
+const IS_DUE = `next_attempt_at IS NOT NULL
+  AND (next_attempt_at <= now() OR coalesce(last_attempt_at, created_at) > clock_timestamp())`;
 
 export interface Attempt {
   readonly url: string;
@@ -16,7 +19,7 @@ export interface Attempt {
 /** Returns the webhooks for which an attempt can start. */
 export function webhooksWithDueDeliveries(tx: EntityManager): Promise<{ id: string }[]> {
   return tx.query(
-    `SELECT id FROM webhook WHERE ${IS_FREE} AND id IN (SELECT webhook_id FROM webhook_delivery WHERE next_attempt_at <= now())`,
+    `SELECT id FROM webhook WHERE ${IS_FREE} AND id IN (SELECT webhook_id FROM webhook_delivery WHERE ${IS_DUE})`,
   );
 }
 
@@ -29,7 +32,7 @@ export async function startAttempt(tx: EntityManager, webhookId: string): Promis
   if (!webhook) return null;
   const delivery = await tx
     .createQueryBuilder(WebhookDelivery, "delivery")
-    .where("webhook_id = :webhookId AND next_attempt_at <= now()", { webhookId })
+    .where(`webhook_id = :webhookId AND ${IS_DUE}`, { webhookId })
     .orderBy({ next_attempt_at: "ASC", number: "ASC" })
     .limit(1)
     .getOne();

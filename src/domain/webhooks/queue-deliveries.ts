@@ -6,6 +6,11 @@ import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 /** How many events of each round table one transaction reads at most. */
 const BATCH_SIZE = 2_000;
 
+/** For `pruneEvents`: the last event of the topic `t` that all webhooks have read; NULL if no webhook reads this topic. */
+export const READ_BY_WEBHOOKS = `(
+  SELECT min(coalesce((w.positions ->> t.topic_id::text)::bigint, 0))
+  FROM round_table o JOIN webhook w USING (conference_id) WHERE o.id = t.topic_id)`;
+
 /**
  * Creates the deliveries for the events that a webhook has not read yet, and stores its new positions. Both happen in one
  * transaction while the webhook is locked, so each event gets one delivery, also with several servers and after a crash.
@@ -19,12 +24,13 @@ export async function queueDeliveries(tx: EntityManager, id: string): Promise<vo
   const positions = await newestPositions(tx, webhook.conferenceId);
   for (const [topicId, seq] of Object.entries(positions))
     positions[topicId] = Math.min(seq, (webhook.positions[topicId] ?? 0) + BATCH_SIZE);
+  // The events of a round table stay in the order of their numbers, even if the clock was set back.
   const events: SourceEvent[] = await tx.query(
     `SELECT e.kind, e.at, e.seq::int, e.topic_id AS "roundTableId", e.body ->> 'ballotId' AS "ballotId"
      FROM jsonb_each_text($2) p CROSS JOIN LATERAL (
-       SELECT * FROM live_event WHERE topic_id = p.key::uuid AND kind = ANY($3)
+       SELECT *, max(at) OVER (ORDER BY seq) AS sorted FROM live_event WHERE topic_id = p.key::uuid AND kind = ANY($3)
          AND seq > coalesce(($1::jsonb ->> p.key)::bigint, 0) AND seq <= p.value::bigint ORDER BY seq
-     ) e ORDER BY e.at, e.seq`,
+     ) e ORDER BY e.sorted, e.seq`,
     [webhook.positions, positions, webhook.eventTypes],
   );
   let number = webhook.lastDelivery;

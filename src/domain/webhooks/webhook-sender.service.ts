@@ -18,6 +18,11 @@ const STOP_WAIT_MS = 2_000;
 export class WebhookSender {
   /** The running loops, by the id of the webhook. */
   private readonly loops = new Map<string, Promise<void>>();
+  /**
+   * Attempts whose end is not stored yet, by the id of the webhook. If the database fails, the next poll stores it. Otherwise the
+   * webhook would pause until its lease expires, and the receiver would get the request again.
+   */
+  private readonly unfinished = new Map<string, { attempt: Attempt; result: AttemptResult | null }>();
   private readonly requests = new Set<AbortController>();
   /** All loops share two database connections, so that votes do not wait for webhooks. */
   private readonly connections = new Semaphore(2, 10_000);
@@ -37,7 +42,8 @@ export class WebhookSender {
       await this.transaction((tx) => queueDeliveries(tx, id)).catch((error: unknown) =>
         this.onError("queueing events for a webhook failed; retrying", error),
       );
-    for (const { id } of await this.database.read(webhooksWithDueDeliveries)) {
+    const due = await this.database.read(webhooksWithDueDeliveries);
+    for (const id of [...this.unfinished.keys(), ...due.map((webhook) => webhook.id)]) {
       if (this.loops.has(id)) continue;
       const loop = this.sendDue(id)
         .catch((error: unknown) => this.onError("sending a webhook failed; retrying", error))
@@ -55,12 +61,25 @@ export class WebhookSender {
   }
 
   private async sendDue(webhookId: string): Promise<void> {
+    await this.finish(webhookId);
     while (!this.isStopping) {
-      const attempt = await this.transaction((tx) => startAttempt(tx, webhookId));
+      const attempt = await this.transaction(async (tx) => {
+        const started = await startAttempt(tx, webhookId);
+        // A commit that reports an error may still have stored the lease.
+        if (started) this.unfinished.set(webhookId, { attempt: started, result: null });
+        return started;
+      });
       if (!attempt) return;
-      const result = await this.send(attempt);
-      await this.transaction((tx) => finishAttempt(tx, attempt, result));
+      this.unfinished.set(webhookId, { attempt, result: await this.send(attempt) });
+      await this.finish(webhookId);
     }
+  }
+
+  private async finish(webhookId: string): Promise<void> {
+    const last = this.unfinished.get(webhookId);
+    if (!last) return;
+    await this.transaction((tx) => finishAttempt(tx, last.attempt, last.result));
+    this.unfinished.delete(webhookId);
   }
 
   /** Returns null if the attempt does not count, because the server stops. */

@@ -23,6 +23,8 @@ export const ERROR_CODES = [
 ] as const;
 export type ErrorCode = (typeof ERROR_CODES)[number];
 
+export const UNAVAILABLE_MESSAGE = "The server could not do this right now. Send it again in a moment.";
+
 /** An error of the request. The client receives its message and details, so they must not contain secrets. */
 export class RequestError extends GraphQLError {
   constructor(code: ErrorCode, message: string, details: Record<string, unknown> = {}) {
@@ -93,7 +95,7 @@ function masked(formatted: GraphQLFormattedError, original: unknown, options: Ma
   const errorId = uuidv4();
   options.log(withoutParameters(original), errorId);
   if (isTemporary(original)) {
-    const message = "The server could not do this right now. Send it again in a moment.";
+    const message = UNAVAILABLE_MESSAGE;
     // Different for each client, so that they do not all come back at the same moment.
     const retryAfterSeconds = randomInt(2, 6);
     return { ...locationOf(formatted), message, extensions: { code: "UNAVAILABLE", errorId, retryAfterSeconds } };

@@ -5,7 +5,7 @@ import { type ApolloServer, HeaderMap } from "@apollo/server";
 import type { FormattedExecutionResult, GraphQLSchema } from "graphql";
 import { LIMITS } from "../graphql/limits.js";
 import type { Context, Principal } from "../graphql/context.js";
-import { invalidToken } from "../graphql/errors.js";
+import { invalidToken, UNAVAILABLE_MESSAGE } from "../graphql/errors.js";
 import { bearerToken } from "../auth/tokens.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
 import type { RequestObserver, RequestRecord } from "../monitoring/request-record.js";
@@ -15,6 +15,12 @@ import type { Playground } from "./playground.js";
 import { finishWithResponse, noteRejectedToken, recordOf, startRecord } from "./request-records.js";
 import { type HttpRoute, routeHandler } from "./routes.js";
 import { sendSchema } from "./schema-file.js";
+
+/**
+ * With a full disk, /readyz still responds with 200. It affects all servers alike, and without any server people could not even
+ * read.
+ */
+export type Readiness = "ok" | "disk full" | "unavailable";
 
 export interface RequestHandlerOptions {
   readonly apollo: ApolloServer<Context>;
@@ -36,7 +42,7 @@ export interface RequestHandlerOptions {
   readonly clientAddressOf: (request: IncomingMessage) => string;
   /** The largest request body that an account may send. Called only for bodies above `LIMITS.payloadBytes`. */
   readonly maximumBytesFor: (principal: Principal) => Promise<number>;
-  readonly isReady: () => Promise<boolean>;
+  readonly readiness: () => Promise<Readiness>;
   /** Returns metrics for Prometheus; null if they are switched off or the request may not read them. */
   readonly metrics: (request: IncomingMessage) => Promise<string | null>;
   readonly observers: readonly RequestObserver[];
@@ -95,10 +101,10 @@ async function handle(
   if (FIXED_PATHS.has(path)) record.route = path;
   response.setHeader("X-Content-Type-Options", "nosniff");
   if (path === "/healthz") return sendJson(response, 200, { status: "ok" });
-  if (path === "/readyz")
-    return (await options.isReady())
-      ? sendJson(response, 200, { status: "ok" })
-      : sendJson(response, 503, { status: "unavailable" });
+  if (path === "/readyz") {
+    const status = await options.readiness();
+    return sendJson(response, status === "unavailable" ? 503 : 200, { status });
+  }
   const metrics = path === "/metrics" ? await options.metrics(request) : null;
   if (metrics !== null) {
     response.writeHead(200, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(metrics);
@@ -200,7 +206,7 @@ async function principalOf(options: RequestHandlerOptions, request: IncomingMess
 
 const rejected = Symbol("rejected");
 
-/** Returns the parsed JSON body. Responds with 413 or 400 itself and then returns `rejected`. */
+/** Returns the parsed JSON body. Responds with 413, 400 or 503 itself and then returns `rejected`. */
 async function readBody(
   options: RequestHandlerOptions,
   request: IncomingMessage,
@@ -209,10 +215,11 @@ async function readBody(
   if (request.method !== "POST") return undefined;
   const chunks: Buffer[] = [];
   let size = 0;
-  let maximum: number = LIMITS.payloadBytes;
+  let maximum: number | null = LIMITS.payloadBytes;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > maximum && maximum === LIMITS.payloadBytes) maximum = await maximumBytesOf(options, request);
+    if (maximum === LIMITS.payloadBytes && size > maximum) maximum = await maximumBytesOf(options, request);
+    if (maximum === null) continue; // browsers show the response only after they have sent everything
     if (size > maximum) {
       response.setHeader("Connection", "close");
       sendJson(response, 413, {
@@ -228,6 +235,10 @@ async function readBody(
     }
     chunks.push(chunk);
   }
+  if (maximum === null) {
+    sendJson(response, 503, { errors: [{ message: UNAVAILABLE_MESSAGE, extensions: { code: "UNAVAILABLE" } }] });
+    return rejected;
+  }
   // Apollo rejects requests with other content types.
   if (!/^application\/(json|graphql-response\+json)\b/i.test(request.headers["content-type"] ?? "")) return {};
   try {
@@ -240,11 +251,19 @@ async function readBody(
   }
 }
 
-/** Large bodies are allowed only for some accounts, so the token is checked before the rest is read. */
-async function maximumBytesOf(options: RequestHandlerOptions, request: IncomingMessage): Promise<number> {
+/**
+ * Large bodies are allowed only for some accounts, so the token is checked before the rest is read. Returns null if it cannot be
+ * checked. An exception would destroy the request, and the client would never get a response.
+ */
+async function maximumBytesOf(options: RequestHandlerOptions, request: IncomingMessage): Promise<number | null> {
   const token = bearerToken(request.headers.authorization);
-  const principal = token ? await options.authenticate(token) : null;
-  return principal ? options.maximumBytesFor(principal) : LIMITS.payloadBytes;
+  try {
+    const principal = token ? await options.authenticate(token) : null;
+    return principal ? await options.maximumBytesFor(principal) : LIMITS.payloadBytes;
+  } catch (error) {
+    options.log("could not check the token of a large request", error);
+    return null;
+  }
 }
 
 function sendJson(response: ServerResponse, status: number, body: unknown): void {

@@ -3,7 +3,7 @@ import { bearerToken } from "../auth/tokens.js";
 import { isTemporary } from "../database/errors.js";
 import type { Principal } from "../graphql/context.js";
 import { DomainError } from "../graphql/domain-errors.js";
-import { invalidToken, RequestError } from "../graphql/errors.js";
+import { invalidToken, RequestError, UNAVAILABLE_MESSAGE } from "../graphql/errors.js";
 import { Refusal } from "../kernel/refusal.js";
 import { FairQueue } from "../kernel/fair-queue.js";
 import { Semaphore } from "../kernel/semaphore.js";
@@ -126,7 +126,7 @@ function errorFor(error: unknown): { readonly code: string; readonly message: st
   if (error instanceof RequestError) return { code: error.extensions["code"] as string, message: error.message };
   if (error instanceof Refusal && error.reason instanceof DomainError) return error.reason;
   if (!isTemporary(error)) throw error;
-  return { code: "UNAVAILABLE", message: "The server could not do this right now. Send it again in a moment." };
+  return { code: "UNAVAILABLE", message: UNAVAILABLE_MESSAGE };
 }
 
 function sendError(response: ServerResponse, { code, message }: ReturnType<typeof errorFor>): void {
