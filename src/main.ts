@@ -5,7 +5,7 @@ import { type App, createApp } from "./server/app.js";
 import { readConfig } from "./config.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
-import { logDestination } from "./platform/kernel/log-destination.js";
+import { logDestination } from "./platform/log-destination.js";
 import { stopAfterDraining } from "./server/drain.js";
 import { explainStartupError, listen } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
