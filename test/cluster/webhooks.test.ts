@@ -37,7 +37,7 @@ beforeEach(async () => {
 afterEach(async () => {
   await server.sql("DELETE FROM webhook");
   receiver.close();
-  expect(faultsLogged(server)).toEqual([]);
+  expect(faultsLogged(server).filter((line) => !line.includes("too far behind"))).toEqual([]);
 });
 
 const create = (eventTypes = ALL_TYPES, url = receiver.url) =>
@@ -263,6 +263,8 @@ describe("the delivery of webhooks", () => {
       return data.conference.webhooks[0].deliveries;
     };
     await eventually(async () => (await page("first: 1")).totalCount === 3);
+    const notice = `the webhook ${id} is too far behind; deliveries that were dropped: 1`;
+    await eventually(() => server.logged.some((line) => line.includes(notice)));
     const { nodes, pageInfo } = await page("first: 2");
     expect(nodes).toEqual([{ payload: "9004" }, { payload: "9002" }]);
     expect((await page(`after: "${pageInfo.endCursor}"`)).nodes).toEqual([{ payload: "2" }]);

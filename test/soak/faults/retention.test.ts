@@ -1,8 +1,4 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../../../ormconfig.js";
-import { pruneDeliveries } from "../../../src/domain/webhooks/prune-deliveries.js";
-import { Database } from "../../../src/platform/database/database.js";
 import { buildConference } from "../../support/conference.js";
 import { eventually } from "../../support/eventually.js";
 import { openBallot, openRoundTable } from "../../support/open-round-table.js";
@@ -87,24 +83,6 @@ describe("events past their retention", () => {
     });
     await webhook.delivered(1);
     await installation.expectCleanRecords(conference.id);
-  });
-});
-
-describe("a webhook with more than 10,000 pending deliveries", () => {
-  it("loses the oldest ones, and the log says how many", async () => {
-    const conference = await buildConference(installation);
-    const input = { conferenceId: conference.id, url: receiver.url, eventTypes: ["BALLOT_OPENED"] };
-    const { id } = await createWebhook(await conference.as("secretariat"), input);
-    await installation.sql(
-      `WITH counted AS (UPDATE webhook SET last_delivery = 10003 WHERE id = $1)
-       INSERT INTO webhook_delivery (id, webhook_id, number, event_type, payload, next_attempt_at)
-       SELECT gen_random_uuid(), $1, n, 'BALLOT_OPENED', '{}', now() + interval '1 day' FROM generate_series(1, 5) n`,
-      [id],
-    );
-    const source = await new DataSource(dataSourceOptions(postgres.url)).initialize();
-    const logged: string[] = [];
-    await pruneDeliveries(new Database(source, 1), (line) => logged.push(line)).finally(() => source.destroy());
-    expect(logged).toEqual([`the webhook ${id} is too far behind; deliveries that were dropped: 3`]);
   });
 });
 
