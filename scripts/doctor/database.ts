@@ -11,7 +11,7 @@ import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.
 import { queriesOf, requireKeysOfDatabase } from "./keys.js";
 
 const SUBJECT = "DATABASE_URL";
-/** Access tokens are accepted for this long after they have expired, so clocks may differ by as much. */
+/** Far more than machines with NTP differ. docs/faults.md lists the effects of a wrong clock. */
 const CLOCK_TOLERANCE_SECONDS = 5;
 
 export async function* checkDatabase(config: Config): AsyncFindings {

@@ -18,7 +18,7 @@ export async function* checkPort({ host, port }: Config): AsyncFindings {
     if (status === null) throw cause;
     yield status === "ok"
       ? ok("PORT", `Rotunda runs on port ${port} and is ready.`)
-      : warning("PORT", `Rotunda runs on port ${port}, but is not ready. Look at its log.`);
+      : warning("PORT", `Rotunda runs on port ${port}, but reports "${status}". Look at its log.`);
   }
 }
 
@@ -28,7 +28,7 @@ async function readiness(host: string, port: number): Promise<string | null> {
     const url = `http://${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
     const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     const { status } = (await response.json()) as { status: string };
-    return ["ok", "unavailable"].includes(status) ? status : null;
+    return ["ok", "disk full", "unavailable"].includes(status) ? status : null;
   } catch {
     return null;
   }

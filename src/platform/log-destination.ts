@@ -12,8 +12,8 @@ export function logDestination(): DestinationStream {
   // Otherwise a console.log() that cannot be written ends the process.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
   const stderr = fstatSync(STDERR);
-  // The reader of a pipe or socket may be slow. pino's destination does not wait for it.
-  if (stderr.isFIFO() || stderr.isSocket()) return pino.destination(STDERR);
+  // The reader of a pipe or socket may be slow. pino's destination does not wait for it, and drops lines beyond this buffer.
+  if (stderr.isFIFO() || stderr.isSocket()) return pino.destination({ dest: STDERR, maxLength: 16_000_000 });
   let dropped = 0;
   return {
     write: (line) => {
