@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { WebSocket } from "ws";
 import type { Client } from "./client.js";
 
-/** Returns the status, headers and body of a response as text, without the header `date`, which always changes. */
+/** Returns the status, headers and body of a response as text, without the two headers that always change. */
 export async function rawResponse(
   client: Pick<Client, "url" | "token" | "address">,
   query: string,
@@ -17,7 +17,9 @@ export async function rawResponse(
     },
     body: JSON.stringify({ query, variables }),
   });
-  const headers = [...response.headers].filter(([name]) => name !== "date").map(([name, value]) => `${name}: ${value}`);
+  const headers = [...response.headers]
+    .filter(([name]) => !["date", "x-request-id"].includes(name))
+    .map(([name, value]) => `${name}: ${value}`);
   return [String(response.status), ...headers, "", await response.text()].join("\n");
 }
 
