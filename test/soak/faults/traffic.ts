@@ -63,10 +63,16 @@ export class Traffic {
     const ballotId = await openBallot(roundTable);
     const { token } = await conference.as("rapporteur-africa");
     const subscriber = subscribe(installation.client(token, installation.nodes.at(-1)!.url), roundTable.id);
-    await eventually(() => subscriber.loads.length > 0);
-    const traffic = new Traffic(installation, conference, roundTable, ballotId, subscriber);
-    await traffic.waitForWrites();
-    return traffic;
+    let traffic: Traffic | undefined;
+    try {
+      await eventually(() => subscriber.loads.length > 0, HANG_MS);
+      traffic = new Traffic(installation, conference, roundTable, ballotId, subscriber);
+      await traffic.waitForWrites();
+      return traffic;
+    } catch (error) {
+      await (traffic ?? subscriber).stop(); // they would retry forever, and Jest would never end
+      throw error;
+    }
   }
 
   get acknowledged(): number {
