@@ -1,5 +1,6 @@
 /** `rotunda backup` and `rotunda restore`. A backup is an archive of pg_dump, which pg_restore can also read alone. */
-import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../src/audit-trail/sequencer.js";
@@ -87,6 +88,7 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     throw new CommandRefused(`There are no keys in ${config.keyDir}. Name their backup with --keys FOLDER.`);
   const work = async (url: string): Promise<void> => {
     const version = await requireEmptyDatabase(url);
+    requireNoBallotKeys(config.ballotKeyDir);
     if (keyFolder !== undefined) copyKeys(keyFolder, config.keyDir);
     loadKeys(config.keyDir, false);
     await load(findPrograms(version).at(-1)!, input, url);
@@ -107,6 +109,17 @@ function requireEmptyDatabase(url: string): Promise<number> {
       "The database has tables, and a restore never replaces data. Create a new database and name it in DATABASE_URL, or choose a new DATA_DIR for the demo. Start no server on it before the restore.",
     );
   });
+}
+
+/**
+ * With such a key, the restored database would count a ballot without the papers that came after the backup. If it does not
+ * know the ballot, it would never destroy the key. The command deletes nothing, because a running server may need the key.
+ */
+function requireNoBallotKeys(folder: string): void {
+  if (existsSync(folder) && readdirSync(folder).some((name) => name.endsWith(".key")))
+    throw new CommandRefused(
+      `${folder} contains the keys of secret ballots that were not closed. For a drill, set BALLOT_KEY_DIR to another folder. After a loss, stop all servers and delete the files in this folder; these ballots must be repeated.`,
+    );
 }
 
 /**

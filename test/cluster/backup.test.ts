@@ -153,6 +153,14 @@ function hasPrograms(): boolean {
     expect(await query(target.databaseUrl, TABLES)).toEqual([]);
   });
 
+  it("does not restore next to the key of an open secret ballot, which would then be counted without its later votes", async () => {
+    const target = { ...(await newTarget()), keyDir: server.keyDir };
+    const result = await runCommand(target, "restore", [file]);
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining("secret ballots that were not closed") });
+    expect(await query(target.databaseUrl, TABLES)).toEqual([]);
+    expect(ballotsWithKeys(server)).toEqual([openSecret]);
+  });
+
   it("makes no backup of an empty database, or with the keys of another server", async () => {
     const target = await newTarget();
     await runCommand(target, "admin", ["make-keys"]);
