@@ -43,6 +43,8 @@ function show({ name, title }: Edition, { perBallot, findings, notes }: Recount)
   for (const { ballotId, check, expected, found } of findings)
     say(`${ballotId} ${check}: the rows give ${expected}, but ${found} is stored.`);
   for (const { ballotId, text } of notes) say(`${ballotId} note: ${text}`);
+  for (const { ballotId, check, expected, found } of perBallot.flatMap((ballot) => ballot.timeDifferences))
+    say(`${ballotId} note: The clock may explain this in ${check}: the rows give ${expected}, but ${found} is stored.`);
   if (findings.length + notes.length > 0) say("");
 }
 
@@ -63,7 +65,9 @@ function conclude(recounts: readonly Recount[]): void {
   const wrong = ballots.filter((ballot) => !ballot.agrees).length;
   const counted = `${ballots.length} ${ballots.length === 1 ? "ballot" : "ballots"}`;
   const where = `${recounts.length} ${recounts.length === 1 ? "conference" : "conferences"}`;
-  if (wrong === 0) return say(`Recounted ${counted} of ${where}: every decision matches its rows.`);
+  const uncertain = ballots.filter((ballot) => ballot.timeDifferences.length > 0).length;
+  const limits = uncertain > 0 ? ` Ballots whose times could not be confirmed: ${uncertain}; see the notes above.` : "";
+  if (wrong === 0) return say(`Recounted ${counted} of ${where}: every decision matches its rows.${limits}`);
   say(`Recounted ${counted} of ${where}: ${wrong} ${wrong === 1 ? "does" : "do"} not match the rows.`);
   process.exitCode = 1;
 }

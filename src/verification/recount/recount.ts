@@ -20,6 +20,8 @@ export interface BallotRecount {
   readonly present: number;
   readonly quorum: number;
   readonly findings: readonly Finding[];
+  /** Differences that do not count as findings, because the clock was set back around this ballot. */
+  readonly timeDifferences: readonly Finding[];
   readonly notes: readonly Note[];
 }
 
@@ -98,6 +100,7 @@ async function recountOf(query: Query, ballot: BallotRow, seats: readonly SeatRo
     present: decision?.presentAtClose ?? 0,
     quorum: decision?.quorum ?? 0,
     findings,
+    timeDifferences: first.findings.filter((one) => !findings.some(({ found }) => found === one.found)),
     notes,
   };
 }

@@ -91,7 +91,10 @@ describe("the clock of the database", () => {
     await traffic.expectRecovery();
     await webhook.delivered(1);
     await eventually(async () => (await heads()) > signed, RECOVERY_MS, "a signed head");
-    expect(await traffic.finish()).toContain(`${ballotId} note: The audit trail shows that the clock was set back`);
+    const report = await traffic.finish();
+    expect(report).toContain(`${ballotId} note: The audit trail shows that the clock was set back`);
+    expect(report).toContain(`${ballotId} note: The clock may explain this in`);
+    expect(report).toContain("Ballots whose times could not be confirmed");
     const changed = `UPDATE vote SET choice = 'ABSTAIN' WHERE ballot_id = '${ballotId}'
       AND delegation_id = (SELECT delegation_id FROM vote WHERE ballot_id = '${ballotId}' LIMIT 1)`;
     const { findings } = await recountAfter(installation, conference.id, [changed]);
