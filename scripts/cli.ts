@@ -3,6 +3,7 @@
  * help and mistakes in the arguments are reported at once.
  */
 import "reflect-metadata";
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
 import { ApiTokenScope } from "../src/domain/identity/api-token.enums.js";
@@ -157,7 +158,7 @@ audit
   .option(
     "--since <head>",
     "a head that the audit trail must still contain: its JWS, NUMBER:HASH, or a file with one of them; can be repeated",
-    (head, earlier: string[] = []) => [...earlier, head],
+    (head, earlier: string[] = []) => [...earlier, existsSync(path(head)) ? path(head) : head],
   )
   .option("--key <file>", KEY, path)
   .action(lazy(() => import("./audit.js"), "verify"));
@@ -177,9 +178,7 @@ program.commandsGroup("Try the demo:");
 program
   .command("walkthrough")
   .description("plays a debate and several votes on a running server with demo data")
-  .addOption(
-    new Option("--url <url>", "the address of the server").env("ROTUNDA_URL").default("http://127.0.0.1:4000/graphql"),
-  )
+  .option("--url <url>", "the address of the server", process.env["ROTUNDA_URL"] || "http://127.0.0.1:4000/graphql")
   .option("--pace <milliseconds>", "the pause between two votes, so that you can follow", wholeNumber(60_000, 0), 120)
   .action(lazy(() => import("./walkthrough.js"), "walkthrough"));
 
