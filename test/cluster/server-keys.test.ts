@@ -1,7 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import pg from "pg";
 import { DataSource } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
@@ -60,16 +61,16 @@ describe("a copy of the embedded database", () => {
   });
 
   it("works if the whole data directory was copied", async () => {
-    cpSync(original, copy, { recursive: true, preserveTimestamps: true });
+    copyFolder(original, copy);
     expect(await signIn(await start({ DATA_DIR: copy }))).toBeTruthy();
   });
 
   it("is rejected if its keys were not copied", async () => {
     const withoutKeys = join(directory, "without-keys");
-    cpSync(join(original, "postgres"), join(withoutKeys, "postgres"), { recursive: true, preserveTimestamps: true });
+    copyFolder(join(original, "postgres"), join(withoutKeys, "postgres"));
     const output = await refusedStart({ DATA_DIR: withoutKeys });
     expect(output).toContain(`The keys in ${join(withoutKeys, "keys")} do not belong to this database.`);
-    cpSync(join(original, "keys"), join(withoutKeys, "keys"), { recursive: true });
+    copyFolder(join(original, "keys"), join(withoutKeys, "keys"));
     expect(await signIn(await start({ DATA_DIR: withoutKeys }))).toBeTruthy();
   });
 });
@@ -234,4 +235,10 @@ async function query(url: string, sql: string): Promise<void> {
   await client.connect();
   await client.query(sql);
   await client.end();
+}
+
+/** In Node 22, `cpSync` loses the modes of folders, and PostgreSQL then refuses its data. */
+function copyFolder(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  execFileSync("cp", ["-Rp", from, to]);
 }
