@@ -76,7 +76,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       // While closing, the embedded server may end a connection before the pool does.
       onPoolError: (error: unknown) => isClosing || options.log("an idle database connection failed", error),
     };
-    const migrations = await migrate(dataSourceOptions(databaseUrl));
+    const migrations = await migrate(dataSourceOptions(databaseUrl), options.log);
     source = await new DataSource(dataSourceOptions(databaseUrl, tuning)).initialize();
     const database = new Database(source, config.databasePool, (error) =>
       options.log("a transaction ended in a deadlock", error),
