@@ -1,4 +1,4 @@
-import { WebSocket } from "ws";
+import { type ClientOptions, WebSocket } from "ws";
 import { EVENTS_SUBSCRIPTION, type ReceivedEvent, toReceivedEvent } from "./received-events.js";
 
 /**
@@ -16,7 +16,8 @@ export class Follower {
   completed = false;
   /** Events that arrived after the end of the subscription. */
   eventsAfterEnd = 0;
-  closeCode: number | null = null;
+  /** The close code of each connection that has ended; 1006 if it was lost or not established. */
+  readonly closeCodes: number[] = [];
   private ws: WebSocket | null = null;
   private stopped = false;
 
@@ -25,12 +26,17 @@ export class Follower {
     private readonly token: string,
     private readonly roundTableId: string,
     private after: string,
+    private readonly options: ClientOptions = { handshakeTimeout: 2_000 },
   ) {
     this.connect();
   }
 
   get seqs(): number[] {
     return this.events.map((event) => event.seq);
+  }
+
+  get closeCode(): number | null {
+    return this.closeCodes.at(-1) ?? null;
   }
 
   /** Breaks the connection like a network failure. The follower reconnects. */
@@ -49,7 +55,7 @@ export class Follower {
 
   private connect(): void {
     if (this.stopped || this.hasEnded) return;
-    const ws = new WebSocket(this.urlOf().replace(/^http/, "ws"), "graphql-transport-ws", { handshakeTimeout: 2_000 });
+    const ws = new WebSocket(this.urlOf().replace(/^http/, "ws"), "graphql-transport-ws", this.options);
     this.ws = ws;
     ws.on("error", () => undefined);
     ws.once("open", () =>
@@ -57,7 +63,7 @@ export class Follower {
     );
     ws.on("message", (data) => this.handle(ws, JSON.parse(String(data as Buffer))));
     ws.once("close", (code) => {
-      this.closeCode = code;
+      this.closeCodes.push(code);
       if (this.stopped || this.hasEnded || code === 4401) return;
       this.reconnects += 1;
       setTimeout(() => this.connect(), 5 + Math.random() * 30);

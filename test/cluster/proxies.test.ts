@@ -1,0 +1,119 @@
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { loadKeys } from "../../src/platform/auth/keys.js";
+import { LIMITS } from "../../src/platform/graphql/limits.js";
+import { buildConference } from "../support/conference.js";
+import { eventually } from "../support/eventually.js";
+import { Follower } from "../support/follower.js";
+import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { openPresentation } from "../support/presentation.js";
+import { isInstalled, ReverseProxy } from "../support/proxy.js";
+import { useServer } from "../support/server.js";
+import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
+
+const METRICS_TOKEN = "the-token-of-prometheus";
+const SIGN_IN = `mutation { signIn(input: { accessCode: "wrong" }) { __typename } }`;
+const COMMENT = "mutation ($input: PostCommentInput!) { postComment(input: $input) { __typename } }";
+
+const first = useServer({ TRANSPORT: "postgres", METRICS_TOKEN });
+
+describe.each([
+  ["nginx", "127.0.0.71"],
+  ["caddy", "127.0.0.72"],
+] as const)("%s with the configuration from deploy/", (name, clientAddress) => {
+  let proxy: ReverseProxy | undefined;
+  let second: ServerProcess;
+  let roundTable: OpenRoundTable;
+  let token: string;
+
+  const postComment = async (body: string): Promise<void> => {
+    const input = { recommendationId: roundTable.recommendationId, body };
+    expect((await proxy!.graphql(token, COMMENT, { input })).postComment.__typename).toBe("PostCommentSuccess");
+  };
+
+  beforeAll(async () => {
+    if (!isInstalled(name)) return;
+    const secondPort = await freePort();
+    const shared = { DATABASE_URL: first.databaseUrl, KEY_DIR: first.keyDir, METRICS_TOKEN };
+    second = await startServer({ ...shared, TRUST_PROXY: "on", PORT: String(secondPort) });
+    roundTable = await openRoundTable(await buildConference(first));
+    token = roundTable.chair.token!;
+    proxy = await ReverseProxy.start(name, [Number(new URL(first.url).port), secondPort]);
+  });
+  afterAll(async () => {
+    await proxy?.stop();
+    second?.signal("SIGKILL");
+    await second?.exited;
+  });
+
+  it("serves queries, mutations and subscriptions of a browser, also after a node has crashed", async () => {
+    if (!proxy) return;
+    const { id } = roundTable;
+    const data = await proxy.graphql(token, "query ($id: ID!) { roundTable(id: $id) { liveCursor } }", { id });
+    const { origin, ca } = proxy;
+    // The proxy prefers the node with fewer connections, so each node gets one of these.
+    const followers: Follower[] = [];
+    try {
+      for (const _ of [1, 2]) {
+        const follower = new Follower(() => `${origin}/graphql`, token, id, data.roundTable.liveCursor, { ca, origin });
+        followers.push(follower);
+        await eventually(() => follower.resumes === 0, 60_000, "the WebSocket");
+      }
+      await postComment("before");
+      await eventually(() => followers.every(({ events }) => events.length > 0), 60_000, "the first event");
+      second.signal("SIGKILL");
+      await second.exited;
+      await eventually(() => followers.some(({ resumes }) => resumes > 0), 60_000, "the change to the other node");
+      const later = ["one", "two", "three", "four"];
+      for (const body of later) await postComment(body);
+      await eventually(() => followers.every(({ events }) => events.length > later.length), 60_000, "all events");
+      for (const { events } of followers) expect(events.map(({ about }) => about)).toEqual(["before", ...later]);
+    } finally {
+      for (const follower of followers) follower.stop();
+    }
+  });
+
+  it("gives the nodes the address of the client, and not one that the client claims", async () => {
+    if (!proxy) return;
+    await first.sql("DELETE FROM failed_attempt");
+    await proxy.graphql(null, SIGN_IN, {}, { localAddress: clientAddress, headers: { "x-forwarded-for": "10.1.2.3" } });
+    const key = loadKeys(first.keyDir, false).hash("client-address", clientAddress).toString("base64url");
+    expect(await first.sql("SELECT key FROM failed_attempt")).toEqual([{ key }]);
+  });
+
+  it("accepts the largest slides and conference files", async () => {
+    if (!proxy) return;
+    const presentationId = await openPresentation(roundTable.chair, roundTable.agendaItemId);
+    const pdf = `${"%PDF-1.7\n".padEnd(10 * 1024 * 1024 - 6, "x")}%%EOF\n`;
+    const put = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
+    expect(await proxy.send(`/slides/${presentationId}/en`, put, pdf)).toEqual({ status: 204, text: "" });
+    const file = " ".repeat(LIMITS.staffPayloadBytes - 100);
+    const administrator = await first.administrator();
+    expect(await proxy.graphql(administrator.token!, "{ __typename }", { file })).toEqual({ __typename: "Query" });
+  });
+
+  it("does not serve the metrics, and redirects HTTP to HTTPS", async () => {
+    if (!proxy) return;
+    const headers = { authorization: `Bearer ${METRICS_TOKEN}` };
+    expect((await fetch(new URL("/metrics", first.url), { headers })).status).toBe(200);
+    for (const path of ["/metrics", "/metrics?a"]) expect((await proxy.send(path, { headers })).status).toBe(404);
+    const response = await fetch(`http://127.0.0.1:${proxy.httpPort}/table`, { redirect: "manual" });
+    expect(response.headers.get("location")).toMatch(/^https:\/\/127\.0\.0\.1(:\d+)?\/table$/);
+  });
+
+  it("logs no secret addresses, also if no node responds", async () => {
+    if (!proxy) return;
+    const secret = "SECRET".padEnd(32, "0");
+    const withoutNodes = await ReverseProxy.start(name, [await freePort(), await freePort()]);
+    try {
+      for (const one of [proxy, withoutNodes]) {
+        const headers = { referer: `${one.origin}/?code=${secret}`, "x-expired-token": secret };
+        await Promise.all([one.send(`/calendar/${secret}.ics`), one.send(`/landing?code=${secret}`, { headers })]);
+        const isLogged = (): boolean => one.log.includes("/calendar/") && one.log.includes("/landing");
+        await eventually(isLogged, 60_000, "the lines of the log");
+        expect(one.log).not.toContain("SECRET");
+      }
+    } finally {
+      await withoutNodes.stop();
+    }
+  });
+});

@@ -1,0 +1,157 @@
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { Agent, request, type RequestOptions } from "node:https";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { packageRoot } from "../../src/platform/package-root.js";
+import { eventually } from "./eventually.js";
+import { freePort } from "./server-process.js";
+
+export type ProxyName = "nginx" | "caddy";
+
+/** Debian installs nginx in a folder that is not on the PATH of ordinary users. */
+const PATH = `${process.env["PATH"]}:/usr/sbin`;
+
+/** Returns whether a proxy is installed. Logs a warning if it is not. */
+export function isInstalled(name: ProxyName): boolean {
+  if (!spawnSync(name, ["-h"], { env: { PATH } }).error) return true;
+  if (process.env["REQUIRE_SERVICES"] === "1") throw new Error(`${name} is not installed.`);
+  console.warn(`SKIPPED: ${name} is not installed. REQUIRE_SERVICES=1 makes this a failure.`);
+  return false;
+}
+
+/** nginx or Caddy with the file from deploy/, in which only addresses and paths are replaced. */
+export class ReverseProxy {
+  readonly origin: string;
+  /** The certificate that clients must trust. */
+  readonly ca: string;
+  private readonly folder = mkdtempSync(join(tmpdir(), "rotunda-proxy-"));
+  private agent: Agent;
+  private child!: ReturnType<typeof spawn>;
+  private exited!: Promise<unknown>;
+  private output = "";
+
+  static async start(name: ProxyName, nodePorts: readonly number[]): Promise<ReverseProxy> {
+    const proxy = new ReverseProxy(name, nodePorts, await freePort(), await freePort());
+    await proxy.run().catch(async (error: unknown) => {
+      await proxy.stop();
+      throw error;
+    });
+    return proxy;
+  }
+
+  private constructor(
+    private readonly name: ProxyName,
+    private readonly nodePorts: readonly number[],
+    private readonly httpsPort: number,
+    readonly httpPort: number,
+  ) {
+    this.origin = `https://127.0.0.1:${httpsPort}`;
+    chmodSync(this.folder, 0o755); // if root starts nginx, its workers run as another user
+    const key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout privkey.pem";
+    const subject = "-subj /CN=test -addext subjectAltName=IP:127.0.0.1";
+    const options = { cwd: this.folder, stdio: "pipe" } as const;
+    execFileSync("openssl", `req -x509 ${key} ${subject} -out fullchain.pem`.split(" "), options);
+    this.ca = readFileSync(join(this.folder, "fullchain.pem"), "utf8");
+    this.agent = new Agent({ ca: this.ca, keepAlive: true });
+  }
+
+  /** Everything that the proxy has logged. */
+  get log(): string {
+    const files = readdirSync(this.folder).filter((name) => name.endsWith(".log"));
+    return [this.output, ...files.map((name) => readFileSync(join(this.folder, name), "utf8"))].join("\n");
+  }
+
+  /** Sends one request. Never repeats it. */
+  async send(
+    path: string,
+    options: RequestOptions = {},
+    body?: string | Buffer,
+  ): Promise<{ status: number; text: string }> {
+    const sent = request(`${this.origin}${path}`, { agent: this.agent, ...options }).end(body);
+    const [response] = await once(sent, "response");
+    return { status: response.statusCode, text: await text(response) };
+  }
+
+  /** Returns the data of an operation. Throws if the status is not 200 or if there are errors. */
+  async graphql(
+    token: string | null,
+    query: string,
+    variables: object = {},
+    options: RequestOptions = {},
+  ): Promise<any> {
+    const headers = { "content-type": "application/json", ...(token && { authorization: `Bearer ${token}` }) };
+    const post = { ...options, method: "POST", headers: { ...headers, ...options.headers } };
+    const response = await this.send("/graphql", post, JSON.stringify({ query, variables }));
+    if (response.status !== 200 || JSON.parse(response.text).errors) throw new Error(JSON.stringify(response));
+    return JSON.parse(response.text).data;
+  }
+
+  /** Marks a node as down in nginx, or none, as deploy/README.md describes. Resolves when new connections use the change. */
+  async markDown(port: number | null): Promise<void> {
+    // A reload closes idle connections, and a request that is sent on one at this moment fails. Browsers repeat it, but
+    // this client repeats nothing. So it uses a new connection for each request until the reload is over.
+    const keepAlive = this.agent;
+    this.agent = new Agent({ ca: this.ca });
+    await eventually(() => Object.keys(keepAlive.sockets).length === 0, 60_000, "the running requests");
+    keepAlive.destroy();
+    const reloads = (): number => this.output.split("gracefully shutting down").length;
+    const before = reloads();
+    this.configureNginx(port);
+    this.child.kill("SIGHUP");
+    await eventually(() => reloads() > before, 60_000, "the reload of nginx");
+    this.agent = keepAlive;
+  }
+
+  async stop(): Promise<void> {
+    this.agent.destroy();
+    this.child.kill("SIGTERM");
+    await this.exited;
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private async run(): Promise<void> {
+    const args = this.name === "nginx" ? this.configureNginx(null) : this.configureCaddy();
+    this.child = spawn(this.name, args, { cwd: this.folder, env: { PATH, HOME: this.folder } });
+    this.exited = once(this.child, "exit");
+    for (const stream of [this.child.stdout!, this.child.stderr!]) stream.on("data", (chunk) => (this.output += chunk));
+    const isReady = async (): Promise<boolean> => {
+      if (this.child.exitCode !== null) throw new Error(`${this.name} has ended:\n${this.output}`);
+      return (await this.send("/metrics").catch(() => null)) !== null;
+    };
+    await eventually(isReady, 60_000, `the start of ${this.name}`);
+  }
+
+  private shipped(name: string): string {
+    return readFileSync(join(packageRoot(), "deploy", name), "utf8").replace(
+      /127\.0\.0\.1:400([12])/g,
+      (_, number: string) => `127.0.0.1:${this.nodePorts[Number(number) - 1]}`,
+    );
+  }
+
+  /** Writes the configuration and returns the arguments of the program. */
+  private configureNginx(downPort: number | null): string[] {
+    const site = this.shipped("nginx.conf")
+      .replace("listen 80", `listen 127.0.0.1:${this.httpPort}`)
+      .replace("listen 443", `listen 127.0.0.1:${this.httpsPort}`)
+      .replace(/listen \[::\].*/g, "")
+      .replace(/\/etc\/letsencrypt\/live\/rotunda\.example\.org|\/var\/log\/nginx/g, this.folder)
+      .replace(`server 127.0.0.1:${downPort} `, "$&down ");
+    const kinds = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+    const folders = kinds.map((kind) => `${kind}_temp_path ${kind};`).join(" ");
+    const main = `daemon off; pid nginx.pid; error_log stderr notice; events {} http { ${folders}\n${site} }`;
+    writeFileSync(join(this.folder, "nginx.conf"), main);
+    return ["-p", this.folder, "-c", "nginx.conf", "-e", "stderr"];
+  }
+
+  private configureCaddy(): string[] {
+    const global = `admin off\n default_bind 127.0.0.1\n http_port ${this.httpPort}\n https_port ${this.httpsPort}`;
+    const file = this.shipped("Caddyfile")
+      .replace(/^\{$/m, `{\n ${global}`)
+      .replace("rotunda.example.org {", "127.0.0.1 {\n tls fullchain.pem privkey.pem");
+    writeFileSync(join(this.folder, "Caddyfile"), file);
+    return ["run"];
+  }
+}
