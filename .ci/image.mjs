@@ -1,34 +1,27 @@
 /**
- * `node .ci/image.mjs [FOLDER]`: runs the steps of the Dockerfile without Docker, starts the result on a read-only root
- * file system, and sends it a query. The base image is replaced by an empty Debian root with Node from conda-forge. With
- * FOLDER, a copy of the root stays there. Needs root, mmdebstrap, bubblewrap, micromamba and a PostgreSQL server.
+ * Runs the steps of the Dockerfile, starts the result on a read-only root file system, and sends it a query. An empty
+ * Debian root with Node from conda-forge replaces the base image. .ci/image starts this program with an empty folder.
  */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
-import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { appendFileSync, chmodSync, cpSync, existsSync, mkdirSync } from "node:fs";
+import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import pg from "pg";
 
 const repository = fileURLToPath(new URL("..", import.meta.url));
-const work = mkdtempSync(join(tmpdir(), "rotunda-image-"));
+const [, , work] = process.argv;
 const output = (program, ...args) => execFileSync(program, args, { cwd: repository, encoding: "utf8" }).trim();
 const linesOf = (text) => text.split("\n").filter((line) => !/^\s*(#|$)/.test(line));
 const say = (text) => console.log(`${String(Math.round(performance.now() / 1000)).padStart(4)} s  ${text}`);
 const bases = new Map();
 
-try {
-  const image = await build(readFileSync(join(repository, "Dockerfile"), "utf8"));
-  if (process.argv[2]) await run("cp", "--archive", "--no-target-directory", image.root, process.argv[2]);
-  await withDatabase((url) => check(image, url));
-  say("The image works.");
-} finally {
-  rmSync(work, { recursive: true, force: true });
-}
+const built = await build(readFileSync(join(repository, "Dockerfile"), "utf8"));
+await withDatabase((url) => check(built, url));
+say("The image works.");
 
 /** Builds all stages at the same time, like Docker, and returns the last one. */
 async function build(dockerfile) {
@@ -39,7 +32,7 @@ async function build(dockerfile) {
     const [, base, , name = "image"] = from.split(" ");
     stages.set(name, buildStage(name, base, steps, stages));
   }
-  await Promise.allSettled(stages.values()); // after a failure, no step may still write while the folders are deleted
+  await Promise.allSettled(stages.values()); // after a failure, no step may keep running
   return (await Promise.all(stages.values())).at(-1);
 }
 
@@ -79,7 +72,7 @@ async function makeBase(name) {
   const options = ["--variant=apt", "--dpkgopt=force-unsafe-io", ...settings.map((line) => `--aptopt=${line}`)];
   const packages = ["--channel", "conda-forge", "--override-channels", `nodejs=${version}`];
   await run("micromamba", "create", "--yes", "--prefix", node, ...packages);
-  await run("unshare", "--mount", "mmdebstrap", ...options, suite, root, mirror);
+  await run("mmdebstrap", ...options, suite, root, mirror);
   await run("mv", node, join(root, "usr/local/node"));
   for (const program of ["node", "npm"]) symlinkSync(`../node/bin/${program}`, join(root, "usr/local/bin", program));
   appendFileSync(join(root, "etc/passwd"), "node:x:1000:1000::/home/node:/bin/bash\n");
