@@ -44,6 +44,21 @@ services:
     <<: *node
     ports: ["127.0.0.1:4002:4000"]
 
+  # A shell for backups and restores (docs/operations.md). It can write the keys, and it starts no other service.
+  shell:
+    <<: *node
+    profiles: [shell]
+    entrypoint: [bash]
+    working_dir: /var/lib/rotunda/backups
+    restart: "no"
+    healthcheck: { disable: true }
+    depends_on: {}
+    ports: ["127.0.0.1:4100:4100"]
+    volumes:
+      - keys:/var/lib/rotunda/keys
+      - ballot-keys:/var/lib/rotunda/ballots
+      - backups:/var/lib/rotunda/backups
+
   # Creates the keys at the first start, and then ends. The nodes can only read them.
   keys:
     <<: *restricted

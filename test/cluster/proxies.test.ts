@@ -100,17 +100,19 @@ describe.each([
     expect(response.headers.get("location")).toMatch(/^https:\/\/127\.0\.0\.1(:\d+)?\/table$/);
   });
 
-  it("logs no secret addresses, also if no node responds", async () => {
+  it("logs no secret paths and no addresses of clients, also if no node responds", async () => {
     if (!proxy) return;
     const secret = "SECRET".padEnd(32, "0");
     const withoutNodes = await ReverseProxy.start(name, [await freePort(), await freePort()]);
     try {
       for (const one of [proxy, withoutNodes]) {
         const headers = { referer: `${one.origin}/?code=${secret}`, "x-expired-token": secret };
-        await Promise.all([one.send(`/calendar/${secret}.ics`), one.send(`/landing?code=${secret}`, { headers })]);
+        const calendar = one.send(`/calendar/${secret}.ics`, { localAddress: clientAddress });
+        await Promise.all([calendar, one.send(`/landing?code=${secret}`, { headers })]);
         const isLogged = (): boolean => one.log.includes("/calendar/") && one.log.includes("/landing");
         await eventually(isLogged, 60_000, "the lines of the log");
         expect(one.log).not.toContain("SECRET");
+        expect(one.log).not.toContain(clientAddress);
       }
     } finally {
       await withoutNodes.stop();
