@@ -10,7 +10,15 @@ import { WrongKeys } from "../src/platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys } from "../src/platform/auth/keys.js";
 import { commandLine, packageVersion } from "../src/platform/package-root.js";
 import { publishDurably, syncDirectory } from "../src/platform/sealing/durable-files.js";
-import { CommandRefused, say, tableOf, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
+import {
+  CommandRefused,
+  describeDatabase,
+  say,
+  tableOf,
+  withConnection,
+  withDatabaseUrl,
+  withInfrastructure,
+} from "./command.js";
 import { requireKeysOfDatabase } from "./doctor/keys.js";
 import { migrationState } from "./migration-state.js";
 import { findPrograms, serverVersion, startProgram } from "./postgresql-programs.js";
@@ -28,6 +36,7 @@ export async function backUp(file: string, { keys: keyFolder }: { keys?: string 
     );
   if (file !== "-" && existsSync(file)) throw new CommandRefused(`${file} exists already. Choose another name.`);
   await withDatabaseUrl(config, async (url) => {
+    report(`Making a backup of ${describeDatabase(config)}.`);
     const version = await withConnection(url, async (client) => {
       if ((await migrationState(client)).isNew)
         throw new CommandRefused("The database has no tables of Rotunda. Check DATABASE_URL.");
@@ -74,25 +83,27 @@ function copyKeys(from: string, to: string): void {
   if (names.length === 0) throw new CommandRefused(`There are no keys in ${from}.`);
   const present = names.filter((name) => existsSync(join(to, name)));
   if (present.some((name) => !readFileSync(join(from, name)).equals(readFileSync(join(to, name)))))
-    throw new CommandRefused(`${to} contains other keys, and keys are never replaced. Use another folder.`);
+    throw new CommandRefused(
+      `${to} contains other keys, and keys are never replaced. Move them away, or use an empty folder in its place.`,
+    );
   mkdirSync(to, { recursive: true, mode: 0o700 });
   for (const name of names) if (!present.includes(name)) publishDurably(join(to, name), readFileSync(join(from, name)));
 }
 
 export async function restore(file: string, { keys: keyFolder }: { keys?: string }): Promise<void> {
   const config = readConfig(process.env);
-  if (file !== "-" && (!existsSync(file) || statSync(file).isDirectory()))
-    throw new CommandRefused(`There is no file ${file}.`);
+  if (file !== "-" && !existsSync(file)) throw new CommandRefused(`There is no file ${file}.`);
+  if (file !== "-" && statSync(file).isDirectory()) throw new CommandRefused(`${file} is a folder, not a backup.`);
   const input = file === "-" ? 0 : openSync(file, "r");
   if (keyFolder === undefined && !KEY_FILES.some((name) => existsSync(join(config.keyDir, name))))
     throw new CommandRefused(`There are no keys in ${config.keyDir}. Name their backup with --keys FOLDER.`);
   const work = async (url: string): Promise<void> => {
-    const version = await requireEmptyDatabase(url);
+    const version = await requireEmptyDatabase(config, url);
     requireNoBallotKeys(config.ballotKeyDir);
     if (keyFolder !== undefined) copyKeys(keyFolder, config.keyDir);
     loadKeys(config.keyDir, false);
     await load(findPrograms(version).at(-1)!, input, url);
-    await prepareForServers({ ...config, databaseUrl: url });
+    await prepareForServers(config, url);
   };
   await withDatabaseUrl(config, work, { create: true });
   say(
@@ -101,13 +112,17 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
 }
 
 /** Returns the major version of the server. */
-function requireEmptyDatabase(url: string): Promise<number> {
+function requireEmptyDatabase(config: Config, url: string): Promise<number> {
   return withConnection(url, async (client) => {
-    const { rowCount } = await client.query("SELECT FROM pg_tables WHERE schemaname = current_schema()");
-    if (rowCount === 0) return serverVersion(client);
-    throw new CommandRefused(
-      "The database has tables, and a restore never replaces data. Create a new database and name it in DATABASE_URL, or choose a new DATA_DIR for the demo. Start no server on it before the restore.",
-    );
+    const isTrue = async (sql: string): Promise<boolean> => (await client.query(`SELECT WHERE ${sql}`)).rowCount === 1;
+    const other = config.databaseUrl ? "Create a new database and name it in DATABASE_URL" : "Choose a new DATA_DIR";
+    if (await isTrue("EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema())"))
+      throw new CommandRefused(
+        `There are tables in ${describeDatabase(config)}, and a restore never replaces data. ${other}. Start no server on it before the restore.`,
+      );
+    if (!(await isTrue("has_schema_privilege(current_schema(), 'CREATE')")))
+      throw new CommandRefused(`The role cannot create tables in ${describeDatabase(config)}. Make it the owner.`);
+    return serverVersion(client);
   });
 }
 
@@ -134,8 +149,10 @@ async function load(programs: string, input: number, url: string): Promise<void>
   const writer = startProgram(join(programs, "psql"), psqlOptions, { url, input: "pipe", output: "ignore" });
   // If the pipe breaks, one of the programs reports why.
   await pipeline(reader.child.stdout!, withoutNewSettings, writer.child.stdin!).catch(() => reader.child.kill());
-  const failure = (await writer.failure) ?? (await reader.failure);
-  if (failure) throw new CommandRefused(`${failure}\nNothing was restored.`);
+  const rejected = await writer.failure;
+  const unreadable = await reader.failure;
+  const advice = rejected ? "" : " The file may be incomplete, compressed or encrypted.";
+  if (rejected ?? unreadable) throw new CommandRefused(`${rejected ?? unreadable}\nNothing was restored.${advice}`);
 }
 
 /** pg_restore 17 and newer begin with a setting that older servers reject. */
@@ -151,20 +168,24 @@ async function* withoutNewSettings(chunks: AsyncIterable<Buffer>): AsyncIterable
 }
 
 /** Migrates the database, makes all clients reload, and adds the last events before the backup to the audit trails. */
-async function prepareForServers(config: Config): Promise<void> {
-  await withConnection(config.databaseUrl!, async (client) => {
+async function prepareForServers(config: Config, databaseUrl: string): Promise<void> {
+  await withConnection(databaseUrl, async (client) => {
     if ((await migrationState(client)).isNew)
       throw new CommandRefused("The file was loaded, but it is no backup of Rotunda.");
     await client.query("ANALYZE");
   });
-  const rows = await withInfrastructure(config, async ({ database, journal, keys }) => {
+  const rows = await withInfrastructure({ ...config, databaseUrl }, async ({ database, journal, keys }) => {
     await journal.raiseEpoch();
     await new Sequencer(database, trailTerms(keys, packageVersion())).run();
     return database.read<Record<string, string>[]>((tx) => tx.query(CONFERENCES));
   }).catch((error: unknown) => {
-    throw error instanceof WrongKeys ? new CommandRefused(`The database was restored. ${error.message}`) : error;
+    throw error instanceof WrongKeys
+      ? new CommandRefused(
+          `The database was restored, so do not repeat the restore. But it cannot be used yet. ${error.message}`,
+        )
+      : error;
   });
-  say("The backup was restored.\n");
+  say(`The backup was restored into ${describeDatabase(config)}.\n`);
   const columns = ["CONFERENCE", "BALLOTS", "OPEN SECRET BALLOTS", "LAST CHANGE (UTC)"];
   say(tableOf(columns, rows.map(Object.values)));
 }

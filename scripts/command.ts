@@ -60,6 +60,13 @@ export async function withInfrastructure<T>(
   }
 }
 
+/** Names the database without its password, so that people notice if they have set the wrong one. */
+export function describeDatabase({ databaseUrl, dataDir }: Config): string {
+  if (databaseUrl === null) return `the embedded database in ${dataDir}`;
+  const { host, pathname } = new URL(databaseUrl);
+  return `the database ${pathname.slice(1)} on ${host}`;
+}
+
 /** Returns whether the embedded database has been created. */
 export function hasEmbeddedDatabase({ dataDir }: Config): boolean {
   return existsSync(join(dataDir, DATABASE_DIRECTORY));

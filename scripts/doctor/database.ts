@@ -4,7 +4,7 @@ import type { Client } from "pg";
 import { type Config, isLoopback, requireDatabaseServer } from "../../src/config.js";
 import { WrongKeys } from "../../src/platform/auth/key-binding.js";
 import { secrecyProblems } from "../../src/platform/database/settings-check.js";
-import { CommandRefused, withConnection } from "../command.js";
+import { CommandRefused, describeDatabase, withConnection } from "../command.js";
 import { migrationState } from "../migration-state.js";
 import { findPrograms, serverVersion } from "../postgresql-programs.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
@@ -50,7 +50,7 @@ const FACTS = `
 async function* checkServer(config: Config, client: Client): AsyncFindings {
   const version = await serverVersion(client);
   if (version < 15) return yield error(SUBJECT, `This is PostgreSQL ${version}, but Rotunda needs 15 or newer.`);
-  yield ok(SUBJECT, `PostgreSQL ${version} responds.`);
+  yield ok(SUBJECT, `PostgreSQL ${version} responds, with ${describeDatabase(config)}.`);
   const before = Date.now();
   const facts = (await client.query<ServerFacts>(FACTS)).rows[0]!;
   const seconds = Math.max(before - facts.now.getTime(), facts.now.getTime() - Date.now()) / 1_000;

@@ -35,7 +35,7 @@ export function loadKeys(directory: string, create: boolean): Keys {
   const complete = [SIGNING, PEPPER].every((name) => exists(join(directory, name)));
   if (!complete && !create) {
     throw new KeysMissing(
-      `There are no keys in ${directory}. Create them once with \`${commandLine("admin", "make-keys")}\` and include them in your backups. If they are in another directory, set KEY_DIR.`,
+      `There are no keys in ${directory}. For a new database, create them once with \`${commandLine("admin", "make-keys")}\` and include them in your backups. For an existing one, restore them from the backup or set KEY_DIR.`,
     );
   }
   if (!complete) makeKeys(directory);
