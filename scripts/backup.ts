@@ -92,7 +92,8 @@ function copyKeys(from: string, to: string): void {
 
 export async function restore(file: string, { keys: keyFolder }: { keys?: string }): Promise<void> {
   const config = readConfig(process.env);
-  if (file !== "-" && !existsSync(file)) throw new CommandRefused(`There is no file ${file}.`);
+  if (file !== "-" && !existsSync(file))
+    throw new CommandRefused(`There is no file ${file}, or this user may not open its folder.`);
   if (file !== "-" && statSync(file).isDirectory()) throw new CommandRefused(`${file} is a folder, not a backup.`);
   const input = file === "-" ? 0 : openSync(file, "r");
   if (keyFolder === undefined && !KEY_FILES.some((name) => existsSync(join(config.keyDir, name))))
