@@ -240,5 +240,5 @@ async function query(url: string, sql: string): Promise<void> {
 /** In Node 22, `cpSync` loses the modes of folders, and PostgreSQL then refuses its data. */
 function copyFolder(from: string, to: string): void {
   mkdirSync(dirname(to), { recursive: true });
-  execFileSync("cp", ["-Rp", from, to]);
+  execFileSync("cp", ["-Rp", `${from}/.`, to]);
 }
