@@ -170,6 +170,14 @@ export default tseslint.config(
       "max-lines-per-function": "off",
       "max-lines": ["error", { max: 620, skipBlankLines: true, skipComments: true }],
       "no-restricted-properties": "off",
+      "no-restricted-syntax": [
+        "error",
+        ...["Literal[value", "TemplateElement[value.raw"].map((text) => ({
+          selector: `${text}=/FROM pg_(locks|stat_activity)(?![^]*(current_database|ANY \\(pg_blocking_pids))/]`,
+          message:
+            "This view also shows the connections of tests in other workers. Filter by current_database(), or use withLock().",
+        })),
+      ],
       // Answers of the API are loosely typed in tests: they say what they expect.
       "@typescript-eslint/no-explicit-any": "off",
       "@typescript-eslint/no-base-to-string": "off",

@@ -4,6 +4,7 @@ import { connect, type Socket } from "node:net";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
 import { bearer, errorCodes, post, RawSocket } from "../support/raw-requests.js";
+import { type Waits, withLock } from "../support/round-table-lock.js";
 import { signingKeyOf, useServer } from "../support/server.js";
 
 const QUERY = { query: "{ __typename }" };
@@ -41,7 +42,7 @@ describe("the token of a session that has ended", () => {
       responses.push(`${name} ${status}`);
     };
     let requests: Promise<void>[] = [];
-    await whileRefreshesAreBlocked(async () => {
+    await whileRefreshesAreBlocked(async (refreshesWait) => {
       requests = Array.from({ length: 4 }, () => send("running", token, REFRESH));
       await refreshesWait(4);
       requests.push(send("waiting", token, QUERY));
@@ -66,7 +67,7 @@ describe("a person whose token has expired", () => {
       responses.push(`${name} ${status}`);
     };
     let others: Promise<void>[] = [];
-    await whileRefreshesAreBlocked(async () => {
+    await whileRefreshesAreBlocked(async (refreshesWait) => {
       others = Array.from({ length: 8 }, () => send("other", REFRESH));
       await refreshesWait(8);
       others.push(send("other", QUERY));
@@ -93,7 +94,7 @@ describe("one connection", () => {
 
   it("runs at most 2 operations before signing in, and cancelling them makes room only once", async () => {
     const socket = await RawSocket.open(server);
-    await whileRefreshesAreBlocked(async () => {
+    await whileRefreshesAreBlocked(async (refreshesWait) => {
       for (const [first, second, third] of [
         ["1", "2", "3"],
         ["4", "5", "6"],
@@ -133,21 +134,6 @@ function connectTo(): Socket {
 }
 
 /** Blocks `refreshSession` while the work runs, so that such requests stay unanswered. */
-async function whileRefreshesAreBlocked<T>(work: () => Promise<T>): Promise<T> {
-  await server.sql("BEGIN");
-  try {
-    await server.sql("LOCK TABLE refresh_token IN ACCESS EXCLUSIVE MODE");
-    return await work();
-  } finally {
-    await server.sql("COMMIT");
-  }
-}
-
-async function refreshesWait(count: number): Promise<void> {
-  await eventually(async () => {
-    const [row] = await server.sql<{ count: number }>(
-      "SELECT count(*)::int AS count FROM pg_locks WHERE relation = 'refresh_token'::regclass AND NOT granted",
-    );
-    return row!.count >= count;
-  });
+function whileRefreshesAreBlocked(work: (refreshesWait: Waits) => Promise<void>): Promise<void> {
+  return withLock(server, "LOCK TABLE refresh_token IN ACCESS EXCLUSIVE MODE", [], work);
 }

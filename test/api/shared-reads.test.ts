@@ -9,7 +9,7 @@ import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open
 import { exampleOperations, exampleVariables, webOperations } from "../support/operations.js";
 import { everySelection, publishedSchema } from "../support/published-schema.js";
 import { bearer, post } from "../support/raw-requests.js";
-import { withLock } from "../support/round-table-lock.js";
+import { type Waits, withLock } from "../support/round-table-lock.js";
 import { castSecretVotes } from "../support/secret-ballots.js";
 import { type OpenServer, openServer, useServer } from "../support/server.js";
 import { admitted, outsiders, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
@@ -146,7 +146,7 @@ describe("requests that share a read", () => {
   });
 
   /** Runs `work` while no query can load the agenda. `work` receives a function that waits until a read is blocked. */
-  const whileAgendaIsLocked = (work: (readWaits: () => Promise<void>) => Promise<void>): Promise<void> =>
+  const whileAgendaIsLocked = (work: (readWaits: Waits) => Promise<void>): Promise<void> =>
     withLock(server, "LOCK TABLE agenda_item IN ACCESS EXCLUSIVE MODE", [], work);
 
   it("get nothing if their admission or session ended before the read", async () => {
@@ -183,10 +183,8 @@ describe("requests that share a read", () => {
     await whileAgendaIsLocked(async (readWaits) => {
       response = read(client, webOperations.get("DelegateRoundTable")!, variables);
       for (let count = 0; count < failures; count += 1) {
-        await readWaits();
-        const blocked = "SELECT pid FROM pg_stat_activity WHERE cardinality(pg_blocking_pids(pid)) > 0";
-        const [connection] = await server.sql<{ pid: number }>(blocked);
-        await server.sql("SELECT pg_terminate_backend($1, 5000)", [connection!.pid]);
+        const [pid] = await readWaits();
+        await server.sql("SELECT pg_terminate_backend($1, 5000)", [pid]);
       }
       if (failures < 2) await readWaits();
     });

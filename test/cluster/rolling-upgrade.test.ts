@@ -179,7 +179,7 @@ async function addColumnsDuringBackup(url: string): Promise<void> {
   try {
     await backup.query("BEGIN; LOCK comment IN ACCESS SHARE MODE");
     migrating = migrate({ ...dataSourceOptions(url), migrations: [...MIGRATIONS, ...future] });
-    const waiting = "SELECT FROM pg_locks WHERE relation = 'comment'::regclass AND mode = 'AccessExclusiveLock'";
+    const waiting = "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
     await until(async () => (await backup.query(waiting)).rowCount! > 0, "the migration of the locked table");
     const before = writers!.confirmed.length;
     await until(() => writers!.confirmed.length > before + 2 * WRITES_PER_SECOND, "writes while the migration waits");

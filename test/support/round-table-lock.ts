@@ -2,8 +2,8 @@ import pg from "pg";
 import { eventually } from "./eventually.js";
 import type { TestServer } from "./server.js";
 
-/** Waits until `count` statements, by default one, are waiting for the lock. */
-type Waits = (count?: number) => Promise<void>;
+/** Waits until `count` statements, by default one, are waiting for the lock. Returns the process ids of their connections. */
+export type Waits = (count?: number) => Promise<number[]>;
 
 /**
  * Locks a round table like the server does, for as long as `work` runs. `work` receives a function that waits until
@@ -31,11 +31,14 @@ export async function withLock(
     const { rows } = await connection.query<{ pid: number }>("SELECT pg_backend_pid() AS pid");
     await connection.query("BEGIN");
     await connection.query(lock, [...values]);
-    const areWaiting = async (count: number): Promise<boolean> => {
-      const waiting = "SELECT FROM pg_stat_activity WHERE $1 = ANY (pg_blocking_pids(pid))";
-      return (await server.sql(waiting, [rows[0]!.pid])).length >= count;
-    };
-    await work((count = 1) => eventually(() => areWaiting(count), 10_000, `${count} waiting for the lock`));
+    await work(async (count = 1) => {
+      const blocked = "SELECT pid FROM pg_stat_activity WHERE $1 = ANY (pg_blocking_pids(pid))";
+      let waiting: { pid: number }[] = [];
+      const areWaiting = async (): Promise<boolean> =>
+        (waiting = await server.sql(blocked, [rows[0]!.pid])).length >= count;
+      await eventually(areWaiting, 10_000, `${count} waiting for the lock`);
+      return waiting.map(({ pid }) => pid);
+    });
   } finally {
     await connection.end(); // releases the lock
   }

@@ -31,7 +31,7 @@ export async function causeDatabaseErrors(cluster: AttackedCluster, ballotId: st
   await client.query("BEGIN");
   await client.query("SET LOCAL deadlock_timeout = '10s'");
   await client.query("LOCK TABLE sealed_paper IN SHARE MODE");
-  const waiting = "SELECT FROM pg_locks WHERE relation = 'sealed_paper'::regclass AND NOT granted";
+  const waiting = "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
   await eventually(async () => (await client.query(waiting)).rowCount !== 0, 30_000, "a vote that waits");
   await client.query("SELECT FROM ballot_eligibility WHERE ballot_id = $1 FOR UPDATE", [ballotId]);
   await client.query("COMMIT");
