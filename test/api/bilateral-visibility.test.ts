@@ -6,6 +6,7 @@ import { delegationsOf, joinDelegation } from "../support/delegations.js";
 import { expectSuccess } from "../support/presentation.js";
 import { everySelection, publishedSchema } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
+import { waitForCompleteTrail } from "../support/verified-trail.js";
 import { admitted, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
 
 describe("a bilateral meeting", () => {
@@ -81,6 +82,7 @@ describe("a bilateral meeting", () => {
       calendars: await Promise.all(paths.map(async (path) => path && readCalendar(path))),
       tables: await readTables(),
     });
+    await waitForCompleteTrail(server, conference.id);
     const before = await readAll();
     await agree(conference, "ke", "us", "MUST");
     await arrange(as.secretariat, conference);
@@ -110,7 +112,7 @@ describe("a bilateral meeting", () => {
   /** Returns a hash of each table except for those of bilateral meetings, sign-ins and the audit trail, which follows the events. */
   const readTables = async (): Promise<unknown> => {
     const tables = await server.sql<{ name: string }>(
-      "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^(bilateral_|trail_|sign_in_session|refresh_token)'",
+      "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^(bilateral_|trail_|live_taken|sign_in_session|refresh_token)'",
     );
     const hashes = tables.map(
       ({ name }) => `SELECT '${name}' AS name, md5(string_agg(t::text, '' ORDER BY t::text)) FROM "${name}" t`,

@@ -120,14 +120,15 @@ describe("conference files through the API", () => {
   });
 
   it("are imported completely, with a working access code for the secretariat", async () => {
-    const { __typename, conference: imported, access } = await load({ file: numbered(10) });
+    const future = numbered(10).replaceAll("2027-", "2127-");
+    const { __typename, conference: imported, access } = await load({ file: future });
     expect([__typename, imported]).toEqual([
       "ImportConferenceSuccess",
       { ...{ id: imported.id, number: 10, state: "PLANNED", series: { code: SERIES } }, title: expect.any(String) },
     ]);
     expect(access).toMatchObject([{ ref: "secretariat", name: "Secretariat", role: "Secretariat" }]);
     const [secretariat] = access;
-    expect(Date.parse(secretariat.expiresAt)).toBe(Date.parse("2027-05-27T00:00:00Z"));
+    expect(Date.parse(secretariat.expiresAt)).toBe(Date.parse("2127-05-27T00:00:00Z"));
     const client = await server.signIn(secretariat.accessCode as string);
     const { data } = await client.send("{ viewer { participations { id conference { id } } } }");
     expect(data.viewer.participations).toEqual([{ id: secretariat.participationId, conference: { id: imported.id } }]);

@@ -1,6 +1,16 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { spawn } from "node:child_process";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pg from "pg";
@@ -176,7 +186,9 @@ describe("npm run import", () => {
   });
 
   it("loads a file and prints only the access code of the secretariat", async () => {
-    const { code, out, err } = await run("import", [EXAMPLE]);
+    const future = join(scratch, "future.json");
+    writeFileSync(future, readFileSync(EXAMPLE, "utf8").replaceAll("2027-", "2127-"));
+    const { code, out, err } = await run("import", [future]);
     expect(code).toBe(0);
     expect(out.match(CODE)).toEqual([out.trim()]);
     const { viewer } = await infrastructure.signIns.signIn(out, "test");
@@ -186,7 +198,7 @@ describe("npm run import", () => {
     expect(err).toContain(`Its id is ${conference!.id}`);
     expect(err).not.toMatch(CODE);
     const [{ days }] = (await rows<{ days: number }>(
-      "SELECT DISTINCT ((expires_at AT TIME ZONE 'UTC')::date - date '2027-05-12') AS days FROM access_code",
+      "SELECT DISTINCT ((expires_at AT TIME ZONE 'UTC')::date - date '2127-05-12') AS days FROM access_code",
     )) as [{ days: number }];
     expect(days).toBe(15); // midnight after the last day, and 14 days
   });

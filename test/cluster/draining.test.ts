@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, describe, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
+import { followRoundTable } from "../support/open-round-table.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 
 const directory = mkdtempSync(join(tmpdir(), "rotunda-drain-"));
@@ -31,14 +32,13 @@ describe("a server that receives SIGTERM", () => {
     const { chair, readiness } = await start(4);
     const { id } = await theRoundTable(chair);
     expect(await readiness()).toBe(200);
-    const before = chair.watch("RoomEvents", { roundTableId: id });
-    await sleep(200);
+    const before = await followRoundTable(chair, id);
+    await chair.subscribe("{ __typename }").ended; // The socket is open.
     server.signal("SIGTERM");
     for (let turn = 0; turn < 100 && (await readiness()) !== 503; turn += 1) await sleep(10);
     expect(await readiness()).toBe(503);
     const newcomer = new Client(chair.url, chair.token!);
-    const during = newcomer.watch("RoomEvents", { roundTableId: id });
-    await sleep(200);
+    const during = await followRoundTable(newcomer, id);
     await chair.execute("OpenRoundTable", { roundTableId: id });
     for (const feed of [before, during]) await feed.until(1);
     expect(await readiness()).toBe(503);

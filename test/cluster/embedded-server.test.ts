@@ -3,7 +3,8 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } f
 import { statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DataDirectoryInUse, startEmbeddedServer } from "../../src/embedded-postgres/embedded-server.js";
-import { copyRuntime, endServers, eventually, kill, newDirectory, NOBODY } from "../support/embedded-servers.js";
+import { copyRuntime, endServers, kill, newDirectory, NOBODY } from "../support/embedded-servers.js";
+import { eventually } from "../support/eventually.js";
 import { postmasterOf, processesOf, query, removeDirectories } from "../support/embedded-servers.js";
 import { spawnWriter, start, usedDirectory } from "../support/embedded-servers.js";
 

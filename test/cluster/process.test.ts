@@ -125,7 +125,7 @@ describe("the process that npm start runs", () => {
     const observer = await signIn(server.url, "demo-observer");
     const plenary = (await observer.run("Conferences")).data.conferences.edges[0].node.roundTables[0].id as string;
     const feed = observer.watch("RoomEvents", { roundTableId: plenary });
-    await sleep(200);
+    await observer.subscribe("{ __typename }").ended; // The socket is open.
     server.signal(signal);
     server.signal(signal); // the terminal and npm may both send it
     expect(await server.exited).toBe(0);

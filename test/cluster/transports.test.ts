@@ -12,7 +12,7 @@ import { type RedisStreamOptions, RedisStreamTransport } from "../../src/event-l
 import { InProcessTransport, type Transport } from "../../src/event-log/transport.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { BreakableConnection, ChaosTransport, LocalNetwork } from "../support/chaos-transport.js";
-import { eventually } from "../support/embedded-servers.js";
+import { eventually } from "../support/eventually.js";
 import { databaseOnServer, redisUrl } from "../support/services.js";
 
 const [postgres, redis] = await Promise.all([databaseOnServer(), redisUrl()]);
@@ -344,19 +344,19 @@ it("does not load the Redis client before a stream is opened", async () => {
     const proxy = await openProxy(postgres!.url);
     const node = await openNotify();
     const first = record(node);
-    const two = await openNotify({ connectionString: proxy.url, heartbeatMilliseconds: 200 });
+    const two = await openNotify({ connectionString: proxy.url, heartbeatMilliseconds: 1_000 });
     const other = record(two);
     const topicId = newTopic(two);
     const unsent = randomUUID();
-    await sleep(700);
+    await sleep(2_500);
     expect({ reportedErrors, hints: other.hints }).toEqual({ reportedErrors: [], hints: [] }); // a working connection stays open
     proxy.silence();
     two.publish([event(unsent, 1)]);
-    await eventually(() => other.hints.includes(topicId), 3_000);
+    await eventually(() => other.hints.includes(topicId));
     await eventually(() => first.hints.includes(unsent), 1_000); // lost with the dead connection, so it is sent again
     node.publish([event(topicId, 1)]);
     await eventually(() => other.hints.length > 1, 1_000);
-    expect(reportedErrors).toEqual([expect.stringMatching(/no notification received for 200 ms/)]);
+    expect(reportedErrors).toEqual([expect.stringMatching(/no notification received for 1000 ms/)]);
   });
 
   it("starts without a database, and sends up to 10,000 waiting hints when the database is available", async () => {
@@ -456,10 +456,9 @@ it("does not load the Redis client before a stream is opened", async () => {
     const topicId = newTopic(one);
     for (let seq = 1; seq <= 3_000; seq += 1) one.publish([event(topicId, seq)]);
     one.publish([event(topicId, 7), event(topicId, 3_000)]);
-    await sleep(300);
     const client = redisClient();
+    await eventually(async () => (await client.ttl(keyOf(topicId))) > 3_500, 10_000, "the expiry of the stream");
     expect(await client.xlen(keyOf(topicId))).toBeLessThan(1_300);
-    expect(await client.ttl(keyOf(topicId))).toBeGreaterThan(3_500);
     expect(reportedErrors).toEqual([]);
   });
 

@@ -15,11 +15,11 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import pg from "pg";
 import { startEmbeddedServer } from "../../src/embedded-postgres/embedded-server.js";
 import type { EmbeddedOptions, EmbeddedServer } from "../../src/embedded-postgres/embedded-server.js";
+import { eventually } from "./eventually.js";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 const COMPILED = "dist/src/embedded-postgres";
@@ -94,12 +94,6 @@ export function processesOf(directory: string): number[] {
       return false; // the process has ended
     }
   });
-}
-
-export async function eventually(condition: () => boolean, withinMs = 10_000): Promise<void> {
-  for (const deadline = Date.now() + withinMs; !condition(); await sleep(10)) {
-    if (Date.now() > deadline) throw new Error(`still not after ${withinMs} ms: ${condition.toString()}`);
-  }
 }
 
 export function postmasterOf(dataDir: string): number {

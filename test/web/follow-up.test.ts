@@ -51,6 +51,7 @@ describeInBrowser("the follow-up page", () => {
       await field(laptop).fill("Train officers at airports and ports");
       await field(phone).fill("Train all officers at airports");
       await press(laptop, "Save the change");
+      await field(laptop).waitFor({ state: "detached" });
       await press(phone, "Save the change");
       await phone.getByText("A colleague has changed this action", { exact: false }).waitFor();
       await expectAccessible(phone, "the notice about a colleague");

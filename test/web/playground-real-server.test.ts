@@ -33,9 +33,14 @@ describeInBrowser("the built playground with the real server", () => {
     await ide.answered('"number": 15');
     await ide.answered('"code": "AFRICA"');
 
-    await ide.write(contractOperation("RoomEvents"), JSON.stringify({ roundTableId }));
+    const { data } = await facilitator.send("query($id: ID!) { roundTable(id: $id) { liveCursor } }", {
+      id: roundTableId,
+    });
+    await ide.write(
+      contractOperation("RoomEvents"),
+      JSON.stringify({ roundTableId, after: data.roundTable.liveCursor }),
+    );
     await ide.run();
-    await page.waitForTimeout(1_000);
     await facilitator.execute("OpenRoundTable", { roundTableId });
     await ide.answered('"__typename": "RoundTableOpenedEvent"');
     const zambia = await server.signIn("demo-delegate-zm");

@@ -19,7 +19,7 @@ describeInBrowser("the programme page", () => {
     environment = await openEnvironment();
     programme = await DemoProgramme.open(environment);
     const [now, later] = [
-      { startsAt: programme.at(-1), endsAt: programme.at(1) },
+      { startsAt: programme.at(-1), endsAt: programme.at(2) },
       { startsAt: programme.at(30), endsAt: programme.at(32) },
     ];
     await programme.change(
@@ -34,10 +34,11 @@ describeInBrowser("the programme page", () => {
   it("tells a delegate where to be now and next, starting from the lobby", async () => {
     const { page, context } = await environment.visit("demo-delegate-zm", "/", PHONE);
     const link = page.getByRole("link", { name: /^Programme/ });
-    await expectText(link, /Now: Regional round table: Africa\s+\d\d:00 · Room 1/);
+    // Shortly after midnight the sitting began yesterday, so its day can precede the time.
+    await expectText(link, /Now: Regional round table: Africa\s+.*\d\d:00 · Room 1/);
     await link.click();
     const next = page.locator(".programme-next");
-    await expectText(next, /Now for you\s+Regional round table: Africa\s+\d\d:00 · Room 1/);
+    await expectText(next, /Now for you\s+Regional round table: Africa\s+.*\d\d:00 · Room 1/);
     const rows = page.locator(".sitting");
     const marked = await rows.locator(".state-mark").allInnerTexts();
     expect(marked).toEqual(["Now", "Cancelled"]);
@@ -57,7 +58,7 @@ describeInBrowser("the programme page", () => {
     const notice = page.locator(".programme-notice");
     // This sitting is not the next one.
     await programme.change(await programme.sittingOf("PLEN", { room: "Great hall" }));
-    await programme.change(await programme.sittingOf("AFR", { startsAt: programme.at(2), endsAt: programme.at(3) }));
+    await programme.change(await programme.sittingOf("AFR", { startsAt: programme.at(3), endsAt: programme.at(4) }));
     await notice.waitFor();
     await expectText(
       notice,
@@ -67,7 +68,7 @@ describeInBrowser("the programme page", () => {
     await notice.getByRole("button", { name: "Close" }).click();
     await notice.waitFor({ state: "detached" });
     await programme.change(
-      await programme.sittingOf("AFR", { startsAt: programme.at(-1), endsAt: programme.at(1) }),
+      await programme.sittingOf("AFR", { startsAt: programme.at(-1), endsAt: programme.at(2) }),
       await programme.sittingOf("PLEN", { room: "Main hall" }),
     );
     await notice.waitFor();
