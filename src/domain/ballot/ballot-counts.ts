@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
+import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import type { Tally } from "./majority.rules.js";
 import { coarseTurnout } from "./turnout.rules.js";
 
@@ -34,7 +35,8 @@ interface Row {
 export const OF_QUORUM_BASE = `(d.kind = 'MEMBER' AND
   (coalesce(r.rules->'quorum'->>'basis', 'MEMBERS') = 'MEMBERS' OR ${ACCREDITED_DELEGATION}))`;
 
-// Every number is counted from the rows. There are no stored counters that could become wrong.
+// Every number is counted from the rows. There are no stored counters that could become wrong. The delegation of a seat is read by
+// a subquery: without statistics, as after an import, PostgreSQL plans a join so that it reads all seats for each delegation.
 const COUNTS = `
   SELECT b.id, v.for, v.against, v.abstain,
          (SELECT count(*)::int FROM consensus_objection o WHERE o.ballot_id = b.id) AS objections,
@@ -42,10 +44,8 @@ const COUNTS = `
          CASE b.mode WHEN 'SECRET' THEN (SELECT count(*) FILTER (WHERE has_voted)::int FROM ballot_eligibility e WHERE e.ballot_id = b.id) END AS marked,
          b.closed_at IS NOT NULL AS closed,
          CASE WHEN b.closed_at IS NULL THEN
-           (SELECT count(*) FILTER (WHERE n.newest % 2 = 1)::int FROM (
-              SELECT s.id, max(p.newest % 2) AS newest FROM seat s JOIN delegation d ON d.id = s.delegation_id AND ${OF_QUORUM_BASE}
-              LEFT JOIN LATERAL (SELECT max(number) AS newest FROM presence_record WHERE seat_id = s.id GROUP BY delegate_id) p ON true
-              WHERE s.round_table_id = b.round_table_id GROUP BY s.id) n)
+           (SELECT count(*)::int FROM seat s WHERE s.round_table_id = b.round_table_id AND ${PRESENT_SEAT}
+              AND (SELECT ${OF_QUORUM_BASE} FROM delegation d WHERE d.id = s.delegation_id))
          ELSE coalesce((SELECT present_at_close FROM decision WHERE ballot_id = b.id), b.present_at_open) END AS present
   FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
   CROSS JOIN LATERAL (

@@ -1,0 +1,33 @@
+import { expect, it } from "@jest/globals";
+import { DataSource } from "typeorm";
+import { countBallot } from "../../src/domain/ballot/ballot-counts.js";
+import { KEEP_PLANS } from "../../src/platform/database/prepared-statements.js";
+import { buildConference } from "../support/conference.js";
+import { openBallot, openRoundTable } from "../support/open-round-table.js";
+import { useServer } from "../support/server.js";
+
+const DELEGATIONS = 40;
+/** Its database is new, so PostgreSQL has no statistics about the tables. */
+const server = useServer({});
+
+it.each([
+  ["for a query", "1"],
+  ["after a vote", KEEP_PLANS],
+])("reads each seat only once to count the turnout %s, also directly after an import", async (_when, settings) => {
+  const roundTable = await openRoundTable(await buildConference(server, { africanDelegations: DELEGATIONS }));
+  const ballotId = await openBallot(roundTable);
+  const source = await new DataSource({ type: "postgres", url: server.databaseUrl }).initialize();
+  try {
+    await source.transaction(async (tx) => {
+      await tx.query(`SELECT ${settings}`);
+      expect((await countBallot(tx, ballotId)).turnout.present).toBe(DELEGATIONS);
+      const [{ rows }] = await tx.query(
+        "SELECT sum(seq_tup_read + idx_tup_fetch)::int AS rows FROM pg_stat_xact_user_tables",
+      );
+      // A seat, its delegation, its presence record and its entry in the list of eligible delegations.
+      expect(rows).toBeLessThan(5 * DELEGATIONS);
+    });
+  } finally {
+    await source.destroy();
+  }
+});
