@@ -1,6 +1,5 @@
-import type { EntityManager } from "typeorm";
+import pg from "pg";
 import { exampleRequest } from "../operations.js";
-import { openBenchInfrastructure } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { median, medianRatio, roundTo } from "../statistics.js";
@@ -81,9 +80,10 @@ function sittingsAt(slot: number): object[] {
 
 /** Inserts accepted requests. Some delegations are asked much more often than others. Returns the id of the conference. */
 function insertRequests(hall: VotingHall, count: number): Promise<string> {
-  return withDatabase(hall, async (tx) => {
-    const [{ id }] = (await tx.query("SELECT id FROM conference WHERE number = 1003")) as [{ id: string }];
-    await tx.query(
+  return withDatabase(hall, async (database) => {
+    const { rows } = await database.query<{ id: string }>("SELECT id FROM conference WHERE number = 1003");
+    const { id } = rows[0]!;
+    await database.query(
       `WITH d AS (SELECT id, row_number() OVER (ORDER BY position) AS n FROM delegation WHERE conference_id = $1),
             pair AS (SELECT one.id AS one, other.id AS other, ('x' || left(md5(one.n || ' ' || other.n), 8))::bit(32)::bigint * other.n AS place
                      FROM d one JOIN d other ON one.n < other.n)
@@ -97,19 +97,21 @@ function insertRequests(hall: VotingHall, count: number): Promise<string> {
   });
 }
 
-async function withDatabase<T>({ location }: VotingHall, work: (tx: EntityManager) => Promise<T>): Promise<T> {
-  const infrastructure = await openBenchInfrastructure(location);
+/** Uses a plain connection, because this also runs while votes are measured. */
+async function withDatabase<T>({ location }: VotingHall, work: (database: pg.Client) => Promise<T>): Promise<T> {
+  const database = new pg.Client({ connectionString: location.databaseUrl! });
+  await database.connect();
   try {
-    return await infrastructure.transactions.run(null, work);
+    return await work(database);
   } finally {
-    await infrastructure.close();
+    await database.end();
   }
 }
 
 /** Arranges the meetings as if for the first time, which takes longest. Returns the time in seconds. */
 async function arrange(hall: VotingHall, conferenceId: string): Promise<number> {
   const { client } = hall;
-  await withDatabase(hall, (tx) => tx.query("DELETE FROM bilateral_attendee"));
+  await withDatabase(hall, (database) => database.query("DELETE FROM bilateral_attendee"));
   const token = await client.token(codeOf("secretariat"));
   const startedAt = performance.now();
   const request = exampleRequest("ArrangeBilateralMeetings", { input: { conferenceId } }, token);

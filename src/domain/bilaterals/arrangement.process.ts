@@ -1,5 +1,10 @@
+import { setFlagsFromString } from "node:v8";
 import type { SolverTask } from "./solve-in-process.js";
-import { solveArrangement } from "./solve-arrangement.js";
+
+// By default, V8 optimises so much of the solver's code that this occupies a second core for the whole time. With this budget it
+// optimises only what runs longest, which saves a quarter of the processor time. It must be set before the solver is loaded.
+setFlagsFromString("--wasm-tiering-budget=500000000");
+const { solveArrangement } = await import("./solve-arrangement.js");
 
 /** The main file of the process that `solveInProcess` starts. It solves one problem. */
 process.once("message", ({ problem, seconds }: SolverTask) => {

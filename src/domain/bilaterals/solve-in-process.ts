@@ -1,11 +1,13 @@
 import { fork } from "node:child_process";
-import { lowerPriority } from "../../platform/kernel/lower-priority.js";
+import { lowerPriority, lowerSessionPriority } from "../../platform/kernel/lower-priority.js";
 import { Overloaded, Semaphore } from "../../platform/kernel/semaphore.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import type { Arrangement } from "./solve-arrangement.js";
 
 /** The solver checks its time limit only now and then, so it gets some more time before it is stopped. */
 const GRACE_SECONDS = 10;
+/** Most arrangements end within this time, even with a low priority. */
+const LOW_PRIORITY_MS = 5_000;
 
 /**
  * A large arrangement needs 220 MB and a processor core, so a server solves one at a time. Those of other conferences wait for
@@ -48,5 +50,6 @@ function runProcess(task: SolverTask): Promise<Arrangement> {
     });
     child.send(task);
     lowerPriority(child);
+    lowerSessionPriority(child, LOW_PRIORITY_MS);
   });
 }

@@ -1,8 +1,23 @@
 import type { ChildProcess } from "node:child_process";
+import { writeFile } from "node:fs/promises";
 import { constants, getPriority, setPriority } from "node:os";
 
 /** Lets a child process give way to the server. With the lowest priority, a busy server could stop it completely. */
 export function lowerPriority({ pid }: ChildProcess): void {
   // If the server itself has an even lower priority, raising that of the child would throw.
   if (pid) setPriority(pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+}
+
+/**
+ * Does the same for a child that was started with `detached`. Linux can share the processor equally between sessions, and then
+ * ignores the priorities of their processes (see "autogroup" in sched(7)). After `milliseconds` the session gets its full share again, so
+ * that it finishes on an overloaded machine as well.
+ */
+export function lowerSessionPriority(child: ChildProcess, milliseconds: number): void {
+  // Other systems do not have this file.
+  const write = (priority: number): void =>
+    void writeFile(`/proc/${child.pid}/autogroup`, String(priority)).catch(() => undefined);
+  write(constants.priority.PRIORITY_BELOW_NORMAL);
+  const timer = setTimeout(write, milliseconds, constants.priority.PRIORITY_NORMAL).unref();
+  child.once("exit", () => clearTimeout(timer));
 }
