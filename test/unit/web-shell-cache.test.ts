@@ -57,6 +57,23 @@ const BALLOT = gql`
     }
   }
 `;
+const EXTEND = gql`
+  mutation Extend {
+    extendBallot(input: { ballotId: "b1", seconds: 60 }) {
+      ... on ExtendBallotSuccess {
+        ballot {
+          id
+          state
+          turnout {
+            voted
+            eligible
+            present
+          }
+        }
+      }
+    }
+  }
+`;
 const delegation = (id: string) => ({ __typename: "Delegation", id });
 const voter = (id: string, choice: string | null) => ({
   __typename: "EligibleDelegation",
@@ -85,7 +102,7 @@ function createTestClient({ roundTableDelay = 0 } = {}) {
             if (query?.startsWith("subscription")) feed = (result) => sink.next(result);
             else
               setTimeout(
-                () => (sink.next({ data: query?.includes("roundTable(") ? roundTable : ballot }), sink.complete()),
+                () => (sink.next({ data: responseTo(query!) }), sink.complete()),
                 query?.includes("roundTable(") ? roundTableDelay : 0,
               );
             return { unsubscribe: () => undefined };
@@ -114,12 +131,17 @@ function createTestClient({ roundTableDelay = 0 } = {}) {
       eligibleDelegations: [voter("d1", "FOR"), voter("d2", "FOR"), voter("d3", null), voter("d4", null)],
     },
   };
+  const responseTo = (query: string): object => {
+    if (query.startsWith("mutation")) return { extendBallot: { __typename: "ExtendBallotSuccess", ...ballot } };
+    return query.includes("roundTable(") ? roundTable : ballot;
+  };
   client.subscription(RoundTableEventsDocument, { roundTableId: "t1", locale: "EN" }).subscribe(() => undefined);
   const loadRoundTable = () => client.query(ROUND_TABLE, { id: "t1" }, { requestPolicy: "network-only" }).toPromise();
   const loadBallot = () => client.query(BALLOT, { id: "b1" }, { requestPolicy: "network-only" }).toPromise();
   return {
     loadRoundTable,
     loadBallot,
+    extendBallot: () => client.mutation(EXTEND, {}).toPromise(),
     load: () => loadRoundTable().then(loadBallot),
     receive: (event: object) =>
       feed!({ data: { roundTableEvents: { seq: 1, at: "2026-11-27T10:00:00Z", ...event } } } as ExecutionResult),
@@ -208,6 +230,18 @@ describe("the cache of the web app", () => {
     receive({ __typename: "QuorumLostEvent", quorum: { ...QUORUM, presentCount: 10, margin: -1, isMet: false } });
     await loading;
     expect(roundTable()).toMatchObject({ presentCount: 10, quorum: { isMet: false } });
+  });
+
+  it("keeps events that arrive before the older response of a mutation", async () => {
+    const { load, extendBallot, receive, ballot } = createTestClient();
+    await load();
+    const sending = extendBallot();
+    receive(cast(3, 3, voter("d3", "FOR")));
+    receive({ __typename: "BallotAnnulledEvent", ballot: { __typename: "Ballot", id: "b1", state: "ANNULLED" } });
+    await sending;
+    expect(ballot()).toMatchObject({ state: "ANNULLED", turnout: { voted: 3 } });
+    await extendBallot();
+    expect(ballot().state).toBe("OPEN"); // This response is newer than the events.
   });
 
   it("prefers the response of a query that was sent after an event, also while an earlier query runs", async () => {

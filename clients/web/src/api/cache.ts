@@ -120,7 +120,7 @@ const FIELDS_WITH_LIVE_DATA = ["roundTable", "ballot", "recommendation", "confer
  * Creates the cache of the web app. Graphcache stores the objects in an event by itself. Values that belong to the
  * event, such as the turnout, are copied to the object that they describe here.
  */
-export const createCache = (): Exchange => composeExchanges([createGraphcache(), collectEventsDuringQueries()]);
+export const createCache = (): Exchange => composeExchanges([createGraphcache(), collectEventsDuringRequests()]);
 
 const createGraphcache = () =>
   cacheExchange({
@@ -147,6 +147,7 @@ const createGraphcache = () =>
     },
     updates: {
       Query: Object.fromEntries(FIELDS_WITH_LIVE_DATA.map((field) => [field, repeatEvents])),
+      Mutation: new Proxy({}, { get: () => repeatEvents }), // for every mutation
       Subscription: {
         roundTableEvents: (result, variables, cache) => {
           const event = result["roundTableEvents"] as Event | null;
@@ -156,21 +157,21 @@ const createGraphcache = () =>
     },
   });
 
-/** Adds to the response of each query the events that have arrived since the query was sent. */
-function collectEventsDuringQueries(): Exchange {
+/** Adds to the response of each query and mutation the events that have arrived since it was sent. */
+function collectEventsDuringRequests(): Exchange {
   const running = new Map<Operation, OperationResult[]>();
   return mapExchange({
     onOperation(operation) {
-      if (operation.kind === "query") running.set(operation, []);
+      if (operation.kind === "query" || operation.kind === "mutation") running.set(operation, []);
       if (operation.kind === "teardown")
-        for (const query of running.keys()) if (query.key === operation.key) running.delete(query);
+        for (const request of running.keys()) if (request.key === operation.key) running.delete(request);
     },
     onResult(result) {
       const { operation, data } = result;
       if (operation.kind === "subscription" && data) for (const events of running.values()) events.push(result);
       const events = running.get(operation);
       running.delete(operation);
-      return data && events?.length ? { ...result, data: { ...data, eventsDuringQuery: events } } : result;
+      return data && events?.length ? { ...result, data: { ...data, eventsDuringRequest: events } } : result;
     },
   });
 }
@@ -180,7 +181,7 @@ function collectEventsDuringQueries(): Exchange {
  * A vote would then disappear from the page for good. So these events are written again, as a part of the response.
  */
 function repeatEvents(response: Data, _arguments: Variables, cache: Cache): void {
-  for (const { operation, data } of (response["eventsDuringQuery"] ?? []) as unknown as OperationResult[])
+  for (const { operation, data } of (response["eventsDuringRequest"] ?? []) as unknown as OperationResult[])
     cache.updateQuery({ query: operation.query, variables: operation.variables }, () => data as Data);
 }
 
