@@ -101,6 +101,11 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
       ["The text"],
     ]);
     expect(await paragraphTextsOf(roundTable.chair, id)).toEqual([merged]);
+    const ballotId = await roundTable.openBallot(id);
+    await roundTable.castVotes(ballotId, PRESENT.slice(0, 3));
+    await roundTable.closeBallot(ballotId);
+    await page.getByRole("button", { name: "Announce the result" }).click();
+    await page.locator(".questions li[data-done]", { hasText: "The text" }).waitFor();
   });
 
   it("that contradict each other are left to the chair, who can put the rest to the vote", async () => {
@@ -113,7 +118,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const page = await show("Deadlines");
     const second = await unfold(page, 2);
     expect(await second.locator(".effects").innerText()).toBe(
-      "A.1 replaces “six months” by “three months”; this one has “six weeks” there.",
+      "A.1 (Ghana) replaces “six months” by “three months”; this one has “six weeks” there.",
     );
     await accept(amendmentIds[0]!);
     await second.getByRole("button", { name: "Decide what happens to it …" }).click();
@@ -143,9 +148,11 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     );
     const page = await show("Limits");
     const line = (await unfold(page, 1)).locator(".effects");
-    await line.getByText("Read aloud how it sounds with A.2: “reply within a month within a year in”").waitFor();
+    await line
+      .getByText("Read aloud how it sounds with A.2 (Ghana): “reply within a month within a year in”")
+      .waitFor();
     await line.getByRole("button", { name: "Allow only one of them" }).click();
-    await line.getByText("A.2 inserts “within a year”; this one has “within a month” there.").waitFor();
+    await line.getByText("A.2 (Ghana) inserts “within a year”; this one has “within a month” there.").waitFor();
     await expectText(line, "The chair ruled that only one of them can apply.");
     await expectAccessible(page, "the facilitator page with amendments");
     await line.getByRole("button", { name: "Allow both" }).click();

@@ -141,7 +141,9 @@ function Questions({ textId }: { readonly textId: string }) {
           {t("agenda.amendment", { number: placeOf(text, id).number })}
         </li>
       ))}
-      <li data-current={(open.length === 0 && !isDecided(text)) || undefined}>{t("choose.text")}</li>
+      <li data-done={isDecided(text) || undefined} data-current={(open.length === 0 && !isDecided(text)) || undefined}>
+        {t("choose.text")}
+      </li>
     </ol>
   );
 }

@@ -1,22 +1,28 @@
 import { FacilitatorRuleOnAlternativesDocument } from "../../api/generated/facilitator-actions.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
+import { nameOf } from "../../parts/names.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useRoundTable } from "./round-table-context.js";
-import type { Amendment } from "./types.js";
+import type { Amendment, TextDetails } from "./types.js";
 
 type Effect = Amendment["ifAdopted"][number];
 
+interface Props {
+  readonly text: TextDetails;
+  readonly amendment: Amendment;
+}
+
 /** What adopted amendments contradict in this one. */
-export function Contradictions({ amendment: { contradictions } }: { readonly amendment: Amendment }) {
+export function Contradictions({ text, amendment: { contradictions } }: Props) {
   if (contradictions.length === 0) return null;
   return (
     <ul className="effects notice is-warning">
       {contradictions.map(({ adopted, phrase }, index) => (
         <li key={index}>
           {contradictionOf(
-            adopted ? shortSymbol(adopted) : t("amendment.revisedText"),
+            adopted ? labelOf(text, adopted) : t("amendment.revisedText"),
             phrase && { original: phrase.original, theirs: phrase.adopted, own: phrase.proposed },
             "moves",
           )}
@@ -27,21 +33,21 @@ export function Contradictions({ amendment: { contradictions } }: { readonly ame
 }
 
 /** One line for each other amendment that the chair has to know about before a vote on this one. */
-export function OtherAmendments({ amendment }: { readonly amendment: Amendment }) {
+export function OtherAmendments({ text, amendment }: Props) {
   const adopted = amendment.possibleAlternatives.filter(({ settledAt }) => settledAt !== null);
-  const effects = amendment.ifAdopted.filter((one) => linesFor(one).length > 0);
+  const effects = amendment.ifAdopted.filter((one) => linesFor(text, one).length > 0);
   if (adopted.length + effects.length === 0) return null;
   return (
     <ul className="effects">
       {adopted.map((other) => (
         <li key={other.id}>
-          {t("amendment.samePlace", { symbol: shortSymbol(other) })}{" "}
+          {t("amendment.samePlace", { symbol: labelOf(text, other) })}{" "}
           <AlternativesButton amendment={amendment} other={other} />
         </li>
       ))}
       {effects.map((one) => (
         <li key={one.amendment.id}>
-          {linesFor(one).join(" ")}{" "}
+          {linesFor(text, one).join(" ")}{" "}
           {amendment.possibleAlternatives.some(({ id }) => id === one.amendment.id) && (
             <AlternativesButton amendment={amendment} other={one.amendment} />
           )}
@@ -81,8 +87,8 @@ function AlternativesButton({
   );
 }
 
-function linesFor({ effect, amendment, phrasesToRead, contradictions }: Effect): string[] {
-  const symbol = shortSymbol(amendment);
+function linesFor(text: TextDetails, { effect, amendment, phrasesToRead, contradictions }: Effect): string[] {
+  const symbol = labelOf(text, amendment);
   switch (effect) {
     case "REBASED":
       if (phrasesToRead.length === 0) return [];
@@ -119,6 +125,12 @@ function contradictionOf(
     change: t(`amendment.phrase.${change}`, { symbol, original, words: theirs }),
     own: own === "" ? t("amendment.ownNothing") : t("amendment.ownWords", { words: own }),
   });
+}
+
+/** Returns for example "A.2 (Senegal)". The symbol alone could be mistaken for the place in the voting order. */
+function labelOf(text: TextDetails, other: { readonly id: string; readonly symbol: string }): string {
+  const proposer = text.amendments.find(({ id }) => id === other.id)?.proposedBy;
+  return proposer ? `${shortSymbol(other)} (${nameOf(proposer)})` : shortSymbol(other);
 }
 
 /** Returns the last part of a symbol, for example A.2. */

@@ -53,8 +53,8 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
           {amendment.reason}
         </p>
       )}
-      <Contradictions amendment={amendment} />
-      <OtherAmendments amendment={amendment} />
+      <Contradictions text={text} amendment={amendment} />
+      <OtherAmendments text={text} amendment={amendment} />
       <div className="change-foot">
         <span>
           <bdi className="symbol quiet">{shortSymbol(amendment)}</bdi> ·{" "}

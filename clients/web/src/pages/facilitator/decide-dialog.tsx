@@ -67,7 +67,7 @@ function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
       }
     >
       <form id="deciding" className="form" onSubmit={(event) => void submit(event)}>
-        <Contradictions amendment={amendment} />
+        <Contradictions text={text} amendment={amendment} />
         {amendment.suggestion && <p>{t(`deciding.because.${amendment.suggestion}`)}</p>}
         <fieldset className="decision">
           <legend>{t("deciding.choice")}</legend>
