@@ -244,6 +244,16 @@ describe("the cache of the web app", () => {
     expect(ballot().state).toBe("OPEN"); // This response is newer than the events.
   });
 
+  it("prefers the response of a mutation if a later event has no values", async () => {
+    const { load, extendBallot, receive, ballot } = createTestClient();
+    await load();
+    const sending = extendBallot();
+    receive({ ...cast(2, 2, null), turnout: { ...turnout(2), eligible: 14 } });
+    receive({ __typename: "AdmittedToBallotEvent" });
+    await sending;
+    expect(ballot().turnout.eligible).toBe(15);
+  });
+
   it("prefers the response of a query that was sent after an event, also while an earlier query runs", async () => {
     const { load, loadRoundTable, loadBallot, receive, ballot } = createTestClient({ roundTableDelay: 20 });
     await load();

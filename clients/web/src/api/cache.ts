@@ -171,10 +171,16 @@ function collectEventsDuringRequests(): Exchange {
       if (operation.kind === "subscription" && data) for (const events of running.values()) events.push(result);
       const events = running.get(operation);
       running.delete(operation);
+      // The response of a mutation also overwrites later queries, so nothing would correct an outdated event.
+      if (operation.kind === "mutation" && events?.some(hasNoValues)) return result;
       return data && events?.length ? { ...result, data: { ...data, eventsDuringRequest: events } } : result;
     },
   });
 }
+
+/** Returns whether an event has only `__typename`, `seq` and `at`. It may have changed what earlier events said. */
+const hasNoValues = ({ data }: OperationResult<Record<string, object>>): boolean =>
+  Object.keys(data?.["roundTableEvents"] ?? {}).length <= 3;
 
 /**
  * Graphcache lets a response overwrite the events that arrived during its request, although the response may be older.

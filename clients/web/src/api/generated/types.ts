@@ -11244,7 +11244,12 @@ export type RoundTableEventsSubscription = {
           } | null;
         };
       }
-    | { __typename: "BallotExtendedEvent"; seq: number; at: string }
+    | {
+        __typename: "BallotExtendedEvent";
+        seq: number;
+        at: string;
+        ballot: { __typename: "Ballot"; id: string; closesAt: string | null };
+      }
     | {
         __typename: "BallotLockingEvent";
         seq: number;
@@ -11357,7 +11362,12 @@ export type RoundTableEventsSubscription = {
         ballot: { __typename: "Ballot"; id: string; state: BallotState };
         delegation: { __typename: "Delegation"; id: string };
       }
-    | { __typename: "CountdownStoppedEvent"; seq: number; at: string }
+    | {
+        __typename: "CountdownStoppedEvent";
+        seq: number;
+        at: string;
+        ballot: { __typename: "Ballot"; id: string; state: BallotState; closesAt: string | null };
+      }
     | {
         __typename: "CredentialsDecidedEvent";
         seq: number;
@@ -12060,64 +12070,6 @@ export type AmendmentStateFieldsFragment = {
 };
 
 export type TurnoutFieldsFragment = { __typename: "Turnout"; voted: number; eligible: number; present: number };
-
-export type OpenedBallotFragment = {
-  __typename: "Ballot";
-  id: string;
-  question: string;
-  mode: BallotMode;
-  majority: Majority;
-  round: number;
-  state: BallotState;
-  tallyVisibility: TallyVisibility;
-  openedAt: string;
-  closesAt: string | null;
-  closedAt: string | null;
-  declaredAt: string | null;
-  lockingAt: string | null;
-  outlook: Outlook | null;
-  version: number;
-  cancelReason: string | null;
-  recommendation: {
-    __typename: "Recommendation";
-    id: string;
-    symbol: string;
-    state: RecommendationState;
-    agendaItem: { __typename: "AgendaItem"; id: string };
-    ballots: Array<{ __typename: "Ballot"; id: string; state: BallotState; mode: BallotMode; openedAt: string }>;
-  };
-  majorityRule: {
-    __typename: "MajorityRule";
-    name: string;
-    numerator: number;
-    denominator: number;
-    base: MajorityBase;
-    isStrict: boolean;
-  } | null;
-  turnout: { __typename: "Turnout"; voted: number; eligible: number; present: number };
-  tally: { __typename: "Tally"; for: number; against: number; abstain: number } | null;
-  amendment: { __typename: "Amendment"; id: string; symbol: string; kind: AmendmentKind } | null;
-  decision: {
-    __typename: "Decision";
-    outcome: Outcome;
-    majority: Majority;
-    objectionCount: number;
-    paperCount: number | null;
-    eligibleCount: number;
-    memberCount: number;
-    threshold: number | null;
-    margin: number | null;
-    quorum: number;
-    quorumBase: number;
-    quorumMeasure: QuorumMeasure;
-    quorumCount: number | null;
-    presentCountAtOpen: number;
-    presentCountAtClose: number;
-    citation: string;
-    decidedAt: string;
-    tally: { __typename: "Tally"; for: number; against: number; abstain: number } | null;
-  } | null;
-};
 
 export type CallFieldsFragment = {
   __typename: "Ballot";

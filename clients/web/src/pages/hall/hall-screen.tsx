@@ -118,8 +118,8 @@ function concernsBallot(
 ): boolean {
   if (event.__typename === "VoteChangedEvent") return false;
   if (event.__typename === "VoteCastEvent") return event.ballot.id === ballotId && visibility === "TURNOUT";
-  // The subscription does not select the ballot of this event.
-  if (event.__typename === "DelegationsPassedOverEvent") return true;
+  // The subscription does not select the ballot of these events.
+  if (event.__typename === "DelegationsPassedOverEvent" || event.__typename === "AdmittedToBallotEvent") return true;
   return "ballot" in event && event.ballot.id === ballotId;
 }
 
