@@ -5,7 +5,7 @@ import { lowerSessionPriority } from "../../src/platform/kernel/lower-priority.j
 import { eventually } from "../support/eventually.js";
 
 const sessionOf = (pid: number): string => readFileSync(`/proc/${pid}/autogroup`, "utf8").trim();
-// Linux lets other users change only one session in 100 ms, and other tests start the solver.
+// Without root, Linux allows only one such change every 100 ms, and other tests also make them.
 const itWithAutogroups = existsSync("/proc/self/autogroup") && process.getuid?.() === 0 ? it : it.skip;
 
 itWithAutogroups("lowers the priority of a child's session for some time, and not that of the server", async () => {

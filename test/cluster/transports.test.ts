@@ -456,9 +456,11 @@ it("does not load the Redis client before a stream is opened", async () => {
     const topicId = newTopic(one);
     for (let seq = 1; seq <= 3_000; seq += 1) one.publish([event(topicId, seq)]);
     one.publish([event(topicId, 7), event(topicId, 3_000)]);
+    one.publish([event(topicId, 3_001)]);
     const client = redisClient();
-    await eventually(async () => (await client.ttl(keyOf(topicId))) > 3_500, 10_000, "the expiry of the stream");
+    await eventually(async () => (await client.xrange(keyOf(topicId), "3001", "+")).length > 0);
     expect(await client.xlen(keyOf(topicId))).toBeLessThan(1_300);
+    expect(await client.ttl(keyOf(topicId))).toBeGreaterThan(3_500);
     expect(reportedErrors).toEqual([]);
   });
 

@@ -28,9 +28,9 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
   afterEach(() => roundTable.closeAllBallots());
   afterAll(() => environment?.close());
 
-  /** Kenya proposes a text of one paragraph, and Ghana amendments to it that the chair rules in order. */
+  /** Kenya proposes a text of one paragraph, Ghana the first amendment and Nigeria the others. The chair rules them in order. */
   const propose = async (title: string, text: string, ...amended: string[]) => {
-    const [kenya, ghana] = [await roundTable.delegate("ke"), await roundTable.delegate("gh")];
+    const kenya = await roundTable.delegate("ke");
     const input = { agendaItemId: itemId, title, text };
     const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
     const { recommendation } = await kenya.mutate("proposeRecommendation", input, fields);
@@ -38,7 +38,8 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const amendmentIds: string[] = [];
     for (const one of amended) {
       const change = { kind: "REPLACE", paragraphId, text: one };
-      const { amendment } = await ghana.mutate(
+      const proposer = await roundTable.delegate(amendmentIds.length === 0 ? "gh" : "ng");
+      const { amendment } = await proposer.mutate(
         "proposeAmendment",
         { recommendationId: recommendation.id, expectedVersion: 1, ...change },
         "amendment { id }",
@@ -149,10 +150,10 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const page = await show("Limits");
     const line = (await unfold(page, 1)).locator(".effects");
     await line
-      .getByText("Read aloud how it sounds with A.2 (Ghana): “reply within a month within a year in”")
+      .getByText("Read aloud how it sounds with A.2 (Nigeria): “reply within a month within a year in”")
       .waitFor();
     await line.getByRole("button", { name: "Allow only one of them" }).click();
-    await line.getByText("A.2 (Ghana) inserts “within a year”; this one has “within a month” there.").waitFor();
+    await line.getByText("A.2 (Nigeria) inserts “within a year”; this one has “within a month” there.").waitFor();
     await expectText(line, "The chair ruled that only one of them can apply.");
     await expectAccessible(page, "the facilitator page with amendments");
     await line.getByRole("button", { name: "Allow both" }).click();

@@ -35,8 +35,8 @@ interface Row {
 export const OF_QUORUM_BASE = `(d.kind = 'MEMBER' AND
   (coalesce(r.rules->'quorum'->>'basis', 'MEMBERS') = 'MEMBERS' OR ${ACCREDITED_DELEGATION}))`;
 
-// Every number is counted from the rows. There are no stored counters that could become wrong. The delegation of a seat is read by
-// a subquery: without statistics, as after an import, PostgreSQL plans a join so that it reads all seats for each delegation.
+// Every number is counted from the rows. There are no stored counters that could become wrong. A subquery reads the delegation
+// of a seat. With a join and no statistics, as after an import, PostgreSQL reads all seats for each delegation.
 const COUNTS = `
   SELECT b.id, v.for, v.against, v.abstain,
          (SELECT count(*)::int FROM consensus_objection o WHERE o.ballot_id = b.id) AS objections,

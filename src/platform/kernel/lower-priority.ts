@@ -9,9 +9,9 @@ export function lowerPriority({ pid }: ChildProcess): void {
 }
 
 /**
- * Does the same for a child that was started with `detached`. Linux can share the processor equally between sessions, and then
- * ignores the priorities of their processes (see "autogroup" in sched(7)). After `milliseconds` the session gets its full share again, so
- * that it finishes on an overloaded machine as well.
+ * Lowers the priority of the session of a child that was started with `detached`. With autogrouping, Linux shares the processor
+ * equally between sessions and ignores the priorities of their processes (see sched(7)). The priority is restored after
+ * `milliseconds`, so that the child also finishes on an overloaded machine.
  */
 export function lowerSessionPriority(child: ChildProcess, milliseconds: number): void {
   // Other systems do not have this file.
