@@ -105,7 +105,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const ballotId = await roundTable.openBallot(id);
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 3));
     await roundTable.closeBallot(ballotId);
-    await page.getByRole("button", { name: "Announce the result" }).click();
+    // After the announcement, the agenda would show the votes of the item's next text.
     await page.locator(".questions li[data-done]", { hasText: "The text" }).waitFor();
   });
 
