@@ -1,5 +1,5 @@
 import { fork } from "node:child_process";
-import { lowerPriority, lowerSessionPriority } from "../../platform/kernel/lower-priority.js";
+import { lowerPriority, lowerAutogroupPriority } from "../../platform/kernel/lower-priority.js";
 import { Overloaded, Semaphore } from "../../platform/kernel/semaphore.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import type { Arrangement } from "./solve-arrangement.js";
@@ -50,6 +50,6 @@ function runProcess(task: SolverTask): Promise<Arrangement> {
     });
     child.send(task);
     lowerPriority(child);
-    lowerSessionPriority(child, LOW_PRIORITY_MS);
+    lowerAutogroupPriority(child, LOW_PRIORITY_MS);
   });
 }

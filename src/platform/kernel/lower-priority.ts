@@ -9,11 +9,11 @@ export function lowerPriority({ pid }: ChildProcess): void {
 }
 
 /**
- * Lowers the priority of the session of a child that was started with `detached`. With autogrouping, Linux shares the processor
- * equally between sessions and ignores the priorities of their processes (see sched(7)). The priority is restored after
- * `milliseconds`, so that the child also finishes on an overloaded machine.
+ * Lowers the priority of a child that was started with `detached`. Linux can put such a child into its own autogroup, and then
+ * `lowerPriority` has no effect (see sched(7)). Any other child shares the server's autogroup, so do not pass one. The priority is
+ * restored after `milliseconds`, so that the child also finishes on an overloaded machine.
  */
-export function lowerSessionPriority(child: ChildProcess, milliseconds: number): void {
+export function lowerAutogroupPriority(child: ChildProcess, milliseconds: number): void {
   // Other systems do not have this file.
   const write = (priority: number): void =>
     void writeFile(`/proc/${child.pid}/autogroup`, String(priority)).catch(() => undefined);
