@@ -171,14 +171,15 @@ function collectEventsDuringRequests(): Exchange {
       if (operation.kind === "subscription" && data) for (const events of running.values()) events.push(result);
       const events = running.get(operation);
       running.delete(operation);
-      // The response of a mutation also overwrites later queries, so nothing would correct an outdated event.
+      // An event without values can make earlier events outdated. Repeating those here would overwrite the query that
+      // loaded the new values, because Graphcache always writes the response of a mutation last.
       if (operation.kind === "mutation" && events?.some(hasNoValues)) return result;
       return data && events?.length ? { ...result, data: { ...data, eventsDuringRequest: events } } : result;
     },
   });
 }
 
-/** Returns whether an event has only `__typename`, `seq` and `at`. It may have changed what earlier events said. */
+/** Returns whether an event has only `__typename`, `seq` and `at`. */
 const hasNoValues = ({ data }: OperationResult<Record<string, object>>): boolean =>
   Object.keys(data?.["roundTableEvents"] ?? {}).length <= 3;
 
