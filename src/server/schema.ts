@@ -1,6 +1,8 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
 import { eventTypes } from "../domain/feed/round-table-event.js";
+import { acceptFormerInputFields } from "../former-names/inputs.js";
+import { withFormerNames } from "../former-names/schema.js";
 import { enforcePolicies } from "../platform/graphql/policy.js";
 import { enforceRowBudget } from "../platform/graphql/row-budget.js";
 import { DateTime } from "../platform/graphql/scalars.js";
@@ -29,9 +31,10 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     pubSub: UNUSED_PUB_SUB as never,
     validate: false,
   });
+  acceptFormerInputFields(schema);
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);
   enforceRowBudget(schema);
   recordDomainErrors(schema);
-  return schema;
+  return withFormerNames(schema);
 }

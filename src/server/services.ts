@@ -56,7 +56,7 @@ export interface ServerServices extends Services {
   isVoting(): boolean;
 }
 
-/** Creates all services and resolvers. Without `rehearsals`, the schema has no simulated conferences. */
+/** Creates all services and resolvers. Without `rehearsals`, simulated conferences are refused. */
 export function createServices(
   infrastructure: Infrastructure,
   log: (message: string, error?: unknown) => void,
@@ -91,7 +91,7 @@ export function createServices(
       ...webhookResolvers(infrastructure),
       new TrailResolver(new HeadSigner(keys)),
       new ConferenceTrailResolver(),
-      ...(rehearsals ? [new RehearsalResolver(new RehearsalService(database, rehearsals))] : []),
+      new RehearsalResolver(new RehearsalService(database, rehearsals)),
       new FeedResolver(),
       new NodeResolver(),
       new DomainErrorResolver(),

@@ -98,12 +98,11 @@ describe("startRehearsal and stopRehearsal", () => {
 describe("a server without demo data", () => {
   const server = useServer();
 
-  it("has no simulated conferences in its schema", async () => {
+  it("refuses simulated conferences, also to an administrator", async () => {
     const administrator = await server.administrator();
-    const { errors } = await administrator.send(textOf("StartRehearsal"), { input: SMALL }, "StartRehearsal");
-    expect(errors![0]!.extensions.code).toBe("GRAPHQL_VALIDATION_FAILED");
-    const { data } = await administrator.send("{ __schema { types { name } } }");
-    const names: string[] = data.__schema.types.map((type: { name: string }) => type.name);
-    expect(names.filter((name) => /rehearsal/i.test(name))).toEqual([]);
+    const refusal = { code: "REHEARSAL_UNAVAILABLE", reason: "DEMO_ONLY" };
+    expect(await administrator.mutate("startRehearsal", SMALL)).toMatchObject(refusal);
+    expect(await administrator.mutate("stopRehearsal", { rehearsalId: "1" })).toMatchObject(refusal);
+    expect(await administrator.send("{ rehearsal { id } }")).toEqual({ status: 200, data: { rehearsal: null } });
   });
 });

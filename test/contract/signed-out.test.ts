@@ -24,8 +24,7 @@ function expectUnauthenticated(response: Pick<GraphQLResponse, "data" | "errors"
 }
 
 describe("a client without a token", () => {
-  // Only servers with demo data have all fields.
-  const server = useServer({ DEMO: "on" });
+  const server = useServer();
 
   it("is tested with all queries, mutations and subscriptions", () => {
     expect(fields.map(({ title }) => title)).toEqual(

@@ -27,6 +27,6 @@ async function missingEvents() {
     await client.end();
   }
   const schema = readFileSync(new URL("../../schema/schema.graphql", import.meta.url), "utf8");
-  const types = [...schema.matchAll(/^type (\w+Event) implements RoundTableEvent\b/gm)].map(([, name]) => name);
+  const types = [...schema.matchAll(/^type (\w+Event) implements .*\bRoundTableEvent\b/gm)].map(([, name]) => name);
   return types.filter((name) => !written.has(eventKind(name)));
 }

@@ -8,14 +8,7 @@ import {
   successType,
 } from "../../platform/graphql/domain-errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import {
-  acceptsFormerKey,
-  input,
-  mutation,
-  mutationResult,
-  resultOf,
-  RetryableInput,
-} from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, resultOf, RetryableInput } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { TooFewSponsors } from "../recommendation/recommendation.errors.js";
 import {
@@ -45,7 +38,6 @@ class TranslatedQuestionInput {
 @InputType({
   description: "The input of openBallot. The rule set of the conference supplies the values that are omitted.",
 })
-@acceptsFormerKey
 class OpenBallotInput extends RetryableInput {
   @Field(() => ID, {
     description:
@@ -152,7 +144,6 @@ abstract class VoteInput extends RetryableInput {
 }
 
 @InputType({ description: "The input of castVote." })
-@acceptsFormerKey
 class CastVoteInput extends VoteInput {}
 
 @successType("The vote is recorded and counted.")

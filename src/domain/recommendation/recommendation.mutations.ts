@@ -1,7 +1,7 @@
 import { Field, ID, InputType, Int, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { acceptsFormerKey, input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import { ParagraphKind } from "./paragraph.enums.js";
@@ -49,7 +49,6 @@ abstract class NewRecommendationInput extends RetryableInput {
 }
 
 @InputType({ description: "Input for proposing a recommendation." })
-@acceptsFormerKey
 class ProposeRecommendationInput extends NewRecommendationInput {}
 
 const ProposeRecommendation = mutationResult(

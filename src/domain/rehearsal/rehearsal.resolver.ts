@@ -6,6 +6,7 @@ import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { conferenceById } from "../conference/conference.loaders.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
+import { RehearsalUnavailable } from "./rehearsal.errors.js";
 import type { RehearsalService } from "./rehearsal.service.js";
 import { Rehearsal } from "./rehearsal.types.js";
 
@@ -39,7 +40,12 @@ class StartRehearsalSuccess {
   }
 }
 
-const StartRehearsal = resultOf("startRehearsal", StartRehearsalSuccess, [NotEntitled, InvalidInput, InvalidState]);
+const StartRehearsal = resultOf("startRehearsal", StartRehearsalSuccess, [
+  NotEntitled,
+  InvalidInput,
+  InvalidState,
+  RehearsalUnavailable,
+]);
 
 @InputType({ description: "Input for stopping a simulated conference." })
 class StopRehearsalInput {
@@ -51,7 +57,7 @@ const StopRehearsal = mutationResult(
   "stopRehearsal",
   "The simulated conference was stopped. Its data up to this point remains.",
   { rehearsal: [Rehearsal, "The simulated conference."] },
-  [InvalidState],
+  [InvalidState, RehearsalUnavailable],
 );
 
 @Resolver(() => Rehearsal)
@@ -63,7 +69,7 @@ export class RehearsalResolver {
     name: "rehearsal",
     nullable: true,
     description:
-      "The simulated conference that is running or ran last; null if there was none. Only administrators and the secretariat of a demo conference may see it; null for others. Exists only on servers with demo data.",
+      "The simulated conference that is running or ran last; null if there was none. Only administrators and the secretariat of a demo conference may see it; null for others, and on servers without demo data.",
   })
   current(@Ctx() context: Context): Promise<Rehearsal | null> {
     return this.rehearsals.current(viewerOf(context));
@@ -79,7 +85,7 @@ export class RehearsalResolver {
 
   @mutation(
     StartRehearsal,
-    "Creates a simulated conference and runs it through the public API. Only one can run at a time. Only administrators and the secretariat of a demo conference may do this. Exists only on servers with demo data.",
+    "Creates a simulated conference and runs it through the public API. Only one can run at a time. Only administrators and the secretariat of a demo conference may do this. The server needs demo data.",
   )
   async startRehearsal(@input(StartRehearsalInput) input: StartRehearsalInput, @currentViewer viewer: Viewer) {
     return new StartRehearsalSuccess(await this.rehearsals.start(viewer, input));
@@ -87,7 +93,7 @@ export class RehearsalResolver {
 
   @mutation(
     StopRehearsal,
-    "Stops a simulated conference. Only administrators and the secretariat of a demo conference may do this. Exists only on servers with demo data.",
+    "Stops a simulated conference. Only administrators and the secretariat of a demo conference may do this. The server needs demo data.",
   )
   async stopRehearsal(@input(StopRehearsalInput) { rehearsalId }: StopRehearsalInput, @currentViewer viewer: Viewer) {
     return StopRehearsal.success({ rehearsal: await this.rehearsals.stop(viewer, rehearsalId) });

@@ -2,6 +2,7 @@ import type { Database } from "../../platform/database/database.js";
 import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { RehearsalUnavailable } from "./rehearsal.errors.js";
 import { mayRehearse } from "./rehearsal.policy.js";
 import type { Rehearsal, RehearsalSettings } from "./rehearsal.types.js";
 import { RehearsalState } from "./rehearsal.enums.js";
@@ -27,7 +28,8 @@ const BOUNDS: Readonly<Record<keyof RehearsalSettings, readonly [number, number]
 export class RehearsalService {
   constructor(
     private readonly database: Database,
-    private readonly runner: RehearsalRunner,
+    /** Null on a server without demo data. */
+    private readonly runner: RehearsalRunner | null,
   ) {}
 
   /**
@@ -35,12 +37,11 @@ export class RehearsalService {
    * one.
    */
   async current(viewer: Viewer): Promise<Rehearsal | null> {
-    return mayRehearse(viewer, await this.runsDemo(viewer)) ? this.runner.current : null;
+    return this.runner && mayRehearse(viewer, await this.runsDemo(viewer)) ? this.runner.current : null;
   }
 
   async start(viewer: Viewer, settings: RehearsalSettings): Promise<Rehearsal> {
-    await this.requirePermission(viewer);
-    const { runner } = this;
+    const runner = await this.runnerFor(viewer);
     for (const [field, [least, most]] of Object.entries(BOUNDS)) {
       const value = settings[field as keyof RehearsalSettings];
       if (value < least || value > most)
@@ -64,8 +65,7 @@ export class RehearsalService {
   }
 
   async stop(viewer: Viewer, rehearsalId: string): Promise<Rehearsal> {
-    await this.requirePermission(viewer);
-    const { runner } = this;
+    const runner = await this.runnerFor(viewer);
     const { current } = runner;
     if (current?.id !== rehearsalId.toLowerCase()) return refuse(new NotFound());
     if (current.state !== RehearsalState.RUNNING)
@@ -80,7 +80,9 @@ export class RehearsalService {
     return runner.current!;
   }
 
-  private async requirePermission(viewer: Viewer): Promise<void> {
+  /** Throws if the server or the viewer may not run simulated conferences. */
+  private async runnerFor(viewer: Viewer): Promise<RehearsalRunner> {
+    if (!this.runner) return refuse(new RehearsalUnavailable());
     if (!mayRehearse(viewer, await this.runsDemo(viewer)))
       refuse(
         new NotEntitled(
@@ -88,6 +90,7 @@ export class RehearsalService {
           "Only administrators and the secretariat of a demo conference may run simulated conferences.",
         ),
       );
+    return this.runner;
   }
 
   private async runsDemo({ accountId }: Viewer): Promise<boolean> {

@@ -90,12 +90,4 @@ export class ViewerRoundTablesResolver {
   facilitatedRoundTables(@Root() viewer: ViewerObject, @Ctx() context: Context): Promise<RoundTable[]> {
     return context.load(load.roundTablesChairedBy, viewer.id);
   }
-
-  @FieldResolver(() => [RoundTable], {
-    description: "The former name of `facilitatedRoundTables`.",
-    deprecationReason: "Use `facilitatedRoundTables`.",
-  })
-  facilitates(@Root() viewer: ViewerObject, @Ctx() context: Context): Promise<RoundTable[]> {
-    return this.facilitatedRoundTables(viewer, context);
-  }
 }

@@ -88,15 +88,3 @@ export abstract class RetryableInput {
   })
   idempotencyKey?: string | null;
 }
-
-/** Lets an input also accept the key under its former name, which existing clients send. */
-export function acceptsFormerKey({ prototype }: { readonly prototype: RetryableInput }): void {
-  const name = "clientMutationId";
-  const description = "The former name of `idempotencyKey`.";
-  Field(() => String, { nullable: true, description, deprecationReason: "Use `idempotencyKey`." })(prototype, name);
-  Object.defineProperty(prototype, name, {
-    set(this: RetryableInput, key: string | null) {
-      this.idempotencyKey ??= key;
-    },
-  });
-}

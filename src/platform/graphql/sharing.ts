@@ -79,7 +79,8 @@ function objectTypesOf(schema: GraphQLSchema, type: GraphQLCompositeType): reado
 
 function isMarked(type: GraphQLObjectType, fieldName: string): boolean {
   const field = type.getFields()[fieldName];
-  if (field?.extensions["shareable"] === true) return true;
+  const ownMark = field?.extensions["shareable"];
+  if (typeof ownMark === "boolean") return ownMark;
   return type.extensions["shareable"] === true && field !== undefined && !isAddedByResolver(type.name, fieldName);
 }
 

@@ -1,18 +1,11 @@
 import { Field, ID, InputType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
-import {
-  acceptsFormerKey,
-  input,
-  mutation,
-  mutationResult,
-  RetryableInput,
-} from "../../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
 import type { CommentService } from "./comment.service.js";
 
 @InputType({ description: "Input for posting a comment." })
-@acceptsFormerKey
 class PostCommentInput extends RetryableInput {
   @Field(() => ID, { description: "The recommendation to comment on." })
   recommendationId!: string;

@@ -22,6 +22,11 @@ export type ActionStatus =
 
 /** Input for adding a person to a delegation. Give either `participationId` or `name`. */
 export type AddDelegateInput = {
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** The delegation. */
   delegationId: string;
   /** The function in the delegation. HEAD is possible only while the delegation has no head. */
@@ -324,6 +329,11 @@ export type CancelBallotInput = {
 export type CastSecretVoteInput = {
   /** The ballot. Its mode must be SECRET. */
   ballotId: string;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** Random idempotency key. A retry with the same key returns the same receipt, even if the option differs. Never put the choice into the key. */
   idempotencyKey?: string | null | undefined;
   /** The id of one of Ballot.options. All ids have the same length, so that the length of a request does not reveal the choice. */
@@ -399,6 +409,11 @@ export type ChangeVoteInput = {
   ballotId: string;
   /** The choice. */
   choice: VoteChoice;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** The mode that the voter was shown. If the ballot has another mode, the result is ModeMismatch. */
   expectedMode?: BallotMode | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
@@ -721,6 +736,11 @@ export type DeleteWebhookInput = {
 export type DraftRecommendationInput = {
   /** The agenda item under which it is proposed. */
   agendaItemId: string;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
   idempotencyKey?: string | null | undefined;
   /** The language of title and text; EN if omitted. */
@@ -1093,6 +1113,11 @@ export type ExtendConsultationInput = {
 
 /** Input for extending the time limit of an intervention. */
 export type ExtendTimeInput = {
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
   idempotencyKey?: string | null | undefined;
   /** The intervention. It must have a time limit and must not have ended. */
@@ -1149,12 +1174,17 @@ export type FileThemesInput = {
 
 /** Input for filing a translation. */
 export type FileTranslationInput = {
+  /**
+   * The former name of `isConformed`.
+   * @deprecated Use `isConformed`.
+   */
+  conformed?: boolean | null | undefined;
   /** The filed title that the user has seen. It is compared like `expectedText` of a paragraph. */
   expectedTitle?: string | null | undefined;
   /** The number of the version that was translated. If it is no longer current, the mutation returns `StaleVersion`. */
   expectedVersion: number;
-  /** Whether the translation has been compared with the original. If true, it is final and counts as one of the translations that are required before voting. */
-  isConformed: boolean;
+  /** Whether the translation has been compared with the original. If true, it is final and counts as one of the translations that are required before voting. Required, unless the deprecated `conformed` is sent instead. */
+  isConformed?: boolean | null | undefined;
   /** The language of the translation. It must be a working language of the conference. */
   locale: Locale;
   /** The paragraphs to add or change. Paragraphs that are already filed in this language and are not listed here do not change. Send either this or `text`. */
@@ -1171,6 +1201,11 @@ export type FileTranslationInput = {
 export type ForwardRecommendationInput = {
   /** The agenda item of the plenary for the copy. If omitted, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item. */
   agendaItemId?: string | null | undefined;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
   idempotencyKey?: string | null | undefined;
   /** The recommendation. A round table other than the plenary must have adopted it. */
@@ -1209,6 +1244,11 @@ export type IdentityLinkInput = {
 
 /** Input for importing a conference file. */
 export type ImportConferenceInput = {
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** If true, the import is tried and rolled back. The result then has only a preview. */
   dryRun?: boolean;
   /** The text of a conference file: JSON in the format rotunda-conference/1. */
@@ -1332,6 +1372,11 @@ export type MergeQuestionInput = {
 export type MergeRecommendationsInput = {
   /** The agenda item of the plenary for the new recommendation. */
   agendaItemId: string;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** The number of the version of each recommendation that the user has seen, in the order of `recommendationIds`. If one is no longer current, the mutation returns `StaleVersion`. If omitted, the current versions are merged. */
   expectedVersions?: Array<number> | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
@@ -1632,6 +1677,11 @@ export type PresentationSpeakerInput = {
 export type ProposeAmendmentInput = {
   /** For ADD and MOVE: the paragraph of the same kind after which the paragraph will be. If omitted, it will be the first of its kind. */
   afterParagraphId?: string | null | undefined;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** The number of the version that the amendment changes. If it is no longer current, the mutation returns `StaleVersion`. */
   expectedVersion: number;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
@@ -1670,6 +1720,11 @@ export type ProposeReadInInput = {
   ballotId: string;
   /** The choice that the delegate said. */
   choice: VoteChoice;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** The delegate who said the vote aloud. The delegate must be checked in. */
   delegateId: string;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
@@ -1908,6 +1963,11 @@ export type RequestFloorInput = {
   agendaItemId: string;
   /** The ballot. Required for EXPLANATION_OF_VOTE_AFTER, and for POINT_OF_ORDER while a ballot is open. */
   ballotId?: string | null | undefined;
+  /**
+   * The former name of `idempotencyKey`.
+   * @deprecated Use `idempotencyKey`.
+   */
+  clientMutationId?: string | null | undefined;
   /** Idempotency key of up to 100 characters. A retry with the same key and input returns the first result and changes nothing. */
   idempotencyKey?: string | null | undefined;
   /** The kind of intervention. */
@@ -1994,8 +2054,13 @@ export type RuleOnAlternativesInput = {
 export type RuleOnAmendmentInput = {
   /** The amendment. */
   amendmentId: string;
-  /** Whether the amendment is in order. */
-  isInOrder: boolean;
+  /**
+   * The former name of `isInOrder`.
+   * @deprecated Use `isInOrder`.
+   */
+  inOrder?: boolean | null | undefined;
+  /** Whether the amendment is in order. Required, unless the deprecated `inOrder` is sent instead. */
+  isInOrder?: boolean | null | undefined;
   /** The reason, up to 500 characters. Required if the amendment is not in order. */
   reason?: string | null | undefined;
 };
@@ -2195,6 +2260,16 @@ export type StartRehearsalInput = {
   agendaItemsPerRoundTable?: number;
   /** Number of delegations, 5 to 196. */
   delegationCount?: number;
+  /**
+   * The former name of `delegationCount`.
+   * @deprecated Use `delegationCount`.
+   */
+  delegations?: number | null | undefined;
+  /**
+   * The former name of `agendaItemsPerRoundTable`.
+   * @deprecated Use `agendaItemsPerRoundTable`.
+   */
+  rounds?: number | null | undefined;
   /** Seed for random decisions, 0 or greater. The same seed gives the same simulation. */
   seed?: number;
   /** How many times faster than a real conference the simulation runs, 1 to 50. */
@@ -23737,6 +23812,44 @@ type ErrorFields_RefreshTokenRejected_Fragment = {
   >;
 };
 
+type ErrorFields_RehearsalUnavailable_Fragment = {
+  __typename: "RehearsalUnavailable";
+  code: string;
+  reason: ErrorReason;
+  message: string;
+  objects: Array<
+    | { __typename: "Action"; id: string }
+    | { __typename: "AgendaItem"; title: string; id: string }
+    | { __typename: "Amendment"; symbol: string; id: string }
+    | { __typename: "AnswerPart"; id: string }
+    | { __typename: "Appointment"; id: string }
+    | { __typename: "AttendanceCall"; id: string }
+    | { __typename: "AudienceQuestion"; id: string }
+    | { __typename: "Ballot"; question: string; id: string }
+    | { __typename: "Comment"; id: string }
+    | { __typename: "Conference"; id: string }
+    | { __typename: "Consultation"; id: string }
+    | { __typename: "CredentialDecision"; id: string }
+    | { __typename: "Delegate"; id: string }
+    | { __typename: "Delegation"; id: string }
+    | { __typename: "Intervention"; id: string }
+    | { __typename: "Participation"; id: string }
+    | { __typename: "Poll"; id: string }
+    | { __typename: "Presentation"; id: string }
+    | { __typename: "ReadIn"; id: string }
+    | { __typename: "Recommendation"; title: string; id: string }
+    | { __typename: "RecommendationVersion"; id: string }
+    | { __typename: "Region"; id: string }
+    | { __typename: "RoundTable"; title: string; id: string }
+    | { __typename: "RuleSet"; id: string }
+    | { __typename: "Seat"; id: string }
+    | { __typename: "Series"; id: string }
+    | { __typename: "Sitting"; id: string }
+    | { __typename: "Viewer"; id: string }
+    | { __typename: "VotingRightRecord"; id: string }
+  >;
+};
+
 type ErrorFields_RoundTableNotOpen_Fragment = {
   __typename: "RoundTableNotOpen";
   code: string;
@@ -24104,6 +24217,7 @@ export type ErrorFieldsFragment =
   | ErrorFields_PointOfOrderPending_Fragment
   | ErrorFields_QuorumNotMet_Fragment
   | ErrorFields_RefreshTokenRejected_Fragment
+  | ErrorFields_RehearsalUnavailable_Fragment
   | ErrorFields_RoundTableNotOpen_Fragment
   | ErrorFields_RuleSetForbids_Fragment
   | ErrorFields_SecondPersonNeeded_Fragment
@@ -31876,6 +31990,43 @@ export type SecretariatStartRehearsalMutation = {
         >;
       }
     | {
+        __typename: "RehearsalUnavailable";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
         __typename: "StartRehearsalSuccess";
         rehearsal: {
           __typename: "Rehearsal";
@@ -31978,6 +32129,43 @@ export type SecretariatStopRehearsalMutation = {
       }
     | {
         __typename: "NotFound";
+        code: string;
+        reason: ErrorReason;
+        message: string;
+        objects: Array<
+          | { __typename: "Action"; id: string }
+          | { __typename: "AgendaItem"; title: string; id: string }
+          | { __typename: "Amendment"; symbol: string; id: string }
+          | { __typename: "AnswerPart"; id: string }
+          | { __typename: "Appointment"; id: string }
+          | { __typename: "AttendanceCall"; id: string }
+          | { __typename: "AudienceQuestion"; id: string }
+          | { __typename: "Ballot"; question: string; id: string }
+          | { __typename: "Comment"; id: string }
+          | { __typename: "Conference"; id: string }
+          | { __typename: "Consultation"; id: string }
+          | { __typename: "CredentialDecision"; id: string }
+          | { __typename: "Delegate"; id: string }
+          | { __typename: "Delegation"; id: string }
+          | { __typename: "Intervention"; id: string }
+          | { __typename: "Participation"; id: string }
+          | { __typename: "Poll"; id: string }
+          | { __typename: "Presentation"; id: string }
+          | { __typename: "ReadIn"; id: string }
+          | { __typename: "Recommendation"; title: string; id: string }
+          | { __typename: "RecommendationVersion"; id: string }
+          | { __typename: "Region"; id: string }
+          | { __typename: "RoundTable"; title: string; id: string }
+          | { __typename: "RuleSet"; id: string }
+          | { __typename: "Seat"; id: string }
+          | { __typename: "Series"; id: string }
+          | { __typename: "Sitting"; id: string }
+          | { __typename: "Viewer"; id: string }
+          | { __typename: "VotingRightRecord"; id: string }
+        >;
+      }
+    | {
+        __typename: "RehearsalUnavailable";
         code: string;
         reason: ErrorReason;
         message: string;
@@ -34091,6 +34279,7 @@ export const KEYLESS: readonly string[] = [
   "RefreshTokenRejected",
   "RegionProgress",
   "RehearsalAccess",
+  "RehearsalUnavailable",
   "RejectReadInSuccess",
   "ReopenAgendaItemSuccess",
   "ReopenAnswerSuccess",
@@ -34223,6 +34412,7 @@ export const POSSIBLE_TYPES: Readonly<Record<string, string[]>> = {
     "PointOfOrderPending",
     "QuorumNotMet",
     "RefreshTokenRejected",
+    "RehearsalUnavailable",
     "RoundTableNotOpen",
     "RuleSetForbids",
     "SecondPersonNeeded",
