@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
+import { FORMER_VARIABLES } from "./former-names/table.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
@@ -15,7 +16,7 @@ const wholeNumber = (what: string, least: number, most: number) =>
 const SECURE_URL = "must be an https URL without a password, ? or #; http is allowed only for this machine";
 
 /** All environment variables of the server with their defaults. `.env.example` explains them. */
-const Environment = z.object({
+export const Environment = z.object({
   NODE_ENV: z.enum(["development", "test", "production"]).default("development"),
   HOST: z.string().min(1).default("127.0.0.1"),
   PORT: wholeNumber("a port from 0 to 65535", 0, 65_535).default(4000),
@@ -157,15 +158,23 @@ export interface ConfigProblem {
 export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; problems: ConfigProblem[] } {
   const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ""));
   const problems = readSecretFiles(given);
+  const formerNames = readFormerVariables(given);
   for (const { path, message } of Environment.safeParse(given).error?.issues ?? []) {
     const variable = String(path[0]);
-    problems.push({ variable, message });
+    problems.push({ variable: formerNames.get(variable) ?? variable, message });
     delete given[variable];
   }
   const env = Environment.parse(given);
   const isReported = (name: string): boolean => problems.some(({ variable }) => variable.startsWith(name));
   problems.push(...conflictsIn(env).filter(({ variable }) => !isReported(variable)));
   return { config: configOf(env), problems };
+}
+
+/** Fills variables that are not set from their former names. Returns the former names that it has used. */
+function readFormerVariables(given: NodeJS.ProcessEnv): Map<string, string> {
+  const used = Object.entries(FORMER_VARIABLES).filter(([former, current]) => former in given && !(current in given));
+  for (const [former, current] of used) given[current] = given[former];
+  return new Map(used.map(([former, current]) => [current, former]));
 }
 
 /** Adds the contents of the files to `given`. The problems never quote a file, because it contains a secret. */
