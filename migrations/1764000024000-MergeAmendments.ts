@@ -1,11 +1,11 @@
 import type { MigrationInterface, QueryRunner } from "typeorm";
-import type { AmendmentChange } from "../src/domain/recommendation/amendments/apply-amendment.rules.js";
 import {
+  type AmendmentChange,
   type Consequence,
   consequencesOfRevision,
-} from "../src/domain/recommendation/amendments/consequences.rules.js";
-import { applyEdits, editsBetween, keepTypography } from "../src/domain/recommendation/amendments/word-edits.rules.js";
-import type { Paragraph } from "../src/domain/recommendation/paragraphs.rules.js";
+  type Paragraph,
+} from "./1764000024000-MergeAmendments/consequences.js";
+import { applyEdits, editsBetween, keepTypography } from "./1764000024000-MergeAmendments/word-edits.js";
 
 /**
  * Stores which phrases an amendment changes, so that several amendments to one paragraph can be adopted. Adds translations

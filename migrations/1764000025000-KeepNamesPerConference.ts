@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from "typeorm";
-import { alpha3, countryNames, type NamesByTag } from "../src/domain/conference/country-names.rules.js";
-import { orderLanguage, sortDelegations } from "../src/domain/conference/delegations/delegation-order.rules.js";
+import { alpha3, countryNames, type NamesByTag } from "./1764000025000-KeepNamesPerConference/country-names.js";
+import { orderLanguage, sortDelegations } from "./1764000025000-KeepNamesPerConference/delegation-order.js";
 
 /**
  * Makes the names of countries, regions and bureaus part of each conference, so that a later conference cannot change

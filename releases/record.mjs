@@ -71,9 +71,11 @@ async function withServer(work) {
   }
 }
 
-/** Returns the checksums of the migrations in the order in which they run, in the format of sha256sum. */
+/** Returns the checksums of the migrations and of the files in their folders, in the format of sha256sum. */
 function checksums() {
-  const files = readdirSync(join(release, "migrations")).filter((name) => /^\d+-/.test(name));
+  const files = readdirSync(join(release, "migrations"), { recursive: true }).filter((name) =>
+    /^\d+-.*\.\w+$/.test(name),
+  );
   const hashOf = (path) =>
     createHash("sha256")
       .update(readFileSync(join(release, path)))
