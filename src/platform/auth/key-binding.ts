@@ -32,9 +32,10 @@ export class WrongKeys extends Error {}
 
 const CHECK_MILLISECONDS = 1_000;
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('rotunda key directory', 0))";
+// `backup` and `doctor` also run this before the migrations, and the table of release 0.0.1 has no fingerprint columns.
 const READ = `
-  SELECT pepper_fingerprint AS pepper, signing_key_fingerprint AS "signingKey", id AS "sealingKey"
-  FROM key_directory ORDER BY number DESC LIMIT 1`;
+  SELECT to_jsonb(k) ->> 'pepper_fingerprint' AS pepper, to_jsonb(k) ->> 'signing_key_fingerprint' AS "signingKey", id AS "sealingKey"
+  FROM key_directory k ORDER BY number DESC LIMIT 1`;
 const COMPLETE = `
   INSERT INTO key_directory AS k (number, pepper_fingerprint, signing_key_fingerprint, id)
   SELECT coalesce(max(number), 1), $1, $2, $3::uuid FROM key_directory
