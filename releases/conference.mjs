@@ -1,3 +1,5 @@
+import { signIn } from "./client.mjs";
+
 const COUNTRIES = ["AT", "BG", "CH", "CZ", "DE", "HR", "HU", "RO", "SI", "SK"];
 const HEADS = COUNTRIES.map((country) => `Head of ${country}`);
 const TEXTS = {
@@ -8,7 +10,7 @@ const TEXTS = {
   "Fish ladders": "Invites owners of dams to let salmon and sturgeon pass.",
 };
 
-const FILE = {
+export const FILE = {
   format: "rotunda-conference/1",
   series: { code: "RIVERS", title: "Annual Meeting of River Authorities" },
   conference: {
@@ -54,16 +56,14 @@ const FILE = {
 
 /**
  * Imports a conference through the API and decides three texts, the third by a secret ballot. The plenary stays open,
- * with all delegations present and two more texts. Returns the access codes by name.
+ * with all delegations present and two more texts, one of them with a pending amendment. Returns the access codes by name.
  */
 export async function holdConference(url, adminCode) {
   const accessCodes = await importConference(url, adminCode);
   const chair = await signIn(url, accessCodes.Chair);
   const heads = await Promise.all(HEADS.map((name) => signIn(url, accessCodes[name])));
-  const { viewer } = await chair.query(
-    "{ viewer { facilitatedRoundTables { id agendaItems { id recommendations { id } } } } }",
-  );
-  const [{ id: roundTableId, agendaItems }] = viewer.facilitatedRoundTables;
+  const { roundTables } = await readConference(chair, "roundTables { id agendaItems { id recommendations { id } } }");
+  const [{ id: roundTableId, agendaItems }] = roundTables;
   const [{ id: agendaItemId, recommendations }] = agendaItems;
   await chair.mutate("openRoundTable", { roundTableId });
   for (const head of heads) await head.mutate("checkIn", { roundTableId });
@@ -72,24 +72,38 @@ export async function holdConference(url, adminCode) {
   await decide(chair, heads, { recommendationId: recommendations[0].id, mode: "RECORDED" }, 8);
   await decide(chair, heads, { recommendationId: recommendations[1].id, mode: "RECORDED" }, 3);
   await decide(chair, heads, { recommendationId: recommendations[2].id, mode: "SECRET" }, 7);
+  await amend(heads[1], recommendations[3].id, TEXTS["Flood warnings"].replace("an hour", "ten minutes"));
   return accessCodes;
 }
 
 async function importConference(url, adminCode) {
   const administrator = await signIn(url, adminCode);
   const file = JSON.stringify(FILE);
-  const { access } = await administrator.mutate("importConference", { file }, "access { accessCode }");
-  const secretariat = await signIn(url, access[0].accessCode);
-  const { conferences } = await secretariat.query(
-    "{ conferences(first: 1) { nodes { participants(first: 20) { nodes { id displayName } } } } }",
+  const { access } = await administrator.mutate("importConference", { file }, "access { name accessCode }");
+  const secretariatCode = access.find(({ name }) => name === "Secretariat").accessCode;
+  const secretariat = await signIn(url, secretariatCode);
+  const { participants } = await readConference(
+    secretariat,
+    "participants(first: 20) { edges { node { id displayName } } }",
   );
-  const people = conferences.nodes[0].participants.nodes.filter(({ displayName }) => displayName !== "Secretariat");
+  const people = participants.edges.map(({ node }) => node).filter(({ displayName }) => displayName !== "Secretariat");
   const { codes } = await secretariat.mutate(
     "issueAccessCodes",
     { participationIds: people.map(({ id }) => id) },
     "codes { participation { displayName } accessCode }",
   );
-  return Object.fromEntries(codes.map(({ participation, accessCode }) => [participation.displayName, accessCode]));
+  const issued = codes.map(({ participation, accessCode }) => [participation.displayName, accessCode]);
+  return { Secretariat: secretariatCode, ...Object.fromEntries(issued) };
+}
+
+/**
+ * Returns fields of the conference of a person.
+ * @param {Awaited<ReturnType<typeof signIn>>} person
+ * @param {string} fields
+ */
+async function readConference(person, fields) {
+  const { conferences } = await person.query(`{ conferences(first: 1) { edges { node { ${fields} } } } }`);
+  return conferences.edges[0].node;
 }
 
 /** The first `votesFor` heads vote for the text, and the others against it. */
@@ -106,29 +120,17 @@ async function decide(chair, heads, terms, votesFor) {
   await chair.mutate("declareDecision", { ballotId });
 }
 
-async function signIn(url, accessCode) {
-  const { accessToken } = await client(url).mutate("signIn", { accessCode }, "accessToken");
-  return client(url, { authorization: `Bearer ${accessToken}` });
-}
-
-/** Returns a client whose queries and mutations throw on every error, also on a domain error. */
-function client(url, headers = {}) {
-  const query = async (text, variables = {}) => {
-    const response = await fetch(url, {
-      method: "POST",
-      headers: { "content-type": "application/json", ...headers },
-      body: JSON.stringify({ query: text, variables }),
-    });
-    const { data, errors } = await response.json();
-    if (errors) throw new Error(JSON.stringify(errors));
-    return data;
-  };
-  const mutate = async (name, input, fields = "__typename") => {
-    const type = name[0].toUpperCase() + name.slice(1);
-    const selection = `... on ${type}Success { ${fields} } ... on DomainError { code message }`;
-    const data = await query(`mutation ($input: ${type}Input!) { ${name}(input: $input) { ${selection} } }`, { input });
-    if (data[name].code) throw new Error(`${name}: ${data[name].message}`);
-    return data[name];
-  };
-  return { query, mutate };
+/**
+ * Proposes another text for the first paragraph.
+ * @param {Awaited<ReturnType<typeof signIn>>} head
+ * @param {string} recommendationId
+ * @param {string} text
+ */
+async function amend(head, recommendationId, text) {
+  const { recommendation } = await head.query(
+    "query ($id: ID!) { recommendation(id: $id) { currentVersion { paragraphs { paragraphId } } } }",
+    { id: recommendationId },
+  );
+  const [{ paragraphId }] = recommendation.currentVersion.paragraphs;
+  await head.mutate("proposeAmendment", { recommendationId, expectedVersion: 1, kind: "REPLACE", paragraphId, text });
 }

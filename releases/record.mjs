@@ -1,43 +1,53 @@
 /**
- * `node releases/record.mjs COMMIT`: builds a commit, lets it hold a small conference in the empty database of
- * DATABASE_URL, and writes the files that README.md in this folder describes.
+ * `node releases/record.mjs COMMIT [VERSION]`: builds a commit, lets it hold a small conference in the empty database of
+ * DATABASE_URL, and writes the files that README.md in this folder describes. The default version is that of its package.json.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildRelease } from "./build.mjs";
 import { holdConference } from "./conference.mjs";
+import { readContents } from "./contents.mjs";
 
 const { DATABASE_URL, PATH } = process.env;
-if (process.argv.length !== 3 || !DATABASE_URL) {
-  console.error("Usage: DATABASE_URL=postgres://… node releases/record.mjs COMMIT");
+if (![3, 4].includes(process.argv.length) || !DATABASE_URL) {
+  console.error("Usage: DATABASE_URL=postgres://… node releases/record.mjs COMMIT [VERSION]");
   process.exit(2);
 }
 
 const commit = run("git", "rev-parse", "--verify", `${process.argv[2]}^{commit}`).trim();
 const release = await buildRelease(commit);
-const { version } = JSON.parse(readFileSync(join(release, "package.json"), "utf8"));
+const version = process.argv[3] ?? JSON.parse(readFileSync(join(release, "package.json"), "utf8")).version;
+if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error(`${version} is not a version such as 0.2.0.`);
+const isFirstRelease = version === "0.0.1";
 const target = fileURLToPath(new URL(version, import.meta.url));
 const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-"));
 const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT: "0", DRAIN_SECONDS: "0" };
 
 try {
-  admin("make-keys");
-  const adminCode = admin("create-admin", "--name", "Administrator").trim();
+  rotunda("admin", "make-keys");
+  const adminCode = rotunda("admin", "create-admin", "--name", "Administrator").trim();
   const accessCodes = await withServer((url) => holdConference(url, adminCode));
-  admin("keep-events", "--conference", "1", "--days", "36500"); // otherwise the tests would change after 90 days
+  if (isFirstRelease) node(fileURLToPath(new URL("shared-secretariat.mjs", import.meta.url)), release);
+  // Otherwise the tests would change after 90 days.
+  for (const number of isFirstRelease ? ["1", "2"] : ["1"])
+    rotunda("admin", "keep-events", "--conference", number, "--days", "36500");
+  const contents = await withServer((url) => readContents(url, accessCodes.Chair));
   // With INSERT statements and without the commands of psql, every client can load the dump.
   const dump = run("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=100", DATABASE_URL);
   mkdirSync(target); // fails if this version is recorded already
   writeFileSync(join(target, "commit"), `${commit}\n`);
-  writeFileSync(join(target, "migrations.sha256"), checksums());
+  if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
   writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));
   cpSync(keyDir, join(target, "public-test-keys"), { recursive: true, filter: (path) => !path.endsWith("/ballots") });
   writeFileSync(join(target, "public-access-codes.json"), `${JSON.stringify(accessCodes, null, 2)}\n`);
+  writeFileSync(join(target, "contents.json"), `${JSON.stringify(contents)}\n`);
+  writeFileSync(join(target, "trail.jsonl"), rotunda("audit", "export", "RIVERS/1"));
+  if (existsSync(join(release, "scripts/backup.ts"))) rotunda("backup", join(target, "backup.dump"));
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
   rmSync(keyDir, { recursive: true });
@@ -47,9 +57,19 @@ function run(program, ...args) {
   return execFileSync(program, args, { encoding: "utf8", maxBuffer: Infinity });
 }
 
-function admin(...args) {
-  const options = { env, encoding: "utf8", stdio: "pipe" };
-  return execFileSync(process.execPath, [join(release, "scripts/rotunda.mjs"), "admin", ...args], options);
+/**
+ * Runs a command of the release and returns its output.
+ * @param {string} command
+ * @param {string[]} args
+ */
+function rotunda(command, ...args) {
+  if (isFirstRelease) return node(join(release, `dist/scripts/${command}.js`), ...args);
+  return node(join(release, "scripts/rotunda.mjs"), command, ...args);
+}
+
+/** @param {string[]} args */
+function node(...args) {
+  return execFileSync(process.execPath, args, { env, encoding: "utf8", stdio: "pipe" });
 }
 
 /** Runs `work` with the address of the release's API. The server then stops, which completes the audit trail. */

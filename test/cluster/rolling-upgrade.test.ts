@@ -1,4 +1,3 @@
-import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
@@ -16,7 +15,7 @@ import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
 import { isInstalled, ReverseProxy } from "../support/proxy.js";
 import { eventsInLog, firstDifference, seqOf } from "../support/received-events.js";
-import { readReleaseFile, RELEASES, type RestoredRelease, restoreRelease } from "../support/releases.js";
+import { hasCommit, readReleaseFile, RELEASES, type RestoredRelease, restoreRelease } from "../support/releases.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 import { databaseOnServer } from "../support/services.js";
@@ -64,7 +63,7 @@ afterAll(async () => {
 it(`two nodes of release ${VERSION} are replaced under load without an error or a lost event`, async () => {
   if (!database) return;
   const { url } = nodes[0]!;
-  const { Chair: chairCode, ...headCodes } = release.accessCodes;
+  const { Chair: chairCode, Secretariat: _, ...headCodes } = release.accessCodes;
   const chair = new Client(url, await new Client(url).accessToken(chairCode!));
   const tokens = await Promise.all(Object.values(headCodes).map((code) => new Client(url).accessToken(code)));
   const [{ id, liveCursor, agendaItems }] = (await chair.send(ROUND_TABLE)).data.viewer.facilitatedRoundTables;
@@ -207,14 +206,6 @@ function until(condition: () => boolean | Promise<boolean>, what: string): Promi
     return condition();
   };
   return eventually(check, PATIENCE, what);
-}
-
-function hasCommit(commit: string): boolean {
-  if (spawnSync("git", ["cat-file", "-e", commit], { cwd: packageRoot() }).status === 0) return true;
-  const problem = `this copy of the repository lacks the commit ${commit}.`;
-  if (process.env["REQUIRE_SERVICES"] === "1") throw new Error(problem);
-  console.warn(`SKIPPED: ${problem} REQUIRE_SERVICES=1 makes this a failure.`);
-  return false;
 }
 
 /**

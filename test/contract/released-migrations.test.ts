@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { MIGRATIONS } from "../../migrations/index.js";
 import { packageRoot } from "../../src/platform/package-root.js";
-import { readReleaseFile, RELEASES } from "../support/releases.js";
+import { readReleaseFile, releasesSince } from "../support/releases.js";
 
 const MIGRATION = /^migrations\/(\d+)-(\w+)\.ts$/;
 
-describe.each(RELEASES)("the migrations of release %s", (version) => {
+describe.each(releasesSince("migrations.sha256"))("the migrations of release %s", (version) => {
   const lines = readReleaseFile(version, "migrations.sha256").trim().split("\n");
   const paths = lines.map((line) => line.split("  ")[1]!);
   const migrations = paths.filter((path) => MIGRATION.test(path));

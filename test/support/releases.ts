@@ -1,4 +1,5 @@
-import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -12,24 +13,53 @@ export const RELEASES = readdirSync(folder)
   .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 
 export function readReleaseFile(version: string, name: string): string {
-  return readFileSync(join(folder, version, name), "utf8");
+  return readFileSync(releasePath(version, name), "utf8");
+}
+
+export function releasePath(version: string, name: string): string {
+  return join(folder, version, name);
+}
+
+/** Returns the versions from the first one that has this file. If a later one lacks it, its test fails. */
+export function releasesSince(name: string): string[] {
+  const first = RELEASES.findIndex((version) => existsSync(releasePath(version, name)));
+  if (first === -1) throw new Error(`No release has the file ${name}.`);
+  return RELEASES.slice(first);
+}
+
+/** Returns whether this copy of the repository has a commit. Logs a warning if not. */
+export function hasCommit(commit: string): boolean {
+  if (spawnSync("git", ["cat-file", "-e", commit], { cwd: packageRoot() }).status === 0) return true;
+  const problem = `this copy of the repository lacks the commit ${commit}.`;
+  if (process.env["REQUIRE_SERVICES"] === "1") throw new Error(problem);
+  console.warn(`SKIPPED: ${problem} REQUIRE_SERVICES=1 makes this a failure.`);
+  return false;
 }
 
 export interface RestoredRelease {
   readonly databaseUrl: string;
   /** A copy of the keys. Delete it after the test. */
   readonly keyDir: string;
-  /** The access codes of "Chair" and of the heads of delegation, such as "Head of AT". */
+  /** The access codes by name: "Chair", the heads of delegation such as "Head of AT", and except in 0.1.0 "Secretariat". */
   readonly accessCodes: Readonly<Record<string, string>>;
 }
 
 /** Loads the dump of a release into an empty database. */
 export async function restoreRelease(version: string, databaseUrl: string): Promise<RestoredRelease> {
   await query(databaseUrl, readReleaseFile(version, "database.sql"));
+  await renewAccessCodes(databaseUrl);
+  return { databaseUrl, ...copyKeysOfRelease(version) };
+}
+
+/** Makes the recorded access codes valid, whatever the date is. */
+export async function renewAccessCodes(databaseUrl: string): Promise<void> {
   await query(databaseUrl, "UPDATE access_code SET expires_at = now() + interval '1 day'");
+}
+
+export function copyKeysOfRelease(version: string): Omit<RestoredRelease, "databaseUrl"> {
   const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-keys-"));
   cpSync(join(folder, version, "public-test-keys"), keyDir, { recursive: true });
   chmodSync(keyDir, 0o700);
   for (const name of readdirSync(keyDir)) chmodSync(join(keyDir, name), 0o600); // git does not store this mode
-  return { databaseUrl, keyDir, accessCodes: JSON.parse(readReleaseFile(version, "public-access-codes.json")) };
+  return { keyDir, accessCodes: JSON.parse(readReleaseFile(version, "public-access-codes.json")) };
 }
