@@ -7,6 +7,7 @@ import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
 import { logDestination } from "./platform/log-destination.js";
 import { stopAfterDraining } from "./server/drain.js";
+import { secretariatNotices } from "./server/secretariat-notices.js";
 import { explainStartupError, listen } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
 
@@ -51,8 +52,11 @@ try {
     void stop(1);
   });
   try {
+    const notices = await infrastructure.database.read(secretariatNotices);
     const address = await listen(app.server, config);
-    console.log(await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt }));
+    const banner = await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
+    // The notices come last, because the banner of the demo fills a small terminal.
+    console.log([banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n"));
   } catch (error) {
     await app.close();
     await infrastructure.close();

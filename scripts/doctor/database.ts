@@ -2,9 +2,11 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import type { Client } from "pg";
 import { type Config, isLoopback, requireDatabaseServer } from "../../src/config.js";
+import { EmbeddedUnavailable } from "../../src/embedded-postgres/errors.js";
 import { WrongKeys } from "../../src/platform/auth/key-binding.js";
 import { secrecyProblems } from "../../src/platform/database/settings-check.js";
-import { CommandRefused, describeDatabase, withConnection } from "../command.js";
+import { secretariatNotices } from "../../src/server/secretariat-notices.js";
+import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";
 import { findPrograms, serverVersion } from "../postgresql-programs.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
@@ -17,17 +19,31 @@ const CLOCK_TOLERANCE_SECONDS = 5;
 export async function* checkDatabase(config: Config): AsyncFindings {
   requireDatabaseServer(config);
   const url = config.databaseUrl;
-  if (url === null)
-    return yield ok(SUBJECT, `It is not set, so the demo uses an embedded database in ${config.dataDir}.`);
+  if (url === null) {
+    yield ok(SUBJECT, `It is not set, so the demo uses an embedded database in ${config.dataDir}.`);
+    if (hasEmbeddedDatabase(config)) yield* await checkEmbeddedDatabase(config);
+    return;
+  }
   const findings: Finding[] = [];
   try {
     await withConnection(url, async (client) => {
       await client.query("SET statement_timeout = '10s'");
       for (const check of [checkServer, checkTables, checkNotifications])
         for await (const finding of check(config, client)) findings.push(finding);
+      findings.push(...(await checkSecretariats(client)));
     });
   } finally {
     yield* findings; // also those before a failure
+  }
+}
+
+async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
+  try {
+    return await withDatabaseUrl(config, (url) => withConnection(url, checkSecretariats));
+  } catch (cause) {
+    // This is no error, because the start installs PostgreSQL if it is missing.
+    if (cause instanceof EmbeddedUnavailable) return [warning("DATA_DIR", `It was not checked. ${cause.message}`)];
+    throw cause;
   }
 }
 
@@ -97,6 +113,14 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
   } catch (cause) {
     if (cause instanceof WrongKeys) yield error("KEY_DIR", cause.message); // `checkKeys` reports the other causes
   }
+}
+
+async function checkSecretariats(client: Client): Promise<Finding[]> {
+  const { isNew, pending } = await migrationState(client);
+  if (isNew) return [];
+  const when = pending.length > 0 ? "This applies after the next start. " : "";
+  const notices = await secretariatNotices(queriesOf(client));
+  return notices.map((notice) => warning("access codes", when + notice.replaceAll("\n", "\n        ")));
 }
 
 /** A connection pooler in transaction mode accepts LISTEN, but delivers no notifications. */
