@@ -41,6 +41,9 @@ try {
   const dump = run("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=100", DATABASE_URL);
   mkdirSync(target); // fails if this version is recorded already
   writeFileSync(join(target, "commit"), `${commit}\n`);
+  cpSync(join(release, "schema/schema.graphql"), join(target, "schema.graphql"));
+  const printInterface = join(release, "dist/scripts/releases/print-interface.js"); // missing before 0.3.0
+  if (existsSync(printInterface)) writeFileSync(join(target, "interface.json"), node(printInterface));
   if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
   writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));
   cpSync(keyDir, join(target, "public-test-keys"), { recursive: true, filter: (path) => !path.endsWith("/ballots") });

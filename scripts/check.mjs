@@ -11,6 +11,7 @@ const CHECKS = [
   ["vocabulary", "node scripts/check-vocabulary.mjs"],
   ["imports", "npx depcruise src clients bench scripts ormconfig.ts migrations --output-type err"],
   ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
+  ["releases", "node dist/scripts/releases/check.js"],
   ["migrations", "node dist/scripts/check-migrations.js"],
 ];
 

@@ -23,7 +23,7 @@ export class UsageError extends Error {}
 
 export type Command = Omit<RehearsalOptions, "signal" | "onProgress"> & { readonly minutes: number | null };
 
-const OPTIONS = {
+export const OPTIONS = {
   delegations: { type: "string", default: "50" },
   speed: { type: "string", default: "10" },
   seed: { type: "string", default: "1" },

@@ -33,7 +33,7 @@ export function loadPlayground(directory: string, hasDemoData: () => Promise<boo
   };
 }
 
-const DEMO_PATH = "/playground/demo";
+export const DEMO_PATH = "/playground/demo";
 
 /** Sends whether the server has demo data; false if the database does not respond. */
 async function sendDemoStatus(

@@ -56,7 +56,7 @@ export interface RequestHandlerOptions {
  */
 const UNFINISHED_PER_CONNECTION = 2;
 
-const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql"]);
+export const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql"]);
 
 /** Returns the handler for all HTTP requests: health checks, metrics, schema, playground, web app, files and GraphQL. */
 export function requestHandler(
