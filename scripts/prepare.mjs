@@ -4,6 +4,8 @@
  * nothing, so it also works in a folder that the user cannot write. Outputs contain a hash of their sources. File times
  * do not matter, because copies of the folder change them. It must work in a fresh clone without node_modules, so it uses
  * only Node's built-in modules. Two runs at the same time are possible.
+ *
+ * It also runs before npm makes a package: as `prepack` for `npm pack`, and as `prepare` for an installation from a git URL.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -34,6 +36,11 @@ const BUILDS = [
 ];
 /** The command of `rotunda` that runs next, if any. Commands run what is built, so they need no devDependencies. */
 const [, , command] = process.argv;
+/** The npm script that has started this program, unless `rotunda` has. */
+const script = command === undefined ? process.env.npm_lifecycle_event : undefined;
+/** A package does not contain PostgreSQL. Its first start installs it. */
+const isPacking = script === "prepare" || script === "prepack";
+const lacksPostgres = () => !isPacking && needsPostgres(root, command);
 const LOCK = at("dist/.prepare.lock");
 const INSTALLED = at("node_modules/.rotunda-lock-hash");
 /** Everything is built again if packages, the compiler's options or this program change. */
@@ -41,6 +48,10 @@ const tools = hashOf(textOf(at("package-lock.json")), textOf(at(".swcrc")), text
 
 /** Whether npm has installed Rotunda as a package. Then everything is built, and the sources are missing. */
 const isPackage = !existsSync(at("package-lock.json"));
+
+// npm also runs `prepare` after `npm ci` and `npm install` in a clone. Nothing is built then, because the first command
+// does that. npm sets this variable only if it makes or links a package.
+if (script === "prepare" && !process.env.npm_package_resolved) process.exit(0);
 
 let outdated = [];
 try {
@@ -60,14 +71,14 @@ function findOutdated() {
   const isCompiled = outdatedSources().length === 0 && orphans().length === 0;
   const parts = [...(isCompiled ? [] : ["the server"]), ...BUILDS.filter(isOutdated).map(({ title }) => title)];
   const needsTools = parts.length > 0 || command === undefined;
-  if (needsPostgres(root, command)) parts.unshift("PostgreSQL");
+  if (lacksPostgres()) parts.unshift("PostgreSQL");
   return isInstalled(needsTools) ? parts : ["the packages", ...parts];
 }
 
 /** Checks everything again, because another run may have done it in the meantime. */
 async function prepare() {
   if (findOutdated().includes("the packages")) install();
-  if (needsPostgres(root, command)) providePostgres(root, { say, run });
+  if (lacksPostgres()) providePostgres(root, { say, run });
   removeOrphans();
   await compile();
   for (const build of BUILDS.filter(isOutdated)) {
@@ -82,6 +93,8 @@ function install() {
   say(`installing packages (npm ci), ${existsSync(at("node_modules")) ? "package-lock.json has changed" : "once"}`);
   accessSync(existsSync(at("node_modules")) ? at("node_modules") : root, constants.W_OK);
   const npm = process.env.npm_execpath?.endsWith(".js") ? [process.execPath, process.env.npm_execpath] : ["npm"];
+  // Otherwise the `prepare` of this `npm ci` would inherit it, and wait forever for the lock of this process.
+  delete process.env.npm_package_resolved;
   // The compiler is a devDependency, so these are needed even with NODE_ENV=production.
   run(...npm, "ci", "--include=dev", "--no-audit", "--no-fund");
   writeAtomically(INSTALLED, hashOfInstallation());

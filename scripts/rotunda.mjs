@@ -12,6 +12,12 @@ const words = process.argv.slice(2);
 const isHelp = words.some((word) => ["help", "--help", "-h"].includes(word));
 const isPackage = !existsSync(join(root, "package-lock.json"));
 
+if (isPackage && !existsSync(join(root, "dist/scripts/cli.js"))) {
+  console.error(
+    `Rotunda was installed without being built, probably because npm was told to ignore scripts. Delete the folder ${root}, then install Rotunda again with the option --ignore-scripts=false.`,
+  );
+  process.exit(1);
+}
 if (!isPackage || process.env.NODE_ENV !== "production") {
   const command = isHelp ? "help" : (words[0] ?? "start");
   const stdio = ["ignore", 2, 2]; // standard input and output belong to the command: they can be a backup or a code
