@@ -12,14 +12,16 @@ import { BallotSealFaulty } from "../ballot.errors.js";
 import { SealFault, VoteChoice } from "../ballot.enums.js";
 import type { Tally } from "../majority.rules.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
-import { commandLine } from "../../../platform/package-root.js";
 import { countDifferingVoters, mayDisclose, MAX_DISCLOSED } from "./disclosure.rules.js";
 import { eligibleIds, lockDisclosure, voterIds, votersOfDisclosedBallots } from "./earlier-ballots.js";
 import { BallotSeal } from "./secret.entity.js";
 import { recordSealFault } from "./seal-faults.js";
 
-const NO_KEY = `This server cannot seal votes. Its sealing key is missing, damaged or readable by other users, or it cannot write to BALLOT_KEY_DIR. The operator can find the cause with \`${commandLine("doctor")}\`.`;
-const REPLACED_KEY = `This server still uses keys that were replaced with \`${commandLine("admin", "adopt-keys")}\`, so the other servers could not count its votes. The operator must restart it with the new KEY_DIR.`;
+// Clients of the API get these messages. They name commands without `commandLine()`, which can contain a path.
+const NO_KEY =
+  "This server cannot seal votes. Its sealing key is missing, damaged or readable by other users, or it cannot write to BALLOT_KEY_DIR. The operator can find the cause with the command `doctor`.";
+const REPLACED_KEY =
+  "This server still uses keys that were replaced with the command `admin adopt-keys`, so the other servers could not count its votes. The operator must restart it with the new KEY_DIR.";
 
 /** All choices, in the order in which the API returns the options. */
 export const CHOICES = [VoteChoice.FOR, VoteChoice.AGAINST, VoteChoice.ABSTAIN];
