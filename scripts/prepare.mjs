@@ -57,12 +57,13 @@ let outdated = [];
 try {
   outdated = findOutdated();
   if (outdated.length > 0 && command !== undefined && process.env.NODE_ENV === "production") {
-    say(`nothing is built in production, but this is outdated or missing: ${outdated.join(", ")}. Run: npm run build`);
+    const parts = outdated.join(", ");
+    say(`nothing is built in production, but this is outdated or missing: ${parts}. In ${root}, run: npm run build`);
     process.exit(1);
   }
   if (outdated.length > 0) await withLock(prepare);
 } catch (error) {
-  console.error(`prepare: ${explainFailure(error, { root, outdated })}`);
+  console.error(`prepare: ${explainFailure(error, { root, outdated, isPackage })}`);
   process.exit(1);
 }
 

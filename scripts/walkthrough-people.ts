@@ -38,7 +38,7 @@ export class Person {
     }>("SignIn", { accessCode });
     if ("code" in signedIn && signedIn.code === "ACCESS_CODE_REJECTED")
       throw new WalkthroughError(
-        `The server at ${url} has no demo data (it rejects the access code ${accessCode}). Start a server with an empty DATA_DIR: ${commandLine("start")}.`,
+        `The server at ${url} has no demo data (it rejects the access code ${accessCode}). Stop it, and start the demo with an empty DATA_DIR: DATA_DIR=.data/demo ${startCommand(url)}`,
       );
     const { accessToken, viewer } = requireSuccess(signedIn, "Signing in");
     return new Person(url, viewer.displayName, accessToken);
@@ -106,9 +106,15 @@ export async function requireServer(url: string): Promise<void> {
   const response = await fetch(url, { method: "POST", headers, body: '{"query":"{ __typename }"}' }).catch(() => null);
   if (!response)
     throw new WalkthroughError(
-      `There is no server at ${url}. Start it with ${commandLine("start")}, or name its address: ${commandLine("walkthrough", "--url URL")}`,
+      `There is no server at ${url}. Start it with ${startCommand(url)}, or name its address: ${commandLine("walkthrough", "--url URL")}`,
     );
   await readResult(response);
+}
+
+/** Returns the command that starts a server on the port of this address. */
+function startCommand(url: string): string {
+  const port = URL.canParse(url) ? new URL(url).port : "";
+  return `${["", "4000"].includes(port) ? "" : `PORT=${port} `}${commandLine("start")}`;
 }
 
 async function readResult(response: Response): Promise<GraphQLResult> {

@@ -3,17 +3,20 @@ import { join } from "node:path";
 import { diffChars } from "diff";
 import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../src/config.js";
 import { PDF_FONTS, PDF_MISSING } from "../../src/domain/documents/available-files.js";
-import { packageRoot, packageVersion } from "../../src/platform/package-root.js";
+import { isClone, packageFile, packageRoot, packageVersion } from "../../src/platform/package-root.js";
 import { isPrivateFile } from "../../src/platform/sealing/durable-files.js";
+import { quote } from "../../src/platform/shell.js";
 import { error, type Findings, ok, warning } from "./finding.js";
 
 export function* checkInstallation({ web, maxSockets }: Config): Findings {
   const isCurrent = process.versions.node.localeCompare("20.19", "en", { numeric: true }) >= 0;
   const versions = `Rotunda ${packageVersion()} on Node ${process.versions.node}.`;
   yield isCurrent ? ok("installation", versions) : error("installation", `${versions} It needs Node 20.19 or newer.`);
-  if (web && !existsSync(join(packageRoot(), "dist/clients/web")))
-    yield error("WEB", "The web app was not built. Run `npm run build`, or set WEB=off.");
-  if (!PDF_FONTS) yield warning("installation", PDF_MISSING);
+  if (web && !existsSync(join(packageRoot(), "dist/clients/web"))) {
+    const remedy = isClone() ? `Run \`npm run build\` in ${packageRoot()}` : "Install Rotunda again";
+    yield error("WEB", `The web app was not built. ${remedy}, or set WEB=off.`);
+  }
+  if (!PDF_FONTS) yield warning("installation", `${PDF_MISSING} See ${packageFile("docs/files.md")}.`);
   const limits = existsSync("/proc/self/limits") ? readFileSync("/proc/self/limits", "utf8") : "";
   const allowed = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity);
   const needed = 2 * maxSockets + 500; // WebSockets, other connections, and the server's own files
@@ -30,7 +33,10 @@ export function* checkSettings(config: Config, environment: NodeJS.ProcessEnv): 
   for (const name of SECRET_NAMES) {
     const path = environment[`${name}_FILE`];
     if (path && existsSync(path) && !isPrivateFile(path))
-      yield warning(`${name}_FILE`, `Other users may be able to read or change ${path}. Run: chmod g-wx,o= ${path}`);
+      yield warning(
+        `${name}_FILE`,
+        `Other users may be able to read or change ${path}. Run: chmod g-wx,o= ${quote(path)}`,
+      );
   }
   for (const origin of config.allowedOrigins.filter((one) => !URL.canParse(one) || new URL(one).origin !== one))
     yield error("ALLOWED_ORIGINS", `${origin} matches no page. Write it like https://example.org, without a path.`);

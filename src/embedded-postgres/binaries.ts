@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { packageRoot } from "../platform/package-root.js";
+import { commandLine, packageRoot } from "../platform/package-root.js";
 import { EmbeddedUnavailable } from "./errors.js";
 
 /** The PostgreSQL programs. `directory` has bin/, lib/ and share/. */
@@ -21,8 +21,7 @@ export async function locateBinaries(): Promise<Binaries> {
     const { stdout } = await promisify(execFile)(join(directory, "bin/postgres"), ["--version"]);
     return { directory, version: /\d+(\.\d+)*/.exec(stdout)![0] };
   } catch (cause) {
-    throw new EmbeddedUnavailable(`${link} has no PostgreSQL that runs on this machine. Run \`npm run build\`.`, {
-      cause,
-    });
+    const remedy = `Delete it if it exists. Then \`${commandLine("start")}\` installs PostgreSQL.`;
+    throw new EmbeddedUnavailable(`${link} has no PostgreSQL that runs on this machine. ${remedy}`, { cause });
   }
 }

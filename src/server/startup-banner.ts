@@ -1,7 +1,8 @@
 import type { Config } from "../config.js";
 import { isEmpty } from "../domain/conference-import/demo-data.js";
 import { PDF_FONTS, PDF_MISSING } from "../domain/documents/available-files.js";
-import { commandLine } from "../platform/package-root.js";
+import { commandLine, packageFile } from "../platform/package-root.js";
+import { quote } from "../platform/shell.js";
 import { Refusal } from "../platform/kernel/refusal.js";
 import type { Infrastructure } from "./infrastructure.js";
 
@@ -27,7 +28,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     `  Rotunda is ready at ${address}/graphql   (started in ${(milliseconds / 1000).toFixed(1)} s; data in ${data})`,
     "",
   ];
-  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING}`, "");
+  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/files.md")}.`, "");
   if (config.web) lines.push(`  Web app     ${address}/   (sign in with an access code)`, "");
   if (!demo) {
     if (config.playground) lines.push(`  Playground  ${address}/graphql`, "");
@@ -57,19 +58,24 @@ async function signInForDemo({ signIns }: Infrastructure): Promise<string | null
   }
 }
 
+const SAME_SETTINGS = "  Run it in the same folder and with the same environment variables as this server.";
+
 const REVOKED_HELP = [
   "  The public access codes of the demo no longer work: they were revoked, or the server has new keys.",
   `  To issue other codes:  ${commandLine("admin", "help")}`,
+  SAME_SETTINGS,
   "",
 ];
 
 const EMPTY_HELP = [
-  `  There is no conference yet. To import one:  ${commandLine("import", "FILE")}   (docs/conference-file.md)`,
+  `  There is no conference yet. To import one:  ${commandLine("import", "FILE")}   (${packageFile("docs/conference-file.md")})`,
+  SAME_SETTINGS,
 ];
 
 const CONFERENCE_HELP = [
   "  Participants sign in with the access codes that were issued when their conference was imported.",
   `  To issue other codes:  ${commandLine("admin", "help")}`,
+  SAME_SETTINGS,
 ];
 
 const demoHints = (address: string): string[] => [
@@ -83,10 +89,10 @@ const demoHints = (address: string): string[] => [
   "    demo-secretariat            secretariat of the conference; demo-credentials-officer checks credentials",
   "    demo-delegate-jo-12         answers a consultation for Jordan; demo-secretariat-12 closes it and reads the answers",
   "    demo-admin                  administers the server and imports conferences",
-  "  All codes, also those of a small third conference (demo-rehearsal-…): data/demo/README.md",
+  `  All codes, also those of a small third conference (demo-rehearsal-…): ${packageFile("data/demo/README.md")}`,
   "",
-  "  Run this in a second terminal to see a debate and several votes, with the live events:",
-  `    ${commandLine("walkthrough", address === "http://127.0.0.1:4000" ? "" : `--url ${address}/graphql`)}`,
+  "  Run this in a second terminal, in the same folder, to see a debate and several votes, with the live events:",
+  `    ${commandLine("walkthrough", address === "http://127.0.0.1:4000" ? "" : `--url ${quote(`${address}/graphql`)}`)}`,
   "",
   "  Stop with Ctrl-C.",
   "",

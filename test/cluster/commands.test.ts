@@ -166,7 +166,7 @@ describe("npm run import", () => {
     const outcomes = await Promise.all(wrong.map((args) => run("import", args, { DATABASE_URL: NOWHERE })));
     for (const outcome of outcomes) {
       expect(outcome).toMatchObject({ code: 2, out: "" });
-      expect(outcome.err).toMatch(/Usage: npm run import|Unknown option '--fast'/);
+      expect(outcome.err).toMatch(/Usage: node .*rotunda\.mjs'? import|Unknown option '--fast'/);
     }
     expect(await run("import", ["--help"])).toMatchObject({ code: 0, err: "" });
   });
@@ -218,7 +218,7 @@ describe("npm run import", () => {
   it("needs keys in production, and explains how to create them", async () => {
     const { code, err } = await run("import", [EXAMPLE], { NODE_ENV: "production", KEY_DIR: join(scratch, "none") });
     expect(code).toBe(1);
-    expect(err).toContain("npm run admin -- make-keys");
+    expect(err).toMatch(/`node .*rotunda\.mjs'? admin make-keys`/);
     expect(existsSync(join(scratch, "none"))).toBe(false);
   });
 });

@@ -80,7 +80,7 @@ describe("npm run walkthrough", () => {
     const { code, out, err } = await walkthrough(["--url", "http://127.0.0.1:1/graphql"]);
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(err).toBe(
-      "There is no server at http://127.0.0.1:1/graphql. Start it with npm start, or name its address: npm run walkthrough -- --url URL\n",
+      "There is no server at http://127.0.0.1:1/graphql. Start it with PORT=1 npm start, or name its address: npm run walkthrough -- --url URL\n",
     );
   });
 
@@ -99,7 +99,8 @@ describe("npm run walkthrough", () => {
     const { code, err } = await walkthrough(["--url", empty.url]);
     await empty.close();
     expect(code).toBe(1);
-    expect(err).toMatch(/^The server at \S+ has no demo data .*npm start\.\n$/);
+    expect(err).toMatch(/^The server at \S+ has no demo data .*\n$/);
+    expect(err).toContain(`: DATA_DIR=.data/demo PORT=${new URL(empty.url).port} npm start\n`);
   });
 });
 

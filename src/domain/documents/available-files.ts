@@ -5,7 +5,7 @@ import { FileFormat, FileKind } from "./file.enums.js";
 export const PDF_FONTS = findPdfFonts();
 
 export const PDF_MISSING =
-  "This server cannot write PDF files, because its optional PDF packages are missing (docs/files.md). Use DOCX or CSV, or print the page of the web app.";
+  "This server cannot write PDF files, because its optional PDF packages are missing. Use DOCX or CSV, or print the page of the web app.";
 
 /** Returns the formats in which this server offers a kind of file. */
 export function formatsOf(kind: FileKind): FileFormat[] {

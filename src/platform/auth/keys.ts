@@ -10,6 +10,7 @@ import { mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { commandLine } from "../package-root.js";
 import { isPrivateFile, publishDurably } from "../sealing/durable-files.js";
+import { quote } from "../shell.js";
 
 /** The secret keys of the server. They are stored in files, never in the database, and have no defaults. */
 export interface Keys {
@@ -55,7 +56,7 @@ export function loadKeys(directory: string, create: boolean): Keys {
 }
 
 export const notPrivate = (path: string): string =>
-  `${path} can be read by others, or changed by its group. Run: chmod g-wx,o= ${path}`;
+  `${path} can be read by others, or changed by its group. Run: chmod g-wx,o= ${quote(path)}`;
 
 function readSigningKey(path: string): KeyObject {
   const content = readFileSync(path);
