@@ -194,6 +194,16 @@ describe("a folder that the user cannot write", () => {
     expect(filesOf(project)).toEqual(files);
   });
 
+  asRoot("names no npm script if it is an installed package without PostgreSQL", () => {
+    const project = builtProject();
+    for (const path of ["package-lock.json", "src", "clients", "ormconfig.ts"])
+      rmSync(join(project, path), { recursive: true });
+    expect(prepare(project, NOBODY, {})).toEqual({
+      code: 1,
+      output: expect.stringMatching(/must install PostgreSQL .* once as the owner of .*, or set DATABASE_URL\.\n$/),
+    });
+  });
+
   asRoot.each<[string, (project: string) => void, RegExp]>([
     [
       "a changed source",
@@ -232,9 +242,63 @@ describe("a start in production", () => {
     const files = filesOf(project);
     expect(prepare(project, undefined, PRODUCTION)).toEqual({
       code: 1,
-      output: expect.stringMatching(/outdated or missing: the web app\. Run: npm run build\n$/),
+      output: expect.stringMatching(/outdated or missing: the web app\. In .*, run: npm run build\n$/),
     });
     expect(filesOf(project)).toEqual(files);
+  });
+});
+
+describe("the scripts that npm runs by itself", () => {
+  const { prepare: prepareScript, prepack } = JSON.parse(
+    readFileSync(join(packageRoot(), "package.json"), "utf8"),
+  ).scripts;
+
+  function withScripts(project: string): string {
+    const scripts = { prepare: prepareScript, prepack };
+    const manifest = { name: "small", version: "1.0.0", type: "module", files: ["dist"], scripts };
+    writeFileSync(join(project, "package.json"), JSON.stringify(manifest));
+    return project;
+  }
+
+  /** Call this before npm installs anything. It would follow the link to the repository's compiler, and delete it. */
+  function withoutPackages(project: string): string {
+    rmSync(join(project, "node_modules"), { recursive: true });
+    return project;
+  }
+
+  /** Returns everything that npm prints. The timeout only ends a deadlock, which Jest cannot interrupt here. */
+  function npm(project: string, args: string[], env: object = {}): string {
+    const { status, stdout, stderr } = spawnSync("npm", [...args, "--offline", "--no-audit"], {
+      cwd: project,
+      encoding: "utf8",
+      env: { PATH: process.env["PATH"], HOME: process.env["HOME"], ...env },
+      timeout: 120_000,
+    });
+    if (status !== 0) throw new Error(`npm ${args.join(" ")} failed:\n${stderr}`);
+    return stdout + stderr;
+  }
+
+  it.each([
+    ["ci", {}],
+    ["ci --omit=dev", {}],
+    ["install", { NODE_ENV: "production" }],
+  ])("build nothing for npm %s with %j", (command, env) => {
+    const project = withoutPackages(withScripts(newProject()));
+    npm(project, command.split(" "), env);
+    expect(existsSync(join(project, "dist"))).toBe(false);
+  });
+
+  it.each([{}, { NODE_ENV: "production" }])("build once and without PostgreSQL for npm pack with %j", (env) => {
+    const output = npm(withScripts(newProject()), ["pack", "--dry-run"], env);
+    expect(output.match(/^prepare: \w+/gm)).toEqual(["prepare: compiled", "prepare: building"]);
+    expect(output).toContain(COMPILED);
+    expect(output).not.toContain("PostgreSQL");
+  });
+
+  it("do not wait for each other if npm links a folder whose packages are missing", () => {
+    const project = withoutPackages(withScripts(builtProject()));
+    const output = npm(mkdtempSync(join(directory, "user-")), ["install", "--foreground-scripts", project]);
+    expect(output.match(/^prepare: \w+/gm)).toEqual(["prepare: installing"]);
   });
 });
 
