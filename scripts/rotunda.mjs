@@ -14,7 +14,7 @@ const isPackage = !existsSync(join(root, "package-lock.json"));
 
 if (isPackage && !existsSync(join(root, "dist/scripts/cli.js"))) {
   console.error(
-    `Rotunda was installed without being built, probably because npm was told to ignore scripts. Delete the folder ${root}, then install Rotunda again with the option --ignore-scripts=false.`,
+    `Rotunda was installed without being built, probably because npm ran with --ignore-scripts. Delete the folder ${root}, then install Rotunda again with the option --ignore-scripts=false.`,
   );
   process.exit(1);
 }

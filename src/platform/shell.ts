@@ -2,6 +2,8 @@
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, relative, sep } from "node:path";
 
+// eslint-disable-next-line no-restricted-properties -- the variables of the shell and of npm are not settings of the server
+const environment = process.env;
 const LOCAL_PROGRAMS = join("node_modules", ".bin");
 
 /**
@@ -16,7 +18,7 @@ export function programName(root: string): string {
     return first !== undefined && realpathSync(first) === script;
   };
   // npm adds folders to the PATH of the programs that it starts. The person's shell does not have them.
-  const searchPath = (process.env["PATH"] ?? "").split(delimiter).filter((one) => !one.endsWith(LOCAL_PROGRAMS));
+  const searchPath = (environment["PATH"] ?? "").split(delimiter).filter((one) => !one.endsWith(LOCAL_PROGRAMS));
   if (isFoundIn(searchPath)) return "rotunda";
   if (isFoundIn(withParents(shellFolder()).map((folder) => join(folder, LOCAL_PROGRAMS)))) return "npx rotunda";
   return `node ${quote(script)}`;
@@ -39,8 +41,8 @@ export function quote(text: string): string {
 
 /** `npm run` changes to the folder of package.json. INIT_CWD is the folder in which the person typed the command. */
 function shellFolder(): string {
-  const isChanged = process.env["npm_config_local_prefix"] === process.cwd();
-  return (isChanged && process.env["INIT_CWD"]) || process.cwd();
+  const isChanged = environment["npm_config_local_prefix"] === process.cwd();
+  return (isChanged && environment["INIT_CWD"]) || process.cwd();
 }
 
 function withParents(folder: string): string[] {
