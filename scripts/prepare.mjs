@@ -97,7 +97,8 @@ function install() {
   // Otherwise the `prepare` of this `npm ci` would inherit it, and wait forever for the lock of this process.
   delete process.env.npm_package_resolved;
   // The compiler is a devDependency, so these are needed even with NODE_ENV=production.
-  run(...npm, "ci", "--include=dev", "--no-audit", "--no-fund");
+  // `npm install --global` passes its option on to this script, and `npm ci` would refuse it.
+  run(...npm, "ci", "--include=dev", "--global=false", "--no-audit", "--no-fund");
   writeAtomically(INSTALLED, hashOfInstallation());
 }
 

@@ -295,9 +295,10 @@ describe("the scripts that npm runs by itself", () => {
     expect(output).not.toContain("PostgreSQL");
   });
 
-  it("do not wait for each other if npm links a folder whose packages are missing", () => {
+  it.each(["--global=false", "--global"])("install missing packages once if npm %s links the folder", (option) => {
     const project = withoutPackages(withScripts(builtProject()));
-    const output = npm(mkdtempSync(join(directory, "user-")), ["install", "--foreground-scripts", project]);
+    const user = mkdtempSync(join(directory, "user-"));
+    const output = npm(user, ["install", option, "--prefix", user, "--foreground-scripts", project]);
     expect(output.match(/^prepare: \w+/gm)).toEqual(["prepare: installing"]);
   });
 });
