@@ -49,6 +49,7 @@ const REASONS = {
   INTERVENTION_STATE: "The intervention is in a state that does not allow this.",
   RECOMMENDATION_STATE: "The recommendation is in a state that does not allow this.",
   REHEARSAL_STATE: "The simulated conference is in a state that does not allow this.",
+  REHEARSAL_UNAVAILABLE: "This server has no demo data, so it cannot run simulated conferences.",
   ROUND_TABLE_NOT_OPEN: "The round table must be open.",
   ROUND_TABLE_STATE: "The round table is in a state that does not allow this.",
 

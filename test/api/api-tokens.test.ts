@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { followRoundTable, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
-import { minimalOperation, rootFieldsWithoutDemo, SOME_UUID } from "../support/published-schema.js";
+import { minimalOperation, rootFields, SOME_UUID } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 
 const server = useServer();
@@ -111,7 +111,7 @@ describe("an API token", () => {
   it("can send only the documented mutations, even with all scopes", async () => {
     const { program } = await create({ scopes: ["COMMENTS", "TRANSLATIONS", "PROGRAMME", "DELEGATES"] });
     const allowed: string[] = [];
-    for (const field of rootFieldsWithoutDemo().filter(({ kind }) => kind === "mutation")) {
+    for (const field of rootFields().filter(({ kind }) => kind === "mutation")) {
       const { query, variables } = minimalOperation(field);
       if ((await program.send(query, variables)).errors?.[0]?.extensions?.["code"] !== "FORBIDDEN")
         allowed.push(field.name);

@@ -5,7 +5,7 @@ import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { participationOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
-import { minimalOperation, rootFieldsWithoutDemo } from "../support/published-schema.js";
+import { minimalOperation, rootFields } from "../support/published-schema.js";
 import { propose } from "../support/plenary.js";
 import { followRoundTable, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 
@@ -22,7 +22,7 @@ const votedIn = (tally: Watch): number[] =>
 
 /** Builds one operation with all mutations whose input has one of these ids. */
 function mutationsAbout(ids: Record<string, string>): { names: string[]; query: string; variables: object } {
-  const inputs = rootFieldsWithoutDemo()
+  const inputs = rootFields()
     .filter((root) => root.kind === "mutation")
     .map((root) => ({ ...root, input: minimalOperation(root, ids).variables["input"] ?? {} }))
     .filter(({ input }) => Object.keys(input as object).some((name) => name in ids));

@@ -100,7 +100,7 @@ describe("a server without demo data", () => {
 
   it("refuses simulated conferences, also to an administrator", async () => {
     const administrator = await server.administrator();
-    const refusal = { code: "REHEARSAL_UNAVAILABLE", reason: "DEMO_ONLY" };
+    const refusal = { code: "REHEARSAL_UNAVAILABLE" };
     expect(await administrator.mutate("startRehearsal", SMALL)).toMatchObject(refusal);
     expect(await administrator.mutate("stopRehearsal", { rehearsalId: "1" })).toMatchObject(refusal);
     expect(await administrator.send("{ rehearsal { id } }")).toEqual({ status: 200, data: { rehearsal: null } });

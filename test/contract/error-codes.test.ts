@@ -9,6 +9,7 @@ import * as identity from "../../src/domain/identity/identity.errors.js";
 import * as intake from "../../src/domain/conference-import/conference-import.errors.js";
 import * as programme from "../../src/domain/programme/programme.errors.js";
 import * as recommendation from "../../src/domain/recommendation/recommendation.errors.js";
+import * as rehearsal from "../../src/domain/rehearsal/rehearsal.errors.js";
 import * as roundTable from "../../src/domain/round-table/round-table.errors.js";
 import * as speaking from "../../src/domain/speakers-list/speakers-list.errors.js";
 import { packageRoot } from "../../src/platform/package-root.js";
@@ -51,7 +52,9 @@ describe("docs/errors.md", () => {
   it("lists exactly the domain errors of the schema with their fields, in alphabetical order", () => {
     const documented = table("Domain errors").map(([, type, , , fields]) => `${type}: ${fields}`);
     const known = domainErrorTypes.map((type) => {
-      const fields = Object.keys(type.getFields()).filter((field) => !common.includes(field));
+      const fields = Object.values(type.getFields()).flatMap(({ name, deprecationReason }) =>
+        common.includes(name) || deprecationReason ? [] : [name],
+      );
       return `${type.name}: ${fields.sort().join(", ")}`;
     });
     expect(documented).toEqual(known.sort());
@@ -66,6 +69,7 @@ describe("docs/errors.md", () => {
       ...intake,
       ...programme,
       ...recommendation,
+      ...rehearsal,
       ...roundTable,
       ...speaking,
       ...general,

@@ -6,7 +6,7 @@ import { bearer, overHttp, post, RawSocket } from "../support/raw-requests.js";
 import { faultsLogged } from "../support/faults.js";
 import { type HostileOperation, hostileOperations, operationFor } from "../support/hostile-input.js";
 import { problemsIn } from "../support/response-check.js";
-import { rootFieldsWithoutDemo, SOME_UUID } from "../support/published-schema.js";
+import { rootFields, SOME_UUID } from "../support/published-schema.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { proposeText } from "../support/texts.js";
 
@@ -15,7 +15,7 @@ const CANARY = "CANARYAFRICA";
 const SERVER_MUTATION_ERRORS: Readonly<Record<string, string>> = {
   importConference: "NOT_ENTITLED",
 };
-const roots = rootFieldsWithoutDemo().filter((root) => root.field.args.length > 0);
+const roots = rootFields().filter((root) => root.field.args.length > 0);
 
 /** A round table with a comment, an amendment and an open ballot. */
 interface Scene {

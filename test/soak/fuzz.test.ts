@@ -15,7 +15,7 @@ import { bearer, post, RawSocket } from "../support/raw-requests.js";
 import { faultsLogged } from "../support/faults.js";
 import { hostileValues } from "../support/hostile-input.js";
 import { problemsIn } from "../support/response-check.js";
-import { publishedSchema, type RootField, rootFieldsWithoutDemo, someValue } from "../support/published-schema.js";
+import { publishedSchema, type RootField, rootFields, someValue } from "../support/published-schema.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
 
@@ -27,7 +27,7 @@ const TIMEOUT = 60_000 + DOCUMENTS * 100;
 
 // Closing and cancelling end the round table that everything else needs. Signing out ends the sign-in of a person.
 const ENDING = /^(sign|revoke|reissue|close|cancel|withdraw|defer|suspend|end|lock)/;
-const roots = rootFieldsWithoutDemo().filter((root) => !ENDING.test(root.name));
+const roots = rootFields().filter((root) => !ENDING.test(root.name));
 /** The text of a comment in the Americas. No person in this test is admitted there. */
 const CANARY = "CANARYAMERICAS";
 

@@ -8,9 +8,9 @@ import { documentsForEverything } from "../support/documents-for-everything.js";
 import {
   minimalOperation,
   publishedSchema,
-  reachableFieldsWithoutDemo,
+  reachableFields,
   type RootField,
-  rootFieldsWithoutDemo,
+  rootFields,
   selectedFields,
   SOME_UUID,
 } from "../support/published-schema.js";
@@ -71,8 +71,7 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   roundTable: "roundTableId",
 };
 
-const rootsOf = (wanted: RootField["kind"]): RootField[] =>
-  rootFieldsWithoutDemo().filter(({ kind }) => kind === wanted);
+const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(({ kind }) => kind === wanted);
 const takesId = ({ field }: RootField): boolean => field.args.some((one) => String(one.type) === "ID!");
 /** nodes.test.ts shows that these return only what the other queries return. */
 const NODE_QUERIES = ["node", "nodes"];
@@ -285,7 +284,7 @@ describe("a round table that does not admit the viewer", () => {
     const fieldsOfEvents = events.flatMap((type) =>
       Object.keys(type.getFields()).map((field) => `${type.name}.${field}`),
     );
-    expect([...reachableFieldsWithoutDemo(), ...fieldsOfEvents].filter((field) => !selected.has(field))).toEqual([]);
+    expect([...reachableFields(), ...fieldsOfEvents].filter((field) => !selected.has(field))).toEqual([]);
 
     // A new kind of id must be added to one of these lists, which state who may use it.
     expect(queries.filter(takesId).map(({ name }) => name)).toEqual(Object.keys(QUERY_IDS));

@@ -4,6 +4,7 @@ import {
   getNamedType,
   getNullableType,
   type GraphQLField,
+  type GraphQLInputField,
   type GraphQLInputType,
   type GraphQLObjectType,
   type GraphQLSchema,
@@ -50,11 +51,6 @@ export function rootFields(schema: GraphQLSchema = publishedSchema): RootField[]
   );
 }
 
-/** Returns every root field of a server without demo data, which has no simulated conferences. */
-export function rootFieldsWithoutDemo(): RootField[] {
-  return rootFields().filter(({ name }) => !/rehearsal/i.test(name));
-}
-
 export const SOME_UUID = "0190a000-0000-7000-8000-00000000abcd";
 
 /**
@@ -71,7 +67,7 @@ export function someValue(
   if (isListType(nullableType)) return [];
   if (isInputObjectType(nullableType)) {
     const fields = Object.values(nullableType.getFields()).filter(
-      (field) => isNonNullType(field.type) || field.name in valuesByName,
+      (field) => isRequired(field) || field.name in valuesByName,
     );
     return Object.fromEntries(fields.map((field) => [field.name, someValue(field.type, valuesByName, field.name)]));
   }
@@ -88,6 +84,11 @@ export function someValue(
     default:
       return "something";
   }
+}
+
+/** A required field that also has a former name is nullable in the schema. */
+function isRequired({ type, description }: GraphQLInputField): boolean {
+  return isNonNullType(type) || /Required, unless the deprecated/.test(description ?? "");
 }
 
 /** Returns a minimal valid operation on a root field, with variables for its required arguments. */
@@ -150,13 +151,12 @@ export function everySelection(type: GraphQLObjectType, depth: number, visited: 
   return [own, ...further];
 }
 
-/** Returns every field of every object type that a query can reach on a server without demo data, as "Type.field". */
-export function reachableFieldsWithoutDemo(): string[] {
+/** Returns every field of every object type that a query can reach, as "Type.field". */
+export function reachableFields(): string[] {
   const types = new Set<GraphQLObjectType>([publishedSchema.getQueryType()!]);
   const fields: string[] = [];
   for (const type of types) {
     for (const field of Object.values(type.getFields())) {
-      if (`${type.name}.${field.name}` === "Query.rehearsal") continue;
       fields.push(`${type.name}.${field.name}`);
       const next = getNamedType(field.type);
       if (isObjectType(next)) types.add(next);

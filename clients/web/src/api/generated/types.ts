@@ -996,6 +996,8 @@ export type ErrorReason =
   | "REFRESH_TOKEN_REJECTED"
   /** The simulated conference is in a state that does not allow this. */
   | "REHEARSAL_STATE"
+  /** This server has no demo data, so it cannot run simulated conferences. */
+  | "REHEARSAL_UNAVAILABLE"
   /** The delegation has no right of reply now. */
   | "REPLY_NOT_POSSIBLE"
   /** Round tables of the conference are still open. */
