@@ -8,7 +8,7 @@ import { resolve } from "node:path";
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
 import { ApiTokenScope } from "../src/domain/identity/api-token.enums.js";
 import { isUuid } from "../src/platform/kernel/ids.js";
-import { commandLine, packageVersion } from "../src/platform/package-root.js";
+import { commandLine, packageFile, packageVersion } from "../src/platform/package-root.js";
 
 const DEFAULT_URL = "http://127.0.0.1:4000/graphql";
 const CONFERENCE_NAME = /^[A-Z][A-Z0-9]{1,11}\/\d{1,6}$/;
@@ -22,7 +22,7 @@ export const program = new Command("rotunda")
   .addHelpText(
     "after",
     `
-All settings are environment variables, such as PORT=4001. .env.example lists them.
+All settings are environment variables, such as PORT=4001. ${packageFile(".env.example")} lists them.
 Exit codes: 0 success, 1 a failure or a problem was found, 2 wrong arguments.`,
   );
 
@@ -66,7 +66,7 @@ program
   .description(
     "Loads a conference file and prints the access code of the secretariat, which issues all others. The code is valid until 14 days after the conference, but at least for 14 days.",
   )
-  .argument("<file>", "a conference file (docs/conference-file.md)", path)
+  .argument("<file>", `a conference file (${packageFile("docs/conference-file.md")})`, path)
   .option("--dry-run", "try the import and change nothing")
   .action(lazy(() => import("./import.js"), "importFile"));
 

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { z } from "zod";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
+import { packageFile } from "./platform/package-root.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
 
@@ -137,7 +138,7 @@ export function readConfig(environment: NodeJS.ProcessEnv): Config {
   if (problems.length === 0) return config;
   const lines = problems.map(({ variable, message }) => `  ${variable}: ${message}`);
   throw new ConfigError(
-    `The configuration is not valid:\n${lines.join("\n")}\nAll variables are explained in .env.example.`,
+    `The configuration is not valid:\n${lines.join("\n")}\nAll variables are explained in ${packageFile(".env.example")}.`,
   );
 }
 
