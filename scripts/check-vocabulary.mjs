@@ -25,6 +25,7 @@ const SKIPPED = [
 ];
 
 const PUBLIC = [
+  /\bdeeds: (Int! @deprecated|"mutationCount")/, // a former name in the schema
   /getBy(Text|Role|Label)\(/, // tests that quote the texts of the web app
   /(\.|readonly |\{ )deed\b/, // a property of the script of the simulated conference, which has a fingerprint
   /\bdeed\b.*(client_mutation|input_hash|: string)|row\.deed/, // a column of `client_mutation`

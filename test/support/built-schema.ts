@@ -11,4 +11,6 @@ export const { builtSchema } = requireOnce("./build-schema.mjs") as { readonly b
 
 // These read what the decorators have stored, which only the copy of the code knows that built the schema.
 export const { planRead } = requireOnce("../../dist/src/platform/graphql/read-plan.js") as typeof readPlan;
-export const { sharingOf } = requireOnce("../../dist/src/platform/graphql/sharing.js") as typeof sharing;
+export const { isShareableField, sharingOf } = requireOnce(
+  "../../dist/src/platform/graphql/sharing.js",
+) as typeof sharing;
