@@ -1,4 +1,5 @@
-import { findBreakingChanges, type GraphQLSchema } from "graphql";
+import { findBreakingChanges, type GraphQLArgument, type GraphQLInputField, type GraphQLSchema } from "graphql";
+import { isInputObjectType, isNonNullType, isObjectType } from "graphql";
 
 /** What programs and people can use besides the schema. releases/README.md describes the entries. */
 export interface PublicInterface {
@@ -27,12 +28,38 @@ export function breakingChanges(released: Version, current: Version): string[] {
   );
   return [
     ...findBreakingChanges(released.schema, current.schema).map(({ description }) => description),
+    ...changedDefaults(released.schema, current.schema),
     ...removed("programs", "program"),
     ...removed("commands", "command"),
     ...newlyRequired.map((use) => `\`${use}\` has become required.`),
     ...removed("variables", "variable"),
     ...removed("routes", "route"),
   ];
+}
+
+/** graphql-js does not report these. A nullable value may lose its default, because its resolver can then apply it. */
+function changedDefaults(released: GraphQLSchema, current: GraphQLSchema): string[] {
+  const values = inputValuesOf(current);
+  return [...inputValuesOf(released)].flatMap(([name, { defaultValue }]) => {
+    const now = values.get(name);
+    if (defaultValue === undefined || !now) return [];
+    if (now.defaultValue === undefined) return isNonNullType(now.type) ? [`${name} has become required.`] : [];
+    const [before, after] = [defaultValue, now.defaultValue].map((value) => JSON.stringify(value));
+    return before === after ? [] : [`${name} changed its default from ${before} to ${after}.`];
+  });
+}
+
+/** Returns all arguments and input fields by names such as `Ballot.files(locale:)` and `CastVoteInput.choice`. */
+function inputValuesOf(schema: GraphQLSchema): Map<string, GraphQLArgument | GraphQLInputField> {
+  const values = new Map<string, GraphQLArgument | GraphQLInputField>();
+  for (const type of Object.values(schema.getTypeMap())) {
+    if (isInputObjectType(type))
+      for (const field of Object.values(type.getFields())) values.set(`${type.name}.${field.name}`, field);
+    if (isObjectType(type))
+      for (const { name, args } of Object.values(type.getFields()))
+        for (const argument of args) values.set(`${type.name}.${name}(${argument.name}:)`, argument);
+  }
+  return values;
 }
 
 /** Clients never see what a route calls its parameters. */

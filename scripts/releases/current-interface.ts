@@ -2,7 +2,7 @@ import "reflect-metadata";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command, Option } from "commander";
-import type { GraphQLSchema } from "graphql";
+import { buildSchema, printSchema } from "graphql";
 import { z } from "zod";
 import { OPTIONS as REHEARSE_OPTIONS } from "../../clients/rehearsal/options.js";
 import { Environment } from "../../src/config.js";
@@ -15,7 +15,7 @@ import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { buildRotundaSchema } from "../../src/server/schema.js";
 import { createServices } from "../../src/server/services.js";
 import { program } from "../program.js";
-import type { PublicInterface } from "./breaking-changes.js";
+import type { PublicInterface, Version } from "./breaking-changes.js";
 
 /** Files that the documentation tells people to run with `node`. */
 const ENTRY_FILES = ["dist/src/main.js", "scripts/rotunda.mjs"];
@@ -23,7 +23,7 @@ const ENTRY_FILES = ["dist/src/main.js", "scripts/rotunda.mjs"];
 const NOT_PROMISED = /^(pre(pare|pack|test|rehearse|bench|measure-)|bench|measure-)/;
 
 /** Reads what programs and people can use from the code itself, so that no rename can go unnoticed. */
-export function currentInterface(): { readonly schema: GraphQLSchema; readonly names: PublicInterface } {
+export function currentInterface(): Version {
   // Without a database. With an identity provider, the routes of single sign-on exist too.
   const services = createServices({ identityProvider: { settings: {} } } as Infrastructure, () => undefined, null);
   const schema = buildRotundaSchema(services.resolvers);
@@ -37,7 +37,8 @@ export function currentInterface(): { readonly schema: GraphQLSchema; readonly n
     variables: [...variables(), ...options.flatMap(({ envVar }) => envVar ?? [])],
     routes: [...FIXED_PATHS, DEMO_PATH, ...routes.map(({ method, template }) => `${method} ${template}`), ...pages()],
   };
-  return { schema, names };
+  // As text, like the schemas of the releases: in the code, enums have other values than their names.
+  return { schema: buildSchema(printSchema(schema)), names };
 }
 
 function programs(): string[] {

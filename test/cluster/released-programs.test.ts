@@ -47,7 +47,7 @@ describe("the check of releases in `npm run check`", () => {
   afterAll(() => rmSync(copy, { recursive: true }));
 
   it("fails with the name of a field, a flag, a variable, a route and a script that were renamed in the code", () => {
-    for (const path of ["dist", "releases", "package.json", "clients/web/src/signed-in.tsx"])
+    for (const path of ["dist", "releases", "package.json", "scripts/rotunda.mjs", "clients/web/src/signed-in.tsx"])
       cpSync(join(packageRoot(), path), join(copy, path), { recursive: true });
     symlinkSync(join(packageRoot(), "node_modules"), join(copy, "node_modules"));
     const check = () =>

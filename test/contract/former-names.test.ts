@@ -31,7 +31,7 @@ describe("former fields", () => {
   });
 });
 
-it("a former input field replaces the default of the current one, but not a value that was sent", async () => {
+it("a former input field replaces the default of the current one, but no other value", async () => {
   const resolve = withRenamedInput((_, { input }) => input.count, {
     former: "size",
     current: "count",

@@ -92,6 +92,21 @@ describe("breakingChanges", () => {
     expect(changesOf({ commands, required: ["admin show <argument 1>"], routes: ["GET /files/{fileId}"] })).toEqual([]);
   });
 
+  it.each([
+    ["size: Int", "on: Boolean! = false", []],
+    ["size: Int!", "on: Boolean! = false", ["Query.list(size:) has become required."]],
+    ["size: Int! = 20", "on: Boolean!", ["Filter.on has become required."]],
+    ["size: Int! = 20", "on: Boolean! = true", ["Filter.on changed its default from false to true."]],
+  ])("compares the defaults of %s and %s", (argument, field, changes) => {
+    const version = (size: string, on: string) => ({
+      schema: buildSchema(`type Query { list(${size}, filter: Filter): Int } input Filter { ${on} }`),
+      names: released,
+    });
+    expect(breakingChanges(version("size: Int! = 20", "on: Boolean! = false"), version(argument, field))).toEqual(
+      changes,
+    );
+  });
+
   it.each<[Partial<PublicInterface>, string]>([
     [{ programs: [] }, "The program `npm run admin` was removed."],
     [{ commands: ["admin list", "admin list --days"] }, "The command `admin list --days <value>` was removed."],
