@@ -11,9 +11,12 @@ import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open
 import { proposeText } from "../support/texts.js";
 
 const CANARY = "CANARYAFRICA";
-/** Mutations that concern the whole server return the same error for every input. */
-const SERVER_MUTATION_ERRORS: Readonly<Record<string, string>> = {
+/** Operations that concern the whole server return the same error for every input. */
+const SERVER_ERRORS: Readonly<Record<string, string>> = {
   importConference: "NOT_ENTITLED",
+  previewConferenceImport: "NOT_ENTITLED",
+  startRehearsal: "REHEARSAL_UNAVAILABLE",
+  stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 
@@ -148,7 +151,7 @@ describe("invalid input", () => {
       const payload = operationFor(root, { ...secret, id: scene.ids[root.name] ?? "x" });
       const reply = await (root.kind === "subscription" ? socket.execute(root.name, payload) : execute(payload));
       expect(problemsIn(reply.status ?? null, reply.text, { secrets: [CANARY, "Head of ZM"] })).toEqual([]);
-      const code = SERVER_MUTATION_ERRORS[root.name];
+      const code = SERVER_ERRORS[root.name];
       if (code) {
         expect([root.name, reply.data?.[root.name].code]).toEqual([root.name, code]);
         continue;
