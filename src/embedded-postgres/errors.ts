@@ -10,9 +10,9 @@ export class DataDirectoryInUse extends Error {
     super(
       pid === undefined
         ? `The database directory ${dataDir} is used by a server in another container or process namespace. ` +
-            "Stop that server, or use another directory for this one."
+            "Stop that server, or set another DATA_DIR for this one."
         : `The database directory ${dataDir} is used by process ${pid}, which is still running. ` +
-            `Stop it first (kill -INT ${pid}), or use another directory for this server.`,
+            `Stop it first (kill -INT ${pid}), or set another DATA_DIR for this server.`,
     );
   }
 }
