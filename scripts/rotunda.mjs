@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * Starts the program `rotunda`, whose commands are in cli.ts. Outside of production it first installs and builds what is
+ * Starts the program `rotunda`, whose commands are in program.ts. Outside of production it first installs and builds what is
  * missing, so it uses only Node's built-in modules.
  */
 import { spawnSync } from "node:child_process";
