@@ -66,8 +66,9 @@ class FormerSchema {
   addInterface(name: string, entry: FormerType): void {
     const type = assertObjectType(typeNamed(this.schema, entry.current));
     const interfaces = [...type.getInterfaces()];
-    const inherited = interfaces.flatMap((one) => Object.keys(one.getFields()));
-    const fields = this.outputFields(type, { ...entry, kept: [...inherited, ...(entry.kept ?? [])] });
+    // Newer versions of GraphQL reject a field that is deprecated here but not in the interface that it comes from.
+    const inherited = interfaces.flatMap((one) => Object.entries(one.toConfig().fields));
+    const fields = { ...Object.fromEntries(inherited), ...this.outputFields(type, entry) };
     const description = `Deprecated: the former name of \`${type.name}\`, which is the \`__typename\` of these objects.`;
     (type.getInterfaces() as GraphQLInterfaceType[]).push(
       new GraphQLInterfaceType({ name, description, interfaces, fields }),

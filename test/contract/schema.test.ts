@@ -48,6 +48,17 @@ describe("the schema", () => {
     expect(validateSchema(builtSchema)).toEqual([]);
   });
 
+  it("deprecates a field only if its interfaces do, as newer versions of GraphQL and the playground require", () => {
+    const wrong = types.flatMap((type) => {
+      if (!isObjectType(type) && !isInterfaceType(type)) return [];
+      const inherited = type.getInterfaces().flatMap((one) => Object.values(one.getFields()));
+      return inherited
+        .filter(({ name, deprecationReason }) => !deprecationReason && type.getFields()[name]!.deprecationReason)
+        .map(({ name }) => `${type.name}.${name}`);
+    });
+    expect(wrong).toEqual([]);
+  });
+
   it("describes every type, field, argument, input field and enum value", () => {
     expect(types.flatMap(withoutDescription)).toEqual([]);
   });
