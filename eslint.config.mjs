@@ -152,7 +152,7 @@ export default tseslint.config(
   },
   { files: ["clients/web/src/api/generated/**"], rules: { "max-lines": "off" } },
   {
-    files: ["src/main.ts", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
+    files: ["src/main.ts", "src/cli/**", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
     rules: { "no-restricted-properties": "off" },
   },
   // A migration is its SQL, in one piece.

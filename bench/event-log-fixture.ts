@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import pg from "pg";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../ormconfig.js";
+import { dataSourceOptions } from "../src/server/data-source.js";
 import { Journal, type NewEvent } from "../src/event-log/journal.js";
 import { Transactions } from "../src/event-log/transactions.js";
 import { InProcessTransport } from "../src/event-log/transport.js";

@@ -50,7 +50,8 @@ try {
   writeFileSync(join(target, "public-access-codes.json"), `${JSON.stringify(accessCodes, null, 2)}\n`);
   writeFileSync(join(target, "contents.json"), `${JSON.stringify(contents)}\n`);
   writeFileSync(join(target, "trail.jsonl"), rotunda("audit", "export", "RIVERS/1"));
-  if (existsSync(join(release, "scripts/backup.ts"))) rotunda("backup", join(target, "backup.dump"));
+  const hasBackup = ["src/cli", "scripts"].some((folder) => existsSync(join(release, folder, "backup.ts")));
+  if (hasBackup) rotunda("backup", join(target, "backup.dump"));
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
   rmSync(keyDir, { recursive: true });

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../ormconfig.js";
+import { dataSourceOptions } from "../src/server/data-source.js";
 import { startEmbeddedServer } from "../src/embedded-postgres/embedded-server.js";
 import { migrate } from "../src/platform/database/migrate.js";
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * Starts the program `rotunda`, whose commands are in program.ts. Outside of production it first installs and builds what is
+ * Starts the program `rotunda`, whose commands are in src/cli/. Outside of production it first installs and builds what is
  * missing, so it uses only Node's built-in modules.
  */
 import { spawnSync } from "node:child_process";
@@ -12,7 +12,7 @@ const words = process.argv.slice(2);
 const isHelp = words.some((word) => ["help", "--help", "-h"].includes(word));
 const isPackage = !existsSync(join(root, "package-lock.json"));
 
-if (isPackage && !existsSync(join(root, "dist/scripts/cli.js"))) {
+if (isPackage && !existsSync(join(root, "dist/src/cli/run.js"))) {
   console.error(
     `Rotunda was installed without being built, probably because npm ran with --ignore-scripts. Delete the folder ${root}, then install Rotunda again with the option --ignore-scripts=false.`,
   );
@@ -25,4 +25,4 @@ if (!isPackage || process.env.NODE_ENV !== "production") {
   if (status !== 0) process.exit(status ?? 1);
 }
 process.setSourceMapsEnabled(true);
-await import("../dist/scripts/cli.js"); // in this process, so that signals reach the command
+await import("../dist/src/cli/run.js"); // in this process, so that signals reach the command

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { GraphQLError } from "graphql";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../../ormconfig.js";
+import { dataSourceOptions } from "../../src/server/data-source.js";
 import { parseCursor, validateCursor } from "../../src/event-log/cursor.js";
 import { Hub } from "../../src/event-log/hub.js";
 import { Journal } from "../../src/event-log/journal.js";

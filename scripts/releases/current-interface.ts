@@ -14,7 +14,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { buildRotundaSchema } from "../../src/server/schema.js";
 import { createServices } from "../../src/server/services.js";
-import { program } from "../program.js";
+import { program } from "../../src/cli/program.js";
 import type { PublicInterface, Version } from "./breaking-changes.js";
 
 /** Files that the documentation tells people to run with `node`. */

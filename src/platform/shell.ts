@@ -40,7 +40,7 @@ export function quote(text: string): string {
 }
 
 /** `npm run` changes to the folder of package.json. INIT_CWD is the folder in which the person typed the command. */
-function shellFolder(): string {
+export function shellFolder(): string {
   const isChanged = environment["npm_config_local_prefix"] === process.cwd();
   return (isChanged && environment["INIT_CWD"]) || process.cwd();
 }

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../../ormconfig.js";
+import { dataSourceOptions } from "./data-source.js";
 import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
 import { SignInService } from "../domain/identity/sign-in.service.js";

@@ -100,7 +100,7 @@ describe("credentials officers", () => {
     const environment = { NODE_ENV: "test", DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir };
     const { stdout } = await promisify(execFile)(
       process.execPath,
-      [fileURLToPath(new URL("../../dist/scripts/cli.js", import.meta.url)), "admin", "list", "--conference", "9"],
+      [fileURLToPath(new URL("../../dist/src/cli/run.js", import.meta.url)), "admin", "list", "--conference", "9"],
       { env: { PATH: process.env["PATH"], ...environment } },
     );
     expect(stdout).toMatch(new RegExp(`^${await participationOf(officer)} +Officer +Credentials officer$`, "m"));

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findPrograms } from "../../scripts/postgresql-programs.js";
+import { findPrograms } from "../../src/cli/postgresql-programs.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { type CommandResult, runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
@@ -106,7 +106,7 @@ function hasPrograms(): boolean {
     const target = { databaseUrl: older.url, keyDir: keys };
     expect(await runCommand(target, "restore", [file])).toMatchObject({ code: 0, err: "" });
     await expectCleanResults(target);
-    const rotunda = `${process.execPath} ${join(packageRoot(), "dist/scripts/cli.js")}`;
+    const rotunda = `${process.execPath} ${join(packageRoot(), "dist/src/cli/run.js")}`;
     const DATA_DIR = join(folder, "data");
     const env = { PATH: process.env["PATH"], KEY_DIR: keys, DATA_DIR };
     execSync(`DATABASE_URL=${older.url} ${rotunda} backup - | ${rotunda} restore -`, { env, stdio: "pipe" });

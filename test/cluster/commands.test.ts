@@ -47,7 +47,7 @@ async function run(script: string, args: string[], environment: NodeJS.ProcessEn
     KEY_DIR: KEYS,
     ...environment,
   };
-  const child = spawn(process.execPath, [join(packageRoot(), "dist/scripts/cli.js"), script, ...args], {
+  const child = spawn(process.execPath, [join(packageRoot(), "dist/src/cli/run.js"), script, ...args], {
     env,
     cwd: scratch,
   });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { decodeJwt } from "jose";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../../ormconfig.js";
+import { dataSourceOptions } from "../../src/server/data-source.js";
 import { MIGRATIONS } from "../../migrations/index.js";
 import { migrate } from "../../src/platform/database/migrate.js";
 import { startApp } from "../support/app.js";

@@ -17,8 +17,8 @@ describe.each(RELEASES)("the walkthrough of release %s", (version) => {
     const commit = readReleaseFile(version, "commit").trim();
     if (!hasCommit(commit)) return;
     const release = await buildRelease(commit);
-    const cli = join(release, "dist/scripts/cli.js");
-    const program = existsSync(cli) ? [cli, "walkthrough"] : [join(release, "dist/scripts/walkthrough.js")];
+    const cli = ["dist/src/cli/run.js", "dist/scripts/cli.js"].map((path) => join(release, path)).find(existsSync);
+    const program = cli ? [cli, "walkthrough"] : [join(release, "dist/scripts/walkthrough.js")];
     const args = [...program, "--url", server.url, "--pace", "0"];
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { env: {} });
     expect(stderr).toBe("");
@@ -57,7 +57,7 @@ describe("the check of releases in `npm run check`", () => {
     expect(check()).toMatchObject({ status: 0, stderr: "" });
 
     rename("dist/src/domain/conference/conference.entity.js", '"city"', '"town"');
-    rename("dist/scripts/program.js", "--dry-run", "--try");
+    rename("dist/src/cli/program.js", "--dry-run", "--try");
     rename("dist/src/config.js", "MAX_SOCKETS", "SOCKET_LIMIT");
     rename("dist/src/domain/programme/calendar.route.js", "/calendar", "/agenda");
     rename("package.json", '"board"', '"rooms"');

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import pg from "pg";
 import type { QueryRunner } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
-import { dataSourceOptions } from "../../ormconfig.js";
+import { dataSourceOptions } from "../../src/server/data-source.js";
 import { buildRelease } from "../../releases/build.mjs";
 import { migrate } from "../../src/platform/database/migrate.js";
 import { packageRoot } from "../../src/platform/package-root.js";

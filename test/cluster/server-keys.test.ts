@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import pg from "pg";
 import { DataSource } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
-import { dataSourceOptions } from "../../ormconfig.js";
+import { dataSourceOptions } from "../../src/server/data-source.js";
 import { KeyBinding, WrongKeys } from "../../src/platform/auth/key-binding.js";
 import { loadKeys, makeKeys } from "../../src/platform/auth/keys.js";
 import { Database } from "../../src/platform/database/database.js";

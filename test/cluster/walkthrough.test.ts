@@ -17,7 +17,7 @@ interface Outcome {
 
 /** Runs the compiled command without pauses between mutations. */
 async function walkthrough(args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Outcome> {
-  const script = join(packageRoot(), "dist/scripts/cli.js");
+  const script = join(packageRoot(), "dist/src/cli/run.js");
   const child = spawn(process.execPath, [script, "walkthrough", "--pace", "0", ...args], {
     env: { PATH: process.env["PATH"], ...environment },
   });

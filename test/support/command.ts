@@ -19,7 +19,7 @@ export async function runCommand(
   args: readonly string[],
   environment: Record<string, string> = {},
 ): Promise<CommandResult> {
-  const script = fileURLToPath(new URL("../../dist/scripts/cli.js", import.meta.url));
+  const script = fileURLToPath(new URL("../../dist/src/cli/run.js", import.meta.url));
   const env = {
     PATH: process.env["PATH"],
     NODE_ENV: "test",

@@ -44,7 +44,7 @@ describe("the recount of a consensus", () => {
   });
 
   it("accepts and notes an objection that was written after a scheduled close, within the time limit of a statement", async () => {
-    const limits = readFileSync(new URL("../../ormconfig.ts", import.meta.url), "utf8");
+    const limits = readFileSync(new URL("../../src/server/data-source.ts", import.meta.url), "utf8");
     const limit = (name: string): number => Number(new RegExp(`${name}=(\\d+)`).exec(limits)![1]);
     expect(WRITTEN_LATE / 1000).toBe(limit("statement_timeout") + limit("lock_timeout"));
     const late = (micros: number) => [

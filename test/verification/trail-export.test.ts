@@ -207,7 +207,7 @@ describe("docs/audit.md", () => {
     const commands = [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split("\n"));
     expect(commands.length).toBeGreaterThanOrEqual(4);
     const env = { PATH: process.env["PATH"], DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir };
-    const program = `${process.execPath} ${fileURLToPath(new URL("../../dist/scripts/cli.js", import.meta.url))} audit`;
+    const program = `${process.execPath} ${fileURLToPath(new URL("../../dist/src/cli/run.js", import.meta.url))} audit`;
     const shell = (command: string): string => {
       const asRun = command.replace(/^npm run (--silent )?audit --/, program).replaceAll("HNCB/15", name);
       return execSync(asRun, { cwd: folder, env, encoding: "utf8", stdio: "pipe" }); // throws if the exit code is not 0

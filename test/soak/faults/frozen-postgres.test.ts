@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import pg from "pg";
 import { DataSource } from "typeorm";
-import { dataSourceOptions } from "../../../ormconfig.js";
+import { dataSourceOptions } from "../../../src/server/data-source.js";
 import { Database } from "../../../src/platform/database/database.js";
 import { isTemporary } from "../../../src/platform/database/errors.js";
 import { eventually } from "../../support/eventually.js";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@jest/globals";
 import pg from "pg";
-import { dataSourceOptions } from "../../../ormconfig.js";
+import { dataSourceOptions } from "../../../src/server/data-source.js";
 import { migrate } from "../../../src/platform/database/migrate.js";
 import { packageRoot } from "../../../src/platform/package-root.js";
 import { Client } from "../../support/client.js";

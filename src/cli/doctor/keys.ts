@@ -1,12 +1,12 @@
 import { accessSync, constants, existsSync, statfsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Client } from "pg";
-import type { Config } from "../../src/config.js";
-import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../src/platform/auth/key-binding.js";
-import { KEY_FILES, loadKeys, notPrivate } from "../../src/platform/auth/keys.js";
-import { commandLine } from "../../src/platform/package-root.js";
-import { isPrivateFile } from "../../src/platform/sealing/durable-files.js";
-import { directoryIdOf, readMaster } from "../../src/platform/sealing/key-store.js";
+import type { Config } from "../../config.js";
+import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
+import { KEY_FILES, loadKeys, notPrivate } from "../../platform/auth/keys.js";
+import { commandLine } from "../../platform/package-root.js";
+import { isPrivateFile } from "../../platform/sealing/durable-files.js";
+import { directoryIdOf, readMaster } from "../../platform/sealing/key-store.js";
 import { error, type Findings, ok } from "./finding.js";
 
 const NO_SECRET_BALLOTS = "Secret ballots are not possible.";

@@ -1,7 +1,7 @@
 /** `rotunda token`: creates, lists and revokes API tokens. */
-import { readConfig } from "../src/config.js";
-import { ApiTokenScope } from "../src/domain/identity/api-token.enums.js";
-import { normalizeText, textProblem } from "../src/platform/kernel/text.js";
+import { readConfig } from "../config.js";
+import { ApiTokenScope } from "../domain/identity/api-token.enums.js";
+import { normalizeText, textProblem } from "../platform/kernel/text.js";
 import { CommandRefused, conferenceNamed, tableOf, UsageError, withInfrastructure } from "./command.js";
 
 const DAY = 86_400_000;

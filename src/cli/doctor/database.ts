@@ -1,11 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import type { Client } from "pg";
-import { type Config, isLoopback, requireDatabaseServer } from "../../src/config.js";
-import { EmbeddedUnavailable } from "../../src/embedded-postgres/errors.js";
-import { WrongKeys } from "../../src/platform/auth/key-binding.js";
-import { secrecyProblems } from "../../src/platform/database/settings-check.js";
-import { secretariatNotices } from "../../src/server/secretariat-notices.js";
+import { type Config, isLoopback, requireDatabaseServer } from "../../config.js";
+import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
+import { WrongKeys } from "../../platform/auth/key-binding.js";
+import { secrecyProblems } from "../../platform/database/settings-check.js";
+import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";
 import { findPrograms, serverVersion } from "../postgresql-programs.js";

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { diffChars } from "diff";
-import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../src/config.js";
-import { PDF_FONTS, PDF_MISSING } from "../../src/domain/documents/available-files.js";
-import { isClone, packageFile, packageRoot, packageVersion } from "../../src/platform/package-root.js";
-import { isPrivateFile } from "../../src/platform/sealing/durable-files.js";
-import { quote } from "../../src/platform/shell.js";
+import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../config.js";
+import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.js";
+import { isClone, packageFile, packageRoot, packageVersion } from "../../platform/package-root.js";
+import { isPrivateFile } from "../../platform/sealing/durable-files.js";
+import { quote } from "../../platform/shell.js";
 import { error, type Findings, ok, warning } from "./finding.js";
 
 export function* checkInstallation({ web, maxSockets }: Config): Findings {

@@ -1,8 +1,8 @@
 /** `rotunda recount`: counts all ballots again from their rows. */
 import type { EntityManager } from "typeorm";
-import { readConfig } from "../src/config.js";
-import type { Infrastructure } from "../src/server/infrastructure.js";
-import { type BallotRecount, type Recount, recountConference } from "../src/verification/recount/recount.js";
+import { readConfig } from "../config.js";
+import type { Infrastructure } from "../server/infrastructure.js";
+import { type BallotRecount, type Recount, recountConference } from "../verification/recount/recount.js";
 import { CommandRefused, say, tableOf, withInfrastructure } from "./command.js";
 
 interface Edition {

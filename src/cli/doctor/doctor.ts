@@ -1,5 +1,5 @@
 /** `rotunda doctor`: runs every check, also after one has failed, and changes nothing. */
-import { checkConfig } from "../../src/config.js";
+import { checkConfig } from "../../config.js";
 import { messageOf, say } from "../command.js";
 import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";

@@ -2,12 +2,12 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from "node:crypto";
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readConfig } from "../src/config.js";
-import * as audit from "../src/verification/trail/audit.js";
-import { type KeptHead, readKeptHead, readKey } from "../src/verification/trail/heads.js";
-import { type VerificationResult, verifyExport } from "../src/verification/trail/file.js";
-import type { Query } from "../src/verification/trail/rows.js";
-import { linesOf } from "../src/verification/trail/lines.js";
+import { readConfig } from "../config.js";
+import * as audit from "../verification/trail/audit.js";
+import { type KeptHead, readKeptHead, readKey } from "../verification/trail/heads.js";
+import { type VerificationResult, verifyExport } from "../verification/trail/file.js";
+import type { Query } from "../verification/trail/rows.js";
+import { linesOf } from "../verification/trail/lines.js";
 import { CommandRefused, say, UsageError, withConnection, withDatabaseUrl } from "./command.js";
 
 interface Edition {

@@ -1,16 +1,16 @@
 /** `rotunda import`: loads a conference file (docs/conference-file.md) and prints the access code of the secretariat. */
 import { readFile, stat } from "node:fs/promises";
-import { readConfig } from "../src/config.js";
+import { readConfig } from "../config.js";
 import {
   type ConferenceFile,
   type Problem,
   readConferenceFile,
-} from "../src/domain/conference-import/conference-file.rules.js";
-import { accessCodeExpiry } from "../src/domain/conference-import/import-warnings.rules.js";
-import type { ConferenceLoader, LoadedConference } from "../src/domain/conference-import/conference-loader.service.js";
-import { pointerTo } from "../src/domain/conference-import/problem.rules.js";
-import { DataRejected } from "../src/platform/database/batch-insert.js";
-import type { Infrastructure } from "../src/server/infrastructure.js";
+} from "../domain/conference-import/conference-file.rules.js";
+import { accessCodeExpiry } from "../domain/conference-import/import-warnings.rules.js";
+import type { ConferenceLoader, LoadedConference } from "../domain/conference-import/conference-loader.service.js";
+import { pointerTo } from "../domain/conference-import/problem.rules.js";
+import { DataRejected } from "../platform/database/batch-insert.js";
+import type { Infrastructure } from "../server/infrastructure.js";
 import { CommandRefused, withInfrastructure } from "./command.js";
 
 /** The reader accepts up to 16 million UTF-16 code units, which are at most three bytes each. */
@@ -43,7 +43,7 @@ async function withLoader<T>(
   path: string,
   work: (loader: ConferenceLoader) => Promise<T>,
 ): Promise<T> {
-  const { ConferenceLoader } = await import("../src/domain/conference-import/conference-loader.service.js");
+  const { ConferenceLoader } = await import("../domain/conference-import/conference-loader.service.js");
   try {
     return await work(new ConferenceLoader(transactions, codes));
   } catch (error) {

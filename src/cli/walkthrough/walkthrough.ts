@@ -5,8 +5,8 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Feed, Person, requireServer, requireSuccess, WalkthroughError } from "./walkthrough-people.js";
-import { amendAndForward, type Delegate } from "./walkthrough-amendment-and-consensus.js";
+import { type Feed, Person, requireServer, requireSuccess, WalkthroughError } from "./people.js";
+import { amendAndForward, type Delegate } from "./amendment-and-consensus.js";
 import {
   type AgendaItem,
   type Ballot,
@@ -15,7 +15,7 @@ import {
   EventPrinter,
   type RoundTable,
   say,
-} from "./walkthrough-output.js";
+} from "./output.js";
 
 // schema/operations/ has no document for this query.
 const AGENDA =

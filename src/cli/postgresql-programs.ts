@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { Client } from "pg";
-import { packageRoot } from "../src/platform/package-root.js";
+import { packageRoot } from "../platform/package-root.js";
 import { CommandRefused } from "./command.js";
 
 /** Returns the major version of the database server, such as 15. */

@@ -3,13 +3,13 @@ import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, renameSync,
 import { statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { Sequencer } from "../src/audit-trail/sequencer.js";
-import { type Config, readConfig } from "../src/config.js";
-import { trailTerms } from "../src/domain/audit-trail/trail-terms.js";
-import { WrongKeys } from "../src/platform/auth/key-binding.js";
-import { KEY_FILES, loadKeys } from "../src/platform/auth/keys.js";
-import { commandLine, packageVersion } from "../src/platform/package-root.js";
-import { publishDurably, syncDirectory } from "../src/platform/sealing/durable-files.js";
+import { Sequencer } from "../audit-trail/sequencer.js";
+import { type Config, readConfig } from "../config.js";
+import { trailTerms } from "../domain/audit-trail/trail-terms.js";
+import { WrongKeys } from "../platform/auth/key-binding.js";
+import { KEY_FILES, loadKeys } from "../platform/auth/keys.js";
+import { commandLine, packageVersion } from "../platform/package-root.js";
+import { publishDurably, syncDirectory } from "../platform/sealing/durable-files.js";
 import {
   CommandRefused,
   describeDatabase,

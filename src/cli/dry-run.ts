@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Config } from "../src/config.js";
-import type { Infrastructure } from "../src/server/infrastructure.js";
+import type { Config } from "../config.js";
+import type { Infrastructure } from "../server/infrastructure.js";
 import { CommandRefused, hasEmbeddedDatabase, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
 import { migrationState } from "./migration-state.js";
 

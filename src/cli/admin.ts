@@ -2,17 +2,17 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { EntityManager } from "typeorm";
-import { readConfig } from "../src/config.js";
-import type { IssuedCode } from "../src/domain/identity/access-code.service.js";
-import * as events from "../src/domain/conference/conference.events.js";
-import type { Transaction } from "../src/event-log/transactions.js";
-import type { Infrastructure } from "../src/server/infrastructure.js";
-import { commandLine, packageVersion } from "../src/platform/package-root.js";
-import { participantListsOf } from "../src/domain/conference-import/participant-list.js";
-import { KEY_FILES, loadKeys, makeKeys } from "../src/platform/auth/keys.js";
-import { makeMaster } from "../src/platform/sealing/key-store.js";
-import { uuidv7 } from "../src/platform/kernel/ids.js";
-import { normalizeText, textProblem } from "../src/platform/kernel/text.js";
+import { readConfig } from "../config.js";
+import type { IssuedCode } from "../domain/identity/access-code.service.js";
+import * as events from "../domain/conference/conference.events.js";
+import type { Transaction } from "../event-log/transactions.js";
+import type { Infrastructure } from "../server/infrastructure.js";
+import { commandLine, packageVersion } from "../platform/package-root.js";
+import { participantListsOf } from "../domain/conference-import/participant-list.js";
+import { KEY_FILES, loadKeys, makeKeys } from "../platform/auth/keys.js";
+import { makeMaster } from "../platform/sealing/key-store.js";
+import { uuidv7 } from "../platform/kernel/ids.js";
+import { normalizeText, textProblem } from "../platform/kernel/text.js";
 import { CommandRefused, conferenceNamed, say, tableOf, UsageError, withInfrastructure } from "./command.js";
 
 const DAY = 86_400_000;
@@ -131,8 +131,8 @@ export async function keepEvents({ conference: number, days }: { conference: num
 
 /** Writes the last entry of an audit trail. Later events are not recorded, and the verification reports them. */
 export async function closeTrail({ conference: name }: { conference: string }): Promise<void> {
-  const { Sequencer } = await import("../src/audit-trail/sequencer.js");
-  const { trailTerms } = await import("../src/domain/audit-trail/trail-terms.js");
+  const { Sequencer } = await import("../audit-trail/sequencer.js");
+  const { trailTerms } = await import("../domain/audit-trail/trail-terms.js");
   const closed = await withInfrastructure(readConfig(process.env), async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
     return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null);

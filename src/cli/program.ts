@@ -6,9 +6,10 @@ import "reflect-metadata";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
-import { ApiTokenScope } from "../src/domain/identity/api-token.enums.js";
-import { isUuid } from "../src/platform/kernel/ids.js";
-import { commandLine, packageFile, packageVersion } from "../src/platform/package-root.js";
+import { ApiTokenScope } from "../domain/identity/api-token.enums.js";
+import { isUuid } from "../platform/kernel/ids.js";
+import { commandLine, packageFile, packageVersion } from "../platform/package-root.js";
+import { shellFolder } from "../platform/shell.js";
 
 const DEFAULT_URL = "http://127.0.0.1:4000/graphql";
 const CONFERENCE_NAME = /^[A-Z][A-Z0-9]{1,11}\/\d{1,6}$/;
@@ -31,7 +32,7 @@ program
   .command("start")
   .summary("starts the server; this is the default")
   .description("Starts the server. Without DATABASE_URL it starts the demo, with an embedded database in DATA_DIR.")
-  .action(async () => void (await import("../src/main.js")));
+  .action(async () => void (await import("../main.js")));
 
 program
   .command("doctor")
@@ -187,7 +188,7 @@ program
       .default(DEFAULT_URL),
   )
   .option("--pace <milliseconds>", "the pause between two votes, so that you can follow", wholeNumber(60_000, 0), 120)
-  .action(lazy(() => import("./walkthrough.js"), "walkthrough"));
+  .action(lazy(() => import("./walkthrough/walkthrough.js"), "walkthrough"));
 
 program.commandsGroup("Get help:").helpCommand("help [command]", "explains a command and its options");
 
@@ -236,8 +237,7 @@ function wholeNumber(maximum: number, minimum = 1): (text: string) => number {
   };
 }
 
-/** `npm run` changes to the folder of package.json. INIT_CWD is the folder in which the person typed the command. */
+/** Resolves a path from the folder in which the person typed the command. */
 function path(text: string): string {
-  const isChanged = process.env["npm_config_local_prefix"] === process.cwd();
-  return text === "-" ? text : resolve((isChanged && process.env["INIT_CWD"]) || ".", text);
+  return text === "-" ? text : resolve(shellFolder(), text);
 }

@@ -1,8 +1,8 @@
 import { createServer } from "node:http";
 import { Redis } from "ioredis";
-import type { Config } from "../../src/config.js";
-import { discoverProvider } from "../../src/platform/auth/identity-provider.js";
-import { listen, PortBusy } from "../../src/server/startup-errors.js";
+import type { Config } from "../../config.js";
+import { discoverProvider } from "../../platform/auth/identity-provider.js";
+import { listen, PortBusy } from "../../server/startup-errors.js";
 import { type AsyncFindings, error, ok, warning } from "./finding.js";
 
 const TIMEOUT_MS = 5_000;

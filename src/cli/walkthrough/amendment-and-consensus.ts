@@ -2,8 +2,8 @@
  * The second part of the walkthrough: an amendment, an objection to consensus, a vote, and forwarding to the plenary.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Feed, type Person, requireSuccess, WalkthroughError } from "./walkthrough-people.js";
-import { type Ballot, type Country, say } from "./walkthrough-output.js";
+import { type Feed, type Person, requireSuccess, WalkthroughError } from "./people.js";
+import { type Ballot, type Country, say } from "./output.js";
 
 export interface Delegate {
   readonly country: Country;

@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CommanderError } from "commander";
 import type { Client } from "pg";
-import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../src/config.js";
-import { startEmbeddedServer } from "../src/embedded-postgres/embedded-server.js";
-import { runningServerUrl } from "../src/embedded-postgres/running-server.js";
-import { sqlState } from "../src/platform/database/errors.js";
-import type { Infrastructure } from "../src/server/infrastructure.js";
-import type { Reader } from "../src/platform/database/database.js";
+import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
+import { startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
+import { runningServerUrl } from "../embedded-postgres/running-server.js";
+import { sqlState } from "../platform/database/errors.js";
+import type { Infrastructure } from "../server/infrastructure.js";
+import type { Reader } from "../platform/database/database.js";
 
 /** The command failed for a reason that the user can correct. Only its message is printed. Exit code 1. */
 export class CommandRefused extends Error {}
@@ -51,7 +51,7 @@ export async function withInfrastructure<T>(
     if (error !== undefined) process.stderr.write(`${message}: ${messageOf(error)}\n`);
   };
   // Imported here, because loading TypeORM takes half a second. Wrong arguments are reported faster this way.
-  const { openInfrastructure } = await import("../src/server/infrastructure.js");
+  const { openInfrastructure } = await import("../server/infrastructure.js");
   const infrastructure = await openInfrastructure(config, { join: true, allowOtherKeys, log });
   try {
     return await work(infrastructure);
@@ -98,7 +98,7 @@ export async function withDatabaseUrl<T>(
 
 /** Runs `work` with one connection to a database. */
 export async function withConnection<T>(url: string, work: (client: Client) => Promise<T>): Promise<T> {
-  const { SteadyClient } = await import("../src/platform/database/steady-client.js");
+  const { SteadyClient } = await import("../platform/database/steady-client.js");
   const client = new SteadyClient({
     connectionString: url,
     application_name: "rotunda command",

@@ -5,8 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type DocumentNode, type GraphQLFormattedError, parse, print, separateOperations } from "graphql";
 import { type Client as Socket, createClient } from "graphql-ws";
 import { WebSocket } from "ws";
-import { commandLine, packageRoot } from "../src/platform/package-root.js";
-import type { DomainError, Event, RoundTable } from "./walkthrough-output.js";
+import { commandLine, packageRoot } from "../../platform/package-root.js";
+import type { DomainError, Event, RoundTable } from "./output.js";
 
 /** The operations in schema/operations/ by name, each with its fragments. */
 const OPERATIONS = readOperations(join(packageRoot(), "schema", "operations"));
