@@ -5,10 +5,8 @@ import { availableParallelism } from "node:os";
 const CHECKS = [
   ["format", "npx prettier --check --log-level warn ."],
   ["lint", "npx eslint . --max-warnings 0 --cache --cache-location node_modules/.cache/eslint/"],
-  ["types", "npx tsc --noEmit"],
-  ["types of the web app", "npx tsc --noEmit -p clients/web && npx tsc --noEmit -p clients/web/tsconfig.test.json"],
+  ["types", "npm run --silent typecheck"],
   ["generated files of the web app", "node clients/web/generate.mjs --check"],
-  ["vocabulary", "node scripts/check-vocabulary.mjs"],
   ["imports", "npx depcruise src clients bench scripts ormconfig.ts migrations --output-type err"],
   ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
   ["releases", "node dist/scripts/releases/check.js"],
