@@ -60,7 +60,7 @@ const node = {
 };
 
 export default tseslint.config(
-  { ignores: ["dist/", "node_modules/", ".data/", "coverage/"] },
+  { ignores: ["dist/", "node_modules/", ".data/", "coverage/", "clients/web/src/api/generated/"] },
   { files: ["**/*.{js,mjs,cjs,ts,tsx}"], ...js.configs.recommended },
   {
     files: ["schema/schema.graphql"],
@@ -150,7 +150,6 @@ export default tseslint.config(
       "max-lines-per-function": ["error", { max: 90, skipBlankLines: true, skipComments: true }],
     },
   },
-  { files: ["clients/web/src/api/generated/**"], rules: { "max-lines": "off" } },
   {
     files: ["src/main.ts", "src/cli/**", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
     rules: { "no-restricted-properties": "off" },

@@ -6,7 +6,6 @@ const CHECKS = [
   ["format", "npx prettier --check --log-level warn ."],
   ["lint", "npx eslint . --max-warnings 0 --cache --cache-location node_modules/.cache/eslint/"],
   ["types", "npm run --silent typecheck"],
-  ["generated files of the web app", "node clients/web/generate.mjs --check"],
   ["imports", "npx depcruise src clients bench scripts ormconfig.ts migrations --output-type err"],
   ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
   ["releases", "node dist/scripts/releases/check.js"],
@@ -21,7 +20,7 @@ const run = (command) =>
     child.on("close", (code) => resolve({ code, output }));
   });
 
-const prepared = await run("node scripts/prepare.mjs");
+const prepared = await run("node scripts/prepare.mjs --no-pages");
 if (prepared.code !== 0) {
   console.error(prepared.output);
   process.exit(1);

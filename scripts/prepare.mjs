@@ -1,16 +1,18 @@
 /**
- * Runs before the commands of `rotunda`, the tests and the benchmarks. Installs packages and PostgreSQL, compiles TypeScript, and builds
- * the playground and the web app, but only what is outdated. If nothing is, it takes about 100 ms, prints nothing and writes
- * nothing, so it also works in a folder that the user cannot write. Outputs contain a hash of their sources. File times
- * do not matter, because copies of the folder change them. It must work in a fresh clone without node_modules, so it uses
- * only Node's built-in modules. Two runs at the same time are possible.
+ * Runs before the commands of `rotunda`, the tests and the benchmarks. Installs packages and PostgreSQL, compiles TypeScript,
+ * generates the types of the web app, and builds the playground and the web app, but only what is outdated. `--no-pages`
+ * leaves out these two builds.
+ *
+ * If nothing is outdated, it prints nothing and writes nothing, so it also works in a folder that the user cannot write.
+ * Outputs contain a hash of their sources. File times do not matter, because copies of the folder change them. It must work
+ * in a fresh clone without node_modules, so it uses only Node's built-in modules. Two runs at the same time are possible.
  *
  * It also runs before npm makes a package: as `prepack` for `npm pack`, and as `prepare` for an installation from a git URL.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { accessSync, constants, existsSync, linkSync, mkdirSync, mkdtempSync, readdirSync } from "node:fs";
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -30,12 +32,21 @@ function hashOf(...contents) {
 }
 
 const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal"];
-const BUILDS = [
+const TYPES = {
+  title: "the types of the web app",
+  program: "clients/web/generate.mjs",
+  sources: ["clients/web/generate.mjs", "schema/schema.graphql", "schema/operations/web"],
+  output: "clients/web/src/api/generated",
+  stamp: "dist/.web-types",
+};
+const PAGES = [
   { title: "the playground", folder: "clients/playground", sources: ["clients/playground", "schema/operations"] },
-  { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk"] },
+  { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", ...TYPES.sources] },
 ];
+const withPages = process.argv[2] !== "--no-pages";
+const BUILDS = withPages ? PAGES : [];
 /** The command of `rotunda` that runs next, if any. Commands run what is built, so they need no devDependencies. */
-const [, , command] = process.argv;
+const command = withPages ? process.argv[2] : undefined;
 /** The npm script that has started this program, unless `rotunda` has. */
 const script = command === undefined ? process.env.npm_lifecycle_event : undefined;
 /** A package does not contain PostgreSQL. Its first start installs it. */
@@ -72,6 +83,7 @@ function findOutdated() {
   const isCompiled = outdatedSources().length === 0 && orphans().length === 0;
   const parts = [...(isCompiled ? [] : ["the server"]), ...BUILDS.filter(isOutdated).map(({ title }) => title)];
   const needsTools = parts.length > 0 || command === undefined;
+  if (needsTools && areTypesOutdated()) parts.push(TYPES.title);
   if (lacksPostgres()) parts.unshift("PostgreSQL");
   return isInstalled(needsTools) ? parts : ["the packages", ...parts];
 }
@@ -82,6 +94,7 @@ async function prepare() {
   if (lacksPostgres()) providePostgres(root, { say, run });
   removeOrphans();
   await compile();
+  if (findOutdated().includes(TYPES.title)) generateTypes();
   for (const build of BUILDS.filter(isOutdated)) {
     say(`building ${build.title}`);
     const hash = hashOfBuild(build); // read first, so that a later change makes the output outdated
@@ -211,6 +224,22 @@ function removeOrphans() {
   if (count > 0) say(`removed ${count} compiled file${count === 1 ? "" : "s"} whose source no longer exists`);
 }
 
+/** The stamp also covers the output, which lies among the sources, where git and editors can change it. */
+function areTypesOutdated() {
+  return existsSync(at(TYPES.program)) && textOf(at(TYPES.stamp)) !== hashOfBuild(TYPES) + hashOfTypes();
+}
+
+function generateTypes() {
+  say(`generating ${TYPES.title}`);
+  const hash = hashOfBuild(TYPES);
+  run(process.execPath, at(TYPES.program));
+  writeAtomically(at(TYPES.stamp), hash + hashOfTypes());
+}
+
+function hashOfTypes() {
+  return hashOfFiles(filesIn(TYPES.output));
+}
+
 /** FOLDER/build.mjs creates dist/FOLDER. It replaces the whole folder, and so deletes the old stamp. */
 function isOutdated(build) {
   return existsSync(at(build.folder, "build.mjs")) && textOf(stampOf(build)) !== hashOfBuild(build);
@@ -220,9 +249,13 @@ function stampOf({ folder }) {
   return at("dist", folder, ".sources");
 }
 
+/** Leaves out the generated types, so that a built folder is complete without them. */
 function hashOfBuild({ sources }) {
-  const files = sources.flatMap((folder) => filesIn(folder)).sort();
-  return hashOf(tools, ...files.flatMap((path) => [path, readFileSync(at(path))]));
+  return hashOfFiles(sources.flatMap((path) => filesIn(path)).filter((path) => !path.startsWith(TYPES.output)));
+}
+
+function hashOfFiles(files) {
+  return hashOf(tools, ...files.toSorted().flatMap((path) => [path, readFileSync(at(path))]));
 }
 
 /** Runs the work alone. A second run waits until the first has ended. */
@@ -272,9 +305,10 @@ function identityOf(pid) {
   return `${pid} ${started} ${root}`;
 }
 
-/** Returns all files below a folder, relative to the root. Skips node_modules, which bench/ has too. */
+/** Returns all files below a folder, relative to the root; for a file, itself. Skips node_modules, which bench/ has too. */
 function filesIn(folder) {
   if (!existsSync(at(folder))) return [];
+  if (statSync(at(folder)).isFile()) return [folder];
   return readdirSync(at(folder), { withFileTypes: true }).flatMap((entry) => {
     if (entry.isDirectory()) return entry.name === "node_modules" ? [] : filesIn(join(folder, entry.name));
     return entry.isFile() ? [join(folder, entry.name)] : [];

@@ -1,9 +1,9 @@
 /**
  * Writes clients/web/src/api/generated/ from schema/schema.graphql and schema/operations/web/. `types.ts` contains the
  * types of all operations. Each file of operations gets a module of its own, so that a page loads only the operations
- * it uses. `--check` writes nothing and exits with code 1 if the generated files are out of date.
+ * it uses. scripts/prepare.mjs runs this program when its inputs have changed.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { codegen } from "@graphql-codegen/core";
@@ -23,7 +23,6 @@ import {
   visit,
   visitWithTypeInfo,
 } from "graphql";
-import { format } from "prettier";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const SCHEMA = join(here, "../../schema/schema.graphql");
@@ -120,20 +119,7 @@ for (const file of documents) {
   const text = documentsOf(file);
   if (text) outputs.set(file.location.replace(".graphql", ".ts"), text);
 }
-const checking = process.argv.includes("--check");
-const stale = [];
-if (!checking) {
-  rmSync(OUTPUT, { recursive: true, force: true });
-  mkdirSync(OUTPUT, { recursive: true });
-}
-for (const [name, draft] of outputs) {
-  const text = await format(draft, { parser: "typescript", printWidth: 120 });
-  const path = join(OUTPUT, name);
-  if (!checking) writeFileSync(path, text);
-  else if (!existsSync(path) || readFileSync(path, "utf8") !== text) stale.push(name);
-}
-if (checking) stale.push(...readdirSync(OUTPUT).filter((name) => !outputs.has(name)));
-if (stale.length > 0) {
-  console.error(`clients/web/src/api/generated is out of date (${stale.join(", ")}). Run "npm run web:types".`);
-  process.exit(1);
-}
+// Files are replaced one by one, because the development server may be reading the folder.
+mkdirSync(OUTPUT, { recursive: true });
+for (const [name, text] of outputs) writeFileSync(join(OUTPUT, name), text);
+for (const name of readdirSync(OUTPUT)) if (!outputs.has(name)) rmSync(join(OUTPUT, name), { recursive: true });

@@ -138,6 +138,54 @@ describe("a changed source", () => {
   });
 });
 
+describe("the types of the web app", () => {
+  const TYPES = "clients/web/src/api/generated/types.ts";
+  const SCHEMA = "schema/schema.graphql";
+  const OPERATION = "schema/operations/web/page.graphql";
+
+  /** Returns a project whose generator copies the schema and an operation. */
+  function projectWithTypes(): string {
+    const project = newProject();
+    mkdirSync(join(project, dirname(OPERATION)), { recursive: true });
+    for (const path of [SCHEMA, OPERATION]) writeFileSync(join(project, path), "bonjour\n");
+    writeFileSync(
+      join(project, "clients/web/generate.mjs"),
+      `import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+       mkdirSync("${dirname(TYPES)}", { recursive: true });
+       writeFileSync("${TYPES}", readFileSync("${SCHEMA}", "utf8") + readFileSync("${OPERATION}", "utf8"));`,
+    );
+    return project;
+  }
+  const prepareWithoutPages = (project: string): string =>
+    spawnSync(process.execPath, [join(project, "scripts/prepare.mjs"), "--no-pages"], {
+      encoding: "utf8",
+      env: { NODE_ENV: "production" }, // so that PostgreSQL is not installed
+    }).stderr;
+
+  it.each([
+    [SCHEMA, "goodbye\nbonjour\n"],
+    [OPERATION, "bonjour\ngoodbye\n"],
+    [TYPES, "bonjour\nbonjour\n"],
+  ])("are generated again after a change of %s, without a build of the web app", (path, expected) => {
+    const project = projectWithTypes();
+    expect(prepareWithoutPages(project)).toContain("generating the types");
+    expect(prepareWithoutPages(project)).toBe("");
+    writeFileSync(join(project, path), "goodbye\n");
+    prepareWithoutPages(project);
+    expect(readFileSync(join(project, TYPES), "utf8")).toBe(expected);
+    expect(existsSync(join(project, "dist/clients/web"))).toBe(false);
+  });
+
+  it("are generated before the web app is built, and not needed to start it", () => {
+    const project = projectWithTypes();
+    expect(prepare(project).output).toMatch(/generating the types[^]*building the web app/);
+    rmSync(join(project, TYPES));
+    expect(prepare(project)).toEqual({ code: 0, output: "" });
+    writeFileSync(join(project, SCHEMA), "goodbye\n");
+    expect(prepare(project).output).toMatch(/generating the types[^]*building the web app/);
+  });
+});
+
 describe("PostgreSQL for the embedded server", () => {
   /** Creates a folder for the PATH with Node, npm, and shell scripts with these names. */
   function searchPath(scripts: Record<string, string>): string {
