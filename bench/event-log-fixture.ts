@@ -67,7 +67,7 @@ async function fill(database: Database, { conferences, topics, history, eventsPe
       const topicId = number < history ? TOPIC_ID : topicIds[(number - history) % topics]!;
       return { topicId, kind: "VOTE_CAST", payload: { ...makeEvent(number) } };
     });
-    await transactions.run(null, async (tx) => tx.publish(events));
+    await transactions.run(null, async (tx) => tx.append(events));
   }
 }
 

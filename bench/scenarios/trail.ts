@@ -4,7 +4,7 @@ import { BallotOpeningService } from "../../src/domain/ballot/ballot-opening.ser
 import { VoteChoice } from "../../src/domain/ballot/ballot.enums.js";
 import { VotingService } from "../../src/domain/ballot/voting.service.js";
 import { BallotClosingService } from "../../src/domain/ballot/ballot-closing.service.js";
-import { trailTerms } from "../../src/domain/audit-trail/trail-terms.js";
+import { trailTerms } from "../../src/server/trail-terms.js";
 import type { Viewer } from "../../src/domain/identity/viewer.policy.js";
 import { SealingService } from "../../src/domain/ballot/secret/sealing.service.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";

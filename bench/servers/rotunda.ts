@@ -50,7 +50,7 @@ async function start({ databaseUrl }: Options): Promise<BenchServer> {
     port: (server.address() as AddressInfo).port,
     emit: async (events) => {
       const newEvents = events.map((event) => ({ topicId: TOPIC_ID, kind: event.kind, payload: { ...event } }));
-      await transactions.run(null, async (tx) => tx.publish(newEvents));
+      await transactions.run(null, async (tx) => tx.append(newEvents));
       return process.hrtime.bigint();
     },
     close: async () => {

@@ -6,7 +6,6 @@ import { buildSchema, printSchema } from "graphql";
 import { z } from "zod";
 import { OPTIONS as REHEARSE_OPTIONS } from "../../clients/rehearsal/options.js";
 import { Environment } from "../../src/config.js";
-import { FileService } from "../../src/domain/documents/file.service.js";
 import { FORMER_VARIABLES } from "../../src/former-names/table.js";
 import { DEMO_PATH } from "../../src/platform/http/playground.js";
 import { FIXED_PATHS } from "../../src/platform/http/request-handler.js";
@@ -27,7 +26,7 @@ export function currentInterface(): Version {
   // Without a database. With an identity provider, the routes of single sign-on exist too.
   const services = createServices({ identityProvider: { settings: {} } } as Infrastructure, () => undefined, null);
   const schema = buildRotundaSchema(services.resolvers);
-  const routes = [...services.routes, new FileService(schema, () => undefined as never).route];
+  const routes = services.routes({ schema, contextOf: () => undefined as never });
   const commands = commandsBelow(program);
   const options = commands.flatMap(({ command }) => command.options);
   const names: PublicInterface = {

@@ -1,7 +1,9 @@
 import type { EntityManager } from "typeorm";
 import { saltedHash } from "../event-log/audit-rows.js";
+import type { EventDeclaration } from "../event-log/declared-event.js";
 import type { Transport } from "../event-log/transport.js";
 import type { Database } from "../platform/database/database.js";
+import { isUuid } from "../platform/kernel/ids.js";
 import { repeat } from "../platform/kernel/repeat.js";
 import type { Json } from "../platform/kernel/json.js";
 import {
@@ -168,7 +170,7 @@ export class Sequencer {
     const progress = new Map<string, store.TopicProgress>();
     for (const event of events) {
       const omitted = progress.get(event.topic_id)?.omitted ?? event.omitted;
-      const isOmitted = this.terms.omittedKinds.has(event.kind);
+      const isOmitted = this.terms.events.get(event.kind)?.isOmitted;
       progress.set(event.topic_id, { seq: Number(event.seq), omitted: isOmitted ? omitted + 1 : 0 });
       if (isOmitted) continue;
       const before = last();
@@ -176,7 +178,7 @@ export class Sequencer {
     }
     await store.insertEntries(tx, newEntries);
     await store.saveProgress(tx, progress);
-    if (newEntries.some(({ content }) => this.terms.signedKinds.has(content.kind)))
+    if (newEntries.some(({ content }) => this.terms.events.get(content.kind)?.isSigned))
       await this.signIn(tx, scopeId, last());
     return { processed: events.length, added: newEntries.length, head: last() };
   }
@@ -195,7 +197,7 @@ export class Sequencer {
 
   /** Returns the first entry if the audit trail is empty, or an entry about another format or list of omitted event kinds. */
   private async ownEntries(tx: EntityManager, scopeId: string, head: Head | null): Promise<ChainedEntry[]> {
-    const omitted = [...this.terms.omittedKinds].sort();
+    const omitted = [...this.terms.events.values()].flatMap(({ kind, isOmitted }) => (isOmitted ? [kind] : [])).sort();
     if (head && this.scopesWithCurrentTerms.has(scopeId)) return [];
     if (head) {
       const text = await store.termsOf(tx, scopeId, [BEGUN, TERMS_CHANGED]);
@@ -221,12 +223,7 @@ export class Sequencer {
 
   private contentOf(scope: string, number: number, event: store.PendingEvent, omitted: number): EntryContent {
     const { kind, at, by, record } = event;
-    const body = Object.fromEntries(
-      Object.entries(event.body).map(([key, value]) => [
-        key,
-        this.terms.freeTextKeys.has(key) ? saltedHash(value) : value,
-      ]),
-    );
+    const body = withoutFreeText(event.body, this.terms.events.get(kind));
     const [topic, topicNumber] = [event.topic_id, Number(event.seq)];
     return { scope, number, topic, topicNumber, omitted, kind, at, by, body, record };
   }
@@ -243,6 +240,18 @@ export class Sequencer {
     const at = await store.databaseTime(tx);
     await store.writeHead(tx, scopeId, head, await this.terms.signer.sign(scopeId, head, at), at);
   }
+}
+
+/**
+ * Replaces the free texts of a payload by their salted hashes. During an upgrade, a newer server can write a kind that this
+ * one does not know. Each of its texts is hashed then, except for ids.
+ */
+function withoutFreeText(payload: store.PendingEvent["body"], declaration: EventDeclaration | undefined): Json {
+  const isFreeText = (key: string, value: Json): boolean =>
+    declaration ? (declaration.freeText ?? []).includes(key) : typeof value === "string" && !isUuid(value);
+  return Object.fromEntries(
+    Object.entries(payload).map(([key, value]) => [key, isFreeText(key, value) ? saltedHash(value) : value]),
+  );
 }
 
 /**

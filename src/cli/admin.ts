@@ -3,8 +3,14 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { EntityManager } from "typeorm";
 import { readConfig } from "../config.js";
+import {
+  AccessCodesRevokedEvent,
+  type AccountPayload,
+  EmergencyCodeIssuedEvent,
+  EventsKeptEvent,
+} from "../domain/conference/conference.events.js";
 import type { IssuedCode } from "../domain/identity/access-code.service.js";
-import * as events from "../domain/conference/conference.events.js";
+import type { EventClass } from "../event-log/declared-event.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import { commandLine, packageVersion } from "../platform/package-root.js";
@@ -84,7 +90,7 @@ export async function issueCode(options: OwnerOptions & { days: number }): Promi
       const found = await accountOf(tx, owner);
       if (found.isSuspended)
         throw new CommandRefused(`The account ${found.id} is suspended, so its access codes do not work.`);
-      record(tx, events.EMERGENCY_CODE_ISSUED, found);
+      record(tx, EmergencyCodeIssuedEvent, found);
       return { account: found, issued: await codes.issue(tx, found.id, expiresAt, null) };
     }),
   );
@@ -96,7 +102,7 @@ export async function revokeCodes(options: OwnerOptions): Promise<void> {
   const { account, count } = await withInfrastructure(readConfig(process.env), ({ transactions, codes }) =>
     transactions.run(null, async (tx) => {
       const found = await accountOf(tx, owner);
-      record(tx, events.ACCESS_CODES_REVOKED, found);
+      record(tx, AccessCodesRevokedEvent, found);
       return { account: found, count: await codes.revokeAll(tx, found.id) };
     }),
   );
@@ -121,7 +127,11 @@ export async function keepEvents({ conference: number, days }: { conference: num
     transactions.run(null, async (tx) => {
       const found: { id: string }[] = await tx.query("SELECT id FROM conference WHERE number = $1", [number]);
       for (const { id } of found) await journal.setRetention(tx, id, days);
-      tx.publish(found.map(({ id }) => ({ topicId: id, kind: events.EVENTS_KEPT, payload: { days } })));
+      tx.publish(
+        EventsKeptEvent,
+        found.map(({ id }) => id),
+        { days },
+      );
       return found.length;
     }),
   );
@@ -132,7 +142,7 @@ export async function keepEvents({ conference: number, days }: { conference: num
 /** Writes the last entry of an audit trail. Later events are not recorded, and the verification reports them. */
 export async function closeTrail({ conference: name }: { conference: string }): Promise<void> {
   const { Sequencer } = await import("../audit-trail/sequencer.js");
-  const { trailTerms } = await import("../domain/audit-trail/trail-terms.js");
+  const { trailTerms } = await import("../server/trail-terms.js");
   const closed = await withInfrastructure(readConfig(process.env), async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
     return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null);
@@ -144,8 +154,8 @@ export async function closeTrail({ conference: name }: { conference: string }): 
 }
 
 /** Adds an event about access codes to the audit trail of the conference that they open. Those of an administrator open none. */
-function record(tx: Transaction, kind: string, { id, conferenceId }: Account): void {
-  if (conferenceId) tx.publish([events.accessCodeEvent(conferenceId, kind, id)]);
+function record(tx: Transaction, kind: EventClass<AccountPayload>, { id, conferenceId }: Account): void {
+  if (conferenceId) tx.publish(kind, conferenceId, { accountId: id });
 }
 
 export async function raiseEpoch(): Promise<void> {

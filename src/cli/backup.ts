@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
-import { trailTerms } from "../domain/audit-trail/trail-terms.js";
+import { trailTerms } from "../server/trail-terms.js";
 import { WrongKeys } from "../platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys } from "../platform/auth/keys.js";
 import { commandLine, packageVersion } from "../platform/package-root.js";

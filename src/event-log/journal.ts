@@ -8,10 +8,14 @@ import { checkIdentity, raiseEpochs } from "./database-identity.js";
 import type { LiveEvent, TopicHead } from "./live-event.js";
 
 /** An event that a mutation publishes on a topic. */
-export interface NewEvent {
+export interface NewEvent extends EventOptions {
   readonly topicId: string;
   readonly kind: string;
-  readonly payload: { readonly [key: string]: Json };
+  readonly payload: LiveEvent["payload"];
+}
+
+/** `LiveEvent` describes the first three. */
+export interface EventOptions {
   readonly revokes?: readonly string[];
   readonly rechecks?: readonly string[];
   readonly ends?: boolean;

@@ -28,7 +28,7 @@ export interface LiveEvent {
    */
   readonly by: string | null;
   readonly kind: string;
-  readonly payload: { readonly [key: string]: Json };
+  readonly payload: { readonly [key: string]: Json | undefined };
   /** Accounts that lose access with this event. They receive neither this event nor any later one. */
   readonly revokes: readonly string[];
   /** Accounts whose permissions may have changed. They are checked again before the next event is sent. */

@@ -2,7 +2,8 @@ import { EntityManager } from "typeorm";
 import type { Database, Reader } from "../platform/database/database.js";
 import type { Json } from "../platform/kernel/json.js";
 import { type AuditedTable, type AuditRow, toAuditRow } from "./audit-rows.js";
-import { appendEvents, type NewEvent } from "./journal.js";
+import { type EventClass, kindOf, type Payload } from "./declared-event.js";
+import { appendEvents, type EventOptions, type NewEvent } from "./journal.js";
 import type { Transport } from "./transport.js";
 
 /** What a transaction has collected for its end. */
@@ -24,8 +25,22 @@ export class Transaction extends EntityManager {
     super(manager.dataSource, manager.queryRunner);
   }
 
-  /** Adds events. They are stored in this order at the end of the transaction and sent to subscribers after the commit. */
-  publish(events: readonly NewEvent[]): void {
+  /**
+   * Adds an event to one topic or to each of several. Events are stored in this order at the end of the transaction, and
+   * sent to subscribers after the commit. The payload must have the declared keys and no others.
+   */
+  publish<Own extends Payload, Given extends Own>(
+    Class: EventClass<Own>,
+    topicIds: string | readonly string[],
+    payload: Given & { readonly [Key in Exclude<keyof Given, keyof Own>]: never },
+    options: EventOptions = {},
+  ): void {
+    const kind = kindOf(Class);
+    this.append([topicIds].flat().map((topicId) => ({ ...options, topicId, kind, payload })));
+  }
+
+  /** Like `publish`, for events that are not declared. The tests and benchmarks of the event log need it. */
+  append(events: readonly NewEvent[]): void {
     this.collected.events.push(...events);
   }
 

@@ -4,13 +4,11 @@ import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
 import type { Config } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
-import { deleteOldRequests } from "../domain/bilaterals/delete-old-requests.js";
 import { managesConference } from "../domain/conference/conference.policy.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
-import { FileService } from "../domain/documents/file.service.js";
 import { FeedService } from "../domain/feed/feed.service.js";
 import type { Viewer } from "../domain/identity/viewer.policy.js";
-import { trailTerms } from "../domain/audit-trail/trail-terms.js";
+import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
 import { pruneEvents } from "../event-log/retention.js";
@@ -40,7 +38,6 @@ import { readinessCheck } from "./readiness.js";
 import { RehearsalProcess } from "./rehearsal-process.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
-import { startWebhookJobs, WEBHOOK_INTERVALS } from "./webhook-jobs.js";
 
 /** The running server. */
 export interface App {
@@ -56,18 +53,17 @@ export interface App {
 /** Intervals and timeouts of the server, in milliseconds. Tests set shorter ones. */
 export const INTERVALS = {
   ...CONNECTION_INTERVALS,
-  ...WEBHOOK_INTERVALS,
-  closeDueBallots: 1_000,
   /** Looks for new events even if no other node has sent a hint. */
   pollEvents: 1_000,
   /** Checks the permissions of all subscribers. */
   recheckSubscribers: 30_000,
-  deleteBallotKeys: 60_000,
   pruneEvents: 3_600_000,
-  deleteBilateralRequests: 3_600_000,
   /** When the server stops, it closes its sockets over this time. */
   closeSockets: 2_000,
 };
+
+/** Other names replace the interval of a module's job. */
+export type Intervals = typeof INTERVALS & Readonly<Record<string, number>>;
 
 /**
  * Creates the services, the schema and the HTTP and WebSocket servers. The server does not listen yet. Load demo data
@@ -77,12 +73,12 @@ export async function createApp(
   config: Config,
   infrastructure: Infrastructure,
   log: Logger,
-  intervals = INTERVALS,
+  intervals: Intervals = INTERVALS,
 ): Promise<App> {
   const report = (message: string, error?: unknown): void => log.error({ err: withoutParameters(error) }, message);
   const simulation = (await hasDemo(infrastructure.database)) ? new RehearsalProcess(() => server) : null;
-  const services = createServices(infrastructure, report, simulation);
-  await prepareSecrecy(services, infrastructure, report);
+  const services = createServices(infrastructure, report, simulation, intervals);
+  await services.prepare();
   const hub = makeHub(infrastructure, services, log, intervals);
   const monitoring = await startMonitoring(config, infrastructure, log);
   const common = commonOptions(config, infrastructure, services, log, monitoring.observers);
@@ -140,9 +136,8 @@ function pagesAndFiles(
   { schema, makeContext }: CommonOptions,
 ): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
-  const files = new FileService(schema, (principal) => makeContext(principal, "", null));
   return {
-    routes: [...routes, files.route],
+    routes: routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }),
     webApp: config.web ? loadWebApp(join(built, "web")) : null,
     playground: config.playground ? loadPlayground(join(built, "playground"), () => hasDemo(database)) : null,
   };
@@ -160,33 +155,21 @@ async function stopListening(server: Server): Promise<void> {
 /** Starts the background jobs. */
 function startJobs(
   config: Config,
-  infrastructure: Infrastructure,
-  { closing, wiping }: ServerServices,
-  intervals: typeof INTERVALS,
+  { database }: Infrastructure,
+  { jobs }: ServerServices,
+  intervals: Intervals,
   onError: (message: string, error: unknown) => void,
 ): { stop(): Promise<void> }[] {
-  const { database } = infrastructure;
   const prune = (signal: AbortSignal): Promise<number> =>
     pruneEvents(database, config.eventRetentionDays, { lastReadSql: READ_BY_WEBHOOKS, signal });
   return [
-    repeat(intervals.closeDueBallots, () => closing.closeDue(), onError),
-    repeat(intervals.deleteBallotKeys, () => wiping.cleanUp(), onError),
     // Also at the start, because a server may never run as long as the interval.
     repeat(intervals.pruneEvents, prune, onError, 0),
-    repeat(intervals.deleteBilateralRequests, () => deleteOldRequests(database), onError),
-    ...startWebhookJobs(infrastructure, intervals, onError),
+    ...jobs.flatMap(({ name, interval, run, stop }) => [
+      repeat(intervals[name] ?? interval, run, onError),
+      ...(stop ? [{ stop }] : []),
+    ]),
   ];
-}
-
-/** Deletes keys of secret ballots that a crash has left behind, and logs why secret ballots are not possible, if so. */
-async function prepareSecrecy(
-  { wiping, sealing }: ServerServices,
-  { database }: Infrastructure,
-  report: (message: string) => void,
-): Promise<void> {
-  await wiping.cleanUp();
-  const problem = await database.read((tx) => sealing.findProblem(tx));
-  if (problem) report(`secret ballots are not possible on this server: ${problem}`);
 }
 
 function makeSockets(
@@ -194,7 +177,7 @@ function makeSockets(
   infrastructure: Infrastructure,
   common: CommonOptions,
   hub: Hub,
-  intervals: typeof INTERVALS,
+  intervals: Intervals,
 ): Sockets {
   return new Sockets({
     ...common,
@@ -215,12 +198,7 @@ function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOp
   });
 }
 
-function makeHub(
-  { journal, transport }: Infrastructure,
-  services: Services,
-  log: Logger,
-  intervals: typeof INTERVALS,
-): Hub {
+function makeHub({ journal, transport }: Infrastructure, services: Services, log: Logger, intervals: Intervals): Hub {
   const feed = services.get(FeedService);
   return new Hub(journal, transport, {
     pollMilliseconds: intervals.pollEvents,
@@ -268,7 +246,7 @@ function commonOptions(
       // A key is an account, with "expired" before it after its token has expired, or a client address.
       limitFor: (key) =>
         isUuid(key.replace("expired ", "")) ? LIMITS.parallelOperations : LIMITS.parallelOperationsPerAddress,
-      hasPriorityWork: () => services.isVoting(),
+      hasPriorityWork: services.hasPriorityWork,
     }),
     makeContext: (principal, clientAddress, record) => new Context(serverContext, principal, clientAddress, record),
     clientAddressOf: clientAddressReader(config.trustProxy),
@@ -277,12 +255,7 @@ function commonOptions(
   };
 }
 
-function createHttpServer({
-  headersTimeout,
-  requestTimeout,
-  keepAliveTimeout,
-  checkRequests,
-}: typeof INTERVALS): Server {
+function createHttpServer({ headersTimeout, requestTimeout, keepAliveTimeout, checkRequests }: Intervals): Server {
   return createServer({
     headersTimeout,
     requestTimeout,

@@ -1,7 +1,7 @@
 import "reflect-metadata";
 import type { DataSourceOptions } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
-import { ENTITIES } from "../domain/entities.js";
+import { ENTITIES } from "../domain/modules.js";
 import { SnakeNamingStrategy } from "../platform/database/naming-strategy.js";
 import { SteadyClient } from "../platform/database/steady-client.js";
 

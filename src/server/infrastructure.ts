@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { DataSource } from "typeorm";
+import type { Resources } from "../domain/domain-module.js";
 import { dataSourceOptions } from "./data-source.js";
 import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
 import { AccessCodeService } from "../domain/identity/access-code.service.js";
@@ -11,7 +12,7 @@ import type { Transport } from "../event-log/transport.js";
 import { IdentityProvider } from "../platform/auth/identity-provider.js";
 import { KeyBinding } from "../platform/auth/key-binding.js";
 import { type Keys, loadKeys } from "../platform/auth/keys.js";
-import { type KeyStore, openKeyStore } from "../platform/sealing/key-store.js";
+import { openKeyStore } from "../platform/sealing/key-store.js";
 import { AccessTokens } from "../platform/auth/tokens.js";
 import { Database } from "../platform/database/database.js";
 import { type EmbeddedServer, startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
@@ -22,28 +23,14 @@ import { ApiTokenService } from "../domain/identity/api-token.service.js";
 import { deleteWebhooksOf } from "../domain/webhooks/webhook.service.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */
-export interface Infrastructure {
+export interface Infrastructure extends Resources {
   readonly databaseUrl: string;
   /** Null if DATABASE_URL is set, or if another process runs the embedded server. */
   readonly embedded: EmbeddedServer | null;
   readonly migrations: readonly string[];
-  readonly database: Database;
-  readonly keys: Keys;
-  /** The keys of secret ballots; null if the key directory cannot store any. */
-  readonly keyStore: KeyStore | null;
   readonly keyBinding: KeyBinding;
-  /** Null while single sign-on is off. */
-  readonly identityProvider: IdentityProvider | null;
-  /** True: secret ballots are allowed only if the database never loses committed data. */
-  readonly isDurable: boolean;
-  /** Where webhooks may be sent; null if they are switched off. */
-  readonly webhookDestinations: Destinations | null;
   readonly transport: Transport;
   readonly journal: Journal;
-  readonly transactions: Transactions;
-  readonly signIns: SignInService;
-  readonly codes: AccessCodeService;
-  readonly apiTokens: ApiTokenService;
   close(): Promise<void>;
 }
 

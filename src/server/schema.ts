@@ -1,6 +1,7 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
-import { eventTypes } from "../domain/feed/round-table-event.js";
+import { EVENTS } from "../domain/modules.js";
+import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
 import { withFormerNames } from "../former-names/schema.js";
 import { enforcePolicies } from "../platform/graphql/policy.js";
@@ -27,7 +28,10 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     resolvers: [...byClass.keys()] as unknown as NonEmptyArray<new () => object>,
     container: { get: (resolver) => byClass.get(resolver) },
     scalarsMap: [{ type: Date, scalar: DateTime }],
-    orphanedTypes: eventTypes(),
+    // No field refers to the types of events, only to their interface.
+    orphanedTypes: [...EVENTS.values()]
+      .map(({ Class }) => Class)
+      .filter((Class) => Class.prototype instanceof RoundTableEvent),
     pubSub: UNUSED_PUB_SUB as never,
     validate: false,
   });

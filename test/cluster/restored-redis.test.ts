@@ -41,7 +41,7 @@ const url = await redisUrl();
 
     // Before the restore there are eight events, also in Redis.
     const former = await openStreams();
-    await new Transactions(log.database, former).run(null, async (tx) => tx.publish(events("first", 8)));
+    await new Transactions(log.database, former).run(null, async (tx) => tx.append(events("first", 8)));
     await former.close();
     const redis = new Redis(url!);
     const key = `${prefix}:1:${topicId}`;

@@ -32,7 +32,7 @@ describe("a revoked admission, on another node that receives only 70 % of the hi
     const append = (node: number, topicId: string, revokes: string[] = []): Promise<void> =>
       nodes[node]!.run(null, async (tx) => {
         const events = [{ topicId, kind: "TEST", payload: {}, revokes }];
-        if (revokes.length > 0 || Math.random() >= 0.1) return tx.publish(events);
+        if (revokes.length > 0 || Math.random() >= 0.1) return tx.append(events);
         await appendEvents(tx, events, null);
         throw new Error("rolled back");
       }).catch((error: Error) => {

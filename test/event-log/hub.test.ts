@@ -235,7 +235,7 @@ describe("a log that was restored to an earlier state", () => {
   const rewrite = (topicId: string, seq: number, count: number): Promise<void> =>
     log.transactions.run(null, async (tx) => {
       await restoreTopic({ sql: (text, values = []) => tx.query(text, [...values]) }, topicId, seq);
-      tx.publish(past(topicId, "second", count).map((event) => ({ kind: "TEST", ...event })));
+      tx.append(past(topicId, "second", count).map((event) => ({ kind: "TEST", ...event })));
     });
 
   it("ends a subscription that is catching up, without sending events that replaced others", async () => {

@@ -19,9 +19,9 @@ describe("a transaction", () => {
     const sent: unknown[] = [];
     log.transport.onEvents((events) => sent.push(...events.map(({ payload }) => payload["name"])));
     await log.transactions.run(null, async (tx) => {
-      tx.publish([event(topicId, "first")]);
+      tx.append([event(topicId, "first")]);
       expect(await tx.query("SELECT FROM live_event WHERE topic_id = $1", [topicId])).toEqual([]);
-      tx.publish([event(topicId, "second")]);
+      tx.append([event(topicId, "second")]);
       expect(sent).toEqual([]);
     });
     expect(await log.numbers(topicId)).toEqual([1, 2]);
@@ -32,7 +32,7 @@ describe("a transaction", () => {
   it("stores rows for the audit trail with its first event", async () => {
     const topicId = await log.openTopic();
     await log.transactions.run(null, async (tx) => {
-      tx.publish([event(topicId, "first"), event(topicId, "second")]);
+      tx.append([event(topicId, "first"), event(topicId, "second")]);
       await tx.audit(TOPIC_ROWS, { topic_id: topicId });
     });
     const rows = await log.sql("SELECT record FROM live_event WHERE topic_id = $1 ORDER BY seq", [topicId]);
@@ -72,7 +72,7 @@ describe("a transaction", () => {
     const topicId = await log.openTopic();
     let isCommitted = false;
     const result = await log.transactions.dryRun(null, async (tx) => {
-      tx.publish([event(topicId, "first")]);
+      tx.append([event(topicId, "first")]);
       tx.afterCommit(() => (isCommitted = true));
       return "the result";
     });

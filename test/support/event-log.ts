@@ -45,7 +45,7 @@ export class EventLog {
       payload: {},
       ...(typeof event === "string" ? { topicId: event } : event),
     }));
-    return this.transactions.run(null, async (tx) => tx.publish(entries));
+    return this.transactions.run(null, async (tx) => tx.append(entries));
   }
 
   /** Returns the numbers of the topic's events, in order. */

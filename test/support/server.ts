@@ -3,7 +3,6 @@ import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from
 import { join } from "node:path";
 import { afterAll, beforeAll } from "@jest/globals";
 import pg from "pg";
-import type { INTERVALS } from "../../src/server/app.js";
 import { Client } from "./client.js";
 import { type Connection, startTestServer } from "./start-test-server.mjs";
 
@@ -37,10 +36,10 @@ export interface TestServer {
 
 /**
  * Gives the tests of a file a server. Without arguments it is the one that this Jest worker shares between files. With variables
- * as for `npm start`, or with intervals in milliseconds (see INTERVALS in src/server/app.ts), it is a new one for this file.
+ * as for `npm start`, or with intervals in milliseconds (see `Intervals` in src/server/app.ts), it is a new one for this file.
  * Call it outside of tests; its properties can be read inside of them.
  */
-export function useServer(environment?: Record<string, string>, intervals?: Partial<typeof INTERVALS>): TestServer {
+export function useServer(environment?: Record<string, string>, intervals?: Record<string, number>): TestServer {
   let server: OpenServer;
   beforeAll(async () => {
     server = environment || intervals ? await openServer(environment, intervals) : new OpenServer(sharedServer());
@@ -70,7 +69,7 @@ export function useServer(environment?: Record<string, string>, intervals?: Part
 /** Starts a new server for a file that cannot use `useServer()`. Close it after the tests. */
 export async function openServer(
   environment: Record<string, string> = {},
-  intervals?: Partial<typeof INTERVALS>,
+  intervals?: Record<string, number>,
 ): Promise<OpenServer> {
   const { connection, stop } = await startTestServer(environment, intervals);
   return new OpenServer(connection, stop);

@@ -4,10 +4,9 @@ import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
-import * as events from "../conference/delegations/delegation.events.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
-import { eventInTopics } from "./delegation-access.js";
+import { CredentialsOfficerAppointedEvent, CredentialsOfficerDismissedEvent } from "./accreditation.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
 /** Lets the secretariat appoint and dismiss the officers who decide on credentials. The secretariat itself does not decide. */
@@ -44,9 +43,9 @@ export class CredentialsOfficerService {
       const roundTables: { id: string }[] = await tx.query("SELECT id FROM round_table WHERE conference_id = $1", [
         person.conferenceId,
       ]);
-      const kind = isCredentialsOfficer ? events.CREDENTIALS_OFFICER_APPOINTED : events.CREDENTIALS_OFFICER_DISMISSED;
+      const kind = isCredentialsOfficer ? CredentialsOfficerAppointedEvent : CredentialsOfficerDismissedEvent;
       const topicIds = [person.conferenceId, ...roundTables.map((roundTable) => roundTable.id)];
-      tx.publish(eventInTopics(topicIds, { kind, payload: { participationId: id } }));
+      tx.publish(kind, topicIds, { participationId: id });
       return { ...person, isCredentialsOfficer };
     });
   }

@@ -10,18 +10,21 @@ import { Delegate, DelegateFunction } from "../conference/delegations/delegate.e
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { Credentials, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { HeadMissing } from "./accreditation.errors.js";
-import * as events from "../conference/delegations/delegation.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
+import {
+  CredentialsDecidedEvent,
+  VotingRightsRestoredEvent,
+  VotingRightsSuspendedEvent,
+} from "./accreditation.events.js";
 import { mayDecideCredentials } from "./accreditation.policy.js";
 import { rulingsAfter } from "./credentials.rules.js";
 import {
   type DelegationAccess,
-  eventInTopics,
   lockDelegation,
   type Permission,
-  quorumEventsSince,
+  publishQuorumChangesSince,
 } from "./delegation-access.js";
 
 export interface CredentialsDecisionRequest {
@@ -70,11 +73,8 @@ export class CredentialsService {
       const quorumBefore = await quorumStatusesOf(tx, roundTableIds);
       await recordDecision(tx, access, decision, reason);
       const payload = { delegationId: id, before, decision };
-      const decisionEvents = eventInTopics([delegation.conferenceId, ...roundTableIds], {
-        kind: events.CREDENTIALS_DECIDED,
-        payload,
-      });
-      tx.publish([...decisionEvents, ...(await quorumEventsSince(tx, quorumBefore))]);
+      tx.publish(CredentialsDecidedEvent, [delegation.conferenceId, ...roundTableIds], payload);
+      await publishQuorumChangesSince(tx, quorumBefore);
       return { ...delegation, credentials: Credentials[decision] };
     });
   }
@@ -113,8 +113,8 @@ export class CredentialsService {
         [recordId, id, delegation.conferenceId, reason, actor.id],
       );
       await tx.audit(VOTING_RIGHT_ROWS, { id: recordId });
-      const kind = votingSuspended ? events.VOTING_RIGHTS_SUSPENDED : events.VOTING_RIGHTS_RESTORED;
-      tx.publish(eventInTopics([delegation.conferenceId, ...roundTableIds], { kind, payload: { delegationId: id } }));
+      const kind = votingSuspended ? VotingRightsSuspendedEvent : VotingRightsRestoredEvent;
+      tx.publish(kind, [delegation.conferenceId, ...roundTableIds], { delegationId: id });
       return { ...delegation, votingSuspended };
     });
   }

@@ -7,14 +7,14 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import * as events from "../conference/delegations/delegation.events.js";
 import { Account } from "../identity/account.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
+import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import { mayChangePeople } from "./accreditation.policy.js";
 import { MOST_DELEGATES } from "./enrolment.rules.js";
-import { type DelegationAccess, eventInTopics, lockDelegation, type Permission } from "./delegation-access.js";
+import { type DelegationAccess, lockDelegation, type Permission } from "./delegation-access.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
 /**
@@ -68,8 +68,8 @@ export class DelegateService {
       const { id: participationId, accountId, conferenceId } = await participationFor(tx, access, person);
       await tx.insert(Delegate, { id, delegationId, participationId, conferenceId, function: input.function });
       // The person may already be subscribed to a round table, for example as an observer, and now has another role there.
-      const event = { kind: events.DELEGATE_ADDED, payload: { delegationId, delegateId: id }, rechecks: [accountId] };
-      tx.publish(eventInTopics([conferenceId, ...access.roundTableIds], event));
+      const topicIds = [conferenceId, ...access.roundTableIds];
+      tx.publish(DelegateAddedEvent, topicIds, { delegationId, delegateId: id }, { rechecks: [accountId] });
       return tx.findOneByOrFail(Delegate, { id });
     });
   }
@@ -105,12 +105,7 @@ export class DelegateService {
           );
         await tx.update(Delegate, { id }, { function: to });
         const payload = { delegationId: delegation.id, delegateId: id, before, function: to };
-        tx.publish(
-          eventInTopics([delegation.conferenceId, ...roundTableIds], {
-            kind: events.DELEGATE_FUNCTION_CHANGED,
-            payload,
-          }),
-        );
+        tx.publish(DelegateFunctionChangedEvent, [delegation.conferenceId, ...roundTableIds], payload);
       },
     );
   }
@@ -130,9 +125,7 @@ export class DelegateService {
         if (head) await tx.update(Delegate, { id: head.id }, { function: DelegateFunction.ALTERNATE });
         await tx.update(Delegate, { id }, { function: DelegateFunction.HEAD });
         const payload = { delegationId: delegation.id, delegateId: id, previousId: head?.id ?? null };
-        tx.publish(
-          eventInTopics([delegation.conferenceId, ...roundTableIds], { kind: events.HEAD_HANDED_OVER, payload }),
-        );
+        tx.publish(HeadHandedOverEvent, [delegation.conferenceId, ...roundTableIds], payload);
       },
     );
   }

@@ -1,5 +1,5 @@
 import { type EntityManager, IsNull } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
+import type { Transaction } from "../../event-log/transactions.js";
 import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
@@ -8,8 +8,9 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockRoundTablesOf } from "../round-table/access.js";
-import { quorumEvents, type QuorumStatus, quorumStatusesOf } from "../round-table/quorum-status.js";
+import { type QuorumStatus, quorumStatusesOf } from "../round-table/quorum-status.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { publishQuorumChange } from "../round-table/round-table.events.js";
 
 /** A locked delegation, the locked round tables where it has a seat, and the person who sent the mutation. */
 export interface DelegationAccess {
@@ -92,16 +93,11 @@ function lockViewerParticipation(
   return tx.findOne(Participation, { where, lock: { mode: "pessimistic_read" } });
 }
 
-/** Creates the same event for several topics, usually the conference and the round tables where a delegation has a seat. */
-export function eventInTopics(topicIds: readonly string[], event: Omit<NewEvent, "topicId">): NewEvent[] {
-  return topicIds.map((topicId) => ({ topicId, ...event }));
-}
-
-/** The QUORUM_REACHED and QUORUM_LOST events of all round tables in `before` where the quorum has changed since then. */
-export async function quorumEventsSince(
-  tx: EntityManager,
+/** Publishes an event in each round table in `before` where the quorum was reached or lost since then. */
+export async function publishQuorumChangesSince(
+  tx: Transaction,
   before: ReadonlyMap<string, QuorumStatus>,
-): Promise<NewEvent[]> {
+): Promise<void> {
   const after = await quorumStatusesOf(tx, [...before.keys()]);
-  return [...before].flatMap(([id, { quorum }]) => quorumEvents(id, quorum, after.get(id)!.quorum));
+  for (const [id, { quorum }] of before) publishQuorumChange(tx, id, quorum, after.get(id)!.quorum);
 }

@@ -1,4 +1,5 @@
 import { normalizeText, textProblem } from "../../platform/kernel/text.js";
+import type { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "./find-delegations.rules.js";
 
 /** One line of a list of delegates as the client sent it. */
@@ -14,7 +15,7 @@ export interface ListedRow {
 export interface CurrentDelegate {
   readonly delegateId: string;
   readonly name: string;
-  readonly function: string;
+  readonly function: DelegateFunction;
 }
 
 /** A person who left a delegation and is in no other. If the list has this name again, it means the same person. */

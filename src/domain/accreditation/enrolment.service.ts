@@ -1,16 +1,15 @@
 import type { EntityManager } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import * as events from "../conference/delegations/delegation.events.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
-import { eventInTopics, requireSecretariat } from "./delegation-access.js";
+import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
+import { requireSecretariat } from "./delegation-access.js";
 import {
   type DelegationRoster,
   HEAD,
@@ -61,12 +60,8 @@ export class EnrolmentService {
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
     const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned));
-    const newEvents = rostersIn(valid).flatMap((roster) =>
-      enrolmentEvents(roster, valid, added).flatMap((event) =>
-        eventInTopics([id, ...(roundTables.get(roster.id) ?? [])], event),
-      ),
-    );
-    tx.publish(newEvents);
+    for (const roster of rostersIn(valid))
+      publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, valid, added);
     // After a dry run, the added delegates do not exist.
     return planned.map((row) => new EnrolmentRow(row, dryRun ? undefined : added.get(row)?.delegateId));
   }
@@ -109,40 +104,40 @@ function rostersIn(rows: readonly PlannedRow[]): DelegationRoster[] {
   return [...new Set(rows.flatMap(({ delegation }) => delegation ?? []))];
 }
 
-type EventContent = Omit<NewEvent, "topicId">;
-
-/** The events for one delegation: the same that the mutations for single delegates would publish. */
-function enrolmentEvents(
+/** Publishes the events for one delegation: the same that the mutations for single delegates would publish. */
+function publishEnrolment(
+  tx: Transaction,
+  topicIds: readonly string[],
   roster: DelegationRoster,
   rows: readonly PlannedRow[],
   added: ReadonlyMap<PlannedRow, AddedDelegate>,
-): EventContent[] {
+): void {
   const own = rows.filter((row) => row.delegation === roster);
   const idOf = (row: PlannedRow): string => row.member?.delegateId ?? added.get(row)!.delegateId;
   const currentHead = roster.members.find((one) => one.function === HEAD);
   const newHead = own.find((row) => row.function === HEAD && row.action !== "UNCHANGED");
   const isHandedOver = newHead !== undefined && currentHead !== undefined;
-  const newEvents: EventContent[] = own.flatMap((row) => {
+  for (const row of own) {
     const delegate = added.get(row);
-    if (!delegate) return [];
-    const payload = { delegationId: roster.id, delegateId: delegate.delegateId };
-    return {
-      kind: events.DELEGATE_ADDED,
-      payload,
-      ...(delegate.existingAccountId ? { rechecks: [delegate.existingAccountId] } : {}),
-    };
-  });
+    if (!delegate) continue;
+    const options = delegate.existingAccountId ? { rechecks: [delegate.existingAccountId] } : {};
+    tx.publish(DelegateAddedEvent, topicIds, { delegationId: roster.id, delegateId: delegate.delegateId }, options);
+  }
   if (isHandedOver) {
     const payload = { delegationId: roster.id, delegateId: idOf(newHead), previousId: currentHead.delegateId };
-    newEvents.push({ kind: events.HEAD_HANDED_OVER, payload });
+    tx.publish(HeadHandedOverEvent, topicIds, payload);
   }
   for (const row of own) {
     if (row.action !== "CHANGE_FUNCTION" || (row === newHead && isHandedOver)) continue;
     // HEAD_HANDED_OVER has already made the previous head an alternate.
     const before = row.member === currentHead && isHandedOver ? DelegateFunction.ALTERNATE : row.member!.function;
     if (before === row.function) continue;
-    const payload = { delegationId: roster.id, delegateId: idOf(row), before, function: row.function };
-    newEvents.push({ kind: events.DELEGATE_FUNCTION_CHANGED, payload });
+    const payload = {
+      delegationId: roster.id,
+      delegateId: idOf(row),
+      before,
+      function: row.function as DelegateFunction,
+    };
+    tx.publish(DelegateFunctionChangedEvent, topicIds, payload);
   }
-  return newEvents;
 }

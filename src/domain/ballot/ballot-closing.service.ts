@@ -6,11 +6,17 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import type { Ballot } from "./ballot.entity.js";
-import * as events from "./ballot.events.js";
+import {
+  BallotCancelledEvent,
+  BallotExtendedEvent,
+  BallotLockingEvent,
+  CountdownStoppedEvent,
+  DecisionDeclaredEvent,
+  topicsOf,
+} from "./ballot.events.js";
 import { isLive } from "./ballot.policy.js";
 import { BallotMode, BallotState } from "./ballot.enums.js";
 import {
-  eventsFor,
   isPastClose,
   lockBallot,
   requireAcceptingVotes,
@@ -94,7 +100,7 @@ export class BallotClosingService {
           [ballot],
         );
       const details = { seconds: length, closesAt: row!.closes_at.toISOString() };
-      tx.publish(eventsFor(ballot, events.BALLOT_LOCKING, details));
+      tx.publish(BallotLockingEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
     });
   }
 
@@ -110,7 +116,7 @@ export class BallotClosingService {
                 closes_at_before_countdown = NULL WHERE id = $1`,
         [ballot.id],
       );
-      tx.publish(eventsFor(ballot, events.COUNTDOWN_STOPPED));
+      tx.publish(CountdownStoppedEvent, topicsOf(ballot), { ballotId: ballot.id });
     });
   }
 
@@ -146,7 +152,7 @@ export class BallotClosingService {
          WHERE id = $1 RETURNING closes_at`,
         [id, seconds],
       );
-      tx.publish(eventsFor(ballot, events.BALLOT_EXTENDED, { closesAt: row.closes_at.toISOString() }));
+      tx.publish(BallotExtendedEvent, topicsOf(ballot), { ballotId: ballot.id, closesAt: row.closes_at.toISOString() });
     });
   }
 
@@ -188,7 +194,7 @@ export class BallotClosingService {
         );
         if (ballot.mode === BallotMode.SECRET) await this.secrecy.emptyBox(tx, ballot);
         await releaseSubject(tx, ballot);
-        tx.publish(eventsFor(ballot, events.BALLOT_CANCELLED, { reason: why }));
+        tx.publish(BallotCancelledEvent, topicsOf(ballot), { ballotId: ballot.id, reason: why });
       },
     );
   }
@@ -214,7 +220,7 @@ export class BallotClosingService {
           ballot.id,
         ]);
         const decision = await tx.findOneByOrFail(Decision, { ballotId: ballot.id });
-        tx.publish(eventsFor(ballot, events.DECISION_DECLARED));
+        tx.publish(DecisionDeclaredEvent, topicsOf(ballot), { ballotId: ballot.id });
         if (!isLive(ballot)) await settleSubject(tx, ballot, decision.outcome);
       },
     );

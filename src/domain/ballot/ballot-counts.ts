@@ -6,11 +6,11 @@ import type { Tally } from "./majority.rules.js";
 import { coarseTurnout } from "./turnout.rules.js";
 
 /** Numbers of delegations. */
-export interface Turnout {
+export type Turnout = {
   readonly voted: number;
   readonly eligible: number;
   readonly present: number;
-}
+};
 
 export interface BallotCounts {
   readonly tally: Tally;

@@ -21,10 +21,9 @@ import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet } from "../round-table/round-table.errors.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
-import * as events from "./ballot.events.js";
 import { BallotAlreadyOpen, ModeNotAvailable } from "./ballot.errors.js";
 import { BallotMode, BallotState } from "./ballot.enums.js";
-import { eventsFor } from "./lock-ballot.js";
+import { BallotOpenedEvent, topicsOf } from "./ballot.events.js";
 import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { BALLOT_ROWS } from "./ballot.audit.js";
@@ -143,7 +142,7 @@ export class BallotOpeningService {
     await tx.createTopic(id, roundTable.conferenceId, roundTable.id);
     await tx.audit(BALLOT_ROWS, { id });
     const turnout = { voted: 0, eligible, present: counts.presentAtOpen };
-    tx.publish(eventsFor(ballot, events.BALLOT_OPENED, { turnout }));
+    tx.publish(BallotOpenedEvent, topicsOf(ballot), { ballotId: ballot.id, turnout });
     return { ballot, warnings };
   }
 

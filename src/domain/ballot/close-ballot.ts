@@ -4,11 +4,10 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { majorityNamed, type MajorityRule, type Rules } from "../conference/rule-set.rules.js";
 import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import type { Ballot } from "./ballot.entity.js";
-import * as events from "./ballot.events.js";
+import { BallotClosedEvent, topicsOf } from "./ballot.events.js";
 import { isLive } from "./ballot.policy.js";
 import { BallotMode } from "./ballot.enums.js";
 import { nameOf } from "./ballot-terms.js";
-import { eventsFor } from "./lock-ballot.js";
 import { countBallot, OF_QUORUM_BASE } from "./ballot-counts.js";
 import { decide, type DecisionInput, type Verdict, withoutCounts } from "./decision.rules.js";
 import { Decision } from "./decision.entity.js";
@@ -58,10 +57,10 @@ export async function closeBallot(
   const payload = {
     outcome: verdict.outcome,
     turnout: { ...turnout, voted: secret?.papers ?? turnout.voted, present: attendance.presentAtClose },
-    tally: secret?.isDisclosed === false ? null : { ...tally },
+    tally: secret?.isDisclosed === false ? null : tally,
     ...(secret ? { papersHash: secret.papersHash } : {}),
   };
-  tx.publish(eventsFor(ballot, events.BALLOT_CLOSED, payload));
+  tx.publish(BallotClosedEvent, topicsOf(ballot), { ballotId: ballot.id, ...payload });
   // The new state of the text reveals the decision, so it changes only when the decision is declared, unless the ballot
   // is live.
   if (isLive(ballot)) await settleSubject(tx, ballot, verdict.outcome);

@@ -1,9 +1,7 @@
 import type { EntityManager } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
-import type { Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -71,12 +69,6 @@ async function lockBallotRow(tx: EntityManager, { id, recommendationId }: Ballot
   const lock = { mode: "pessimistic_write" } as const;
   await tx.findOneOrFail(Recommendation, { where: { id: recommendationId }, lock });
   return tx.findOneOrFail(Ballot, { where: { id }, lock });
-}
-
-/** Returns the same event twice: for subscribers of the round table and for subscribers of the ballot. */
-export function eventsFor(ballot: Ballot, kind: string, details: { readonly [key: string]: Json } = {}): NewEvent[] {
-  const payload = { ballotId: ballot.id, ...details };
-  return [ballot.roundTableId, ballot.id].map((topicId) => ({ topicId, kind, payload }));
 }
 
 export function requireAcceptingVotes(ballot: Ballot): void {

@@ -1,11 +1,11 @@
 import type { MajorityRule } from "../conference/rule-set.rules.js";
 
 /** Numbers of votes. */
-export interface Tally {
+export type Tally = {
   readonly for: number;
   readonly against: number;
   readonly abstain: number;
-}
+};
 
 /** The numbers that a majority can depend on. */
 export interface VoteCounts {

@@ -1,14 +1,13 @@
 import type { EntityManager } from "typeorm";
 import { TIMESTAMP_FORMAT } from "../../event-log/audit-rows.js";
-import type { NewEvent } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
 import type { Ballot } from "./ballot.entity.js";
-import * as events from "./ballot.events.js";
 import { type BallotMode, type VoteChoice, VoteSource } from "./ballot.enums.js";
+import { topicsOf, VoteCastEvent, VoteChangedEvent } from "./ballot.events.js";
 import {
   type BallotForVoting,
   type DatedChoice,
@@ -17,7 +16,6 @@ import {
   type Voter,
   type VoterStatus,
 } from "./voter-status.js";
-import { eventsFor } from "./lock-ballot.js";
 import { type BallotCounts, countBallot } from "./ballot-counts.js";
 import { voteAuditRow, type VoteNumber } from "./ballot.audit.js";
 
@@ -63,7 +61,6 @@ export async function recordVotes(
   const { ballot } = locked;
   const outcomes: Outcome<VoteReceipt>[] = [];
   let counts = await countBallot(tx, ballotId);
-  const newEvents: NewEvent[] = [];
   let remaining = requests.map((_, index) => index);
   while (remaining.length > 0) {
     const voters = await readVoterStatuses(
@@ -77,11 +74,10 @@ export async function recordVotes(
       const recordedVote = recorded.get(voter.admission.seat!.delegationId)!;
       counts = addToCounts(counts, voter.vote?.choice ?? null, request.choice);
       outcomes[index] = { value: { castAt: recordedVote.at, ballot, counts } };
-      newEvents.push(...voteEvents(ballot, rowOf({ index, request, voter }), recordedVote, counts, request.accountId));
+      publishVote(tx, ballot, rowOf({ index, request, voter }), recordedVote, counts, request.accountId);
     }
     remaining = postponed;
   }
-  tx.publish(newEvents);
   return outcomes;
 }
 
@@ -212,17 +208,18 @@ export function addToCounts(
   return { objections, tally: next, turnout: { ...turnout, voted: turnout.voted + (before ? 0 : 1) } };
 }
 
-/** Returns the events of a recorded vote. `counts` must include the vote; `by` is the account id of the voter. */
-export function voteEvents(
+/** Publishes a recorded vote. `counts` must include the vote; `by` is the account id of the voter. */
+export function publishVote(
+  tx: Transaction,
   ballot: Ballot,
   vote: Omit<VoteRow, "key">,
   recordedVote: VoteNumber,
   { tally, turnout }: BallotCounts,
   by?: string,
-): NewEvent[] {
+): void {
   const { delegationId, choice, source } = vote;
-  const payload = { delegationId, choice, source, turnout: { ...turnout }, tally: { ...tally } };
+  const payload = { ballotId: ballot.id, delegationId, choice, source, turnout, tally };
   const record = { vote_record: [voteAuditRow(ballot.id, vote, recordedVote)] };
-  const newEvents = eventsFor(ballot, vote.replaces ? events.VOTE_CHANGED : events.VOTE_CAST, payload);
-  return newEvents.map((event) => ({ ...event, record, ...(by ? { by } : {}) }));
+  const kind = vote.replaces ? VoteChangedEvent : VoteCastEvent;
+  tx.publish(kind, topicsOf(ballot), payload, by ? { record, by } : { record });
 }

@@ -1,6 +1,6 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import { CONFERENCE_LOADED } from "../conference/conference.events.js";
+import { ConferenceLoadedEvent } from "../conference/conference.events.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import type { ConferenceFile } from "./conference-file.rules.js";
@@ -100,7 +100,7 @@ export class ConferenceLoader {
     await importConsultations(tx, imported, participants);
     const access = await this.issueAccess(tx, participants.people, options);
     const payload = { people: participants.people.length, roundTables: file.roundTables.length, isDemo };
-    tx.publish([{ topicId: imported.conferenceId, kind: CONFERENCE_LOADED, payload }]);
+    tx.publish(ConferenceLoadedEvent, imported.conferenceId, payload);
     await addTokensForAllConferences(tx, imported.conferenceId);
     return { conferenceId: imported.conferenceId, access };
   }

@@ -1,12 +1,17 @@
 import { type EntityManager, In } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import * as events from "./conference.events.js";
+import {
+  AccessCodeIssuedEvent,
+  AccessCodesReissuedEvent,
+  AccessCodesRevokedEvent,
+  type AccountPayload,
+} from "./conference.events.js";
 import { mayManage } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
@@ -38,7 +43,7 @@ export class ConferenceAccessCodeService {
 
   /** Issues an additional code. The participant's existing codes remain valid. */
   async issue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, events.ACCESS_CODE_ISSUED, (tx, accountId) =>
+    return this.forOwner(viewer, participationId, AccessCodeIssuedEvent, (tx, accountId) =>
       this.codes.issue(tx, accountId, expiryOrDefault(expiresAt), viewer.accountId),
     );
   }
@@ -47,7 +52,7 @@ export class ConferenceAccessCodeService {
    * Replaces all codes of a participant with a new one, for example after a badge was lost, and ends their sign-ins.
    */
   async reissue(viewer: Viewer, participationId: string, expiresAt?: Date | null): Promise<IssuedCode> {
-    return this.forOwner(viewer, participationId, events.ACCESS_CODES_REISSUED, (tx, accountId) =>
+    return this.forOwner(viewer, participationId, AccessCodesReissuedEvent, (tx, accountId) =>
       this.codes.replace(tx, accountId, expiryOrDefault(expiresAt), viewer),
     );
   }
@@ -64,26 +69,24 @@ export class ConferenceAccessCodeService {
     if (ids.length > MAXIMUM_CODES)
       refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, field, `Name at most ${MAXIMUM_CODES} people.`));
     const expiresAt = expiryOrDefault(request.expiresAt);
-    const kind = request.replace ? events.ACCESS_CODES_REISSUED : events.ACCESS_CODE_ISSUED;
+    const kind = request.replace ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;
     return this.transactions.run(viewer, async (tx) => {
       const issued: BadgeCode[] = [];
-      const newEvents: NewEvent[] = [];
       for (const participation of await lockOwners(tx, viewer, ids)) {
         const { accountId, conferenceId } = participation;
         const code = request.replace
           ? await this.codes.replace(tx, accountId, expiresAt, viewer)
           : await this.codes.issue(tx, accountId, expiresAt, viewer.accountId);
         issued.push({ participation, ...code });
-        newEvents.push(events.accessCodeEvent(conferenceId, kind, accountId));
+        tx.publish(kind, conferenceId, { accountId });
       }
-      tx.publish(newEvents);
       return issued;
     });
   }
 
   /** Revokes all codes of a participant and ends the sign-ins made with them. Returns the number of revoked codes. */
   async revokeAll(viewer: Viewer, participationId: string): Promise<number> {
-    return this.forOwner(viewer, participationId, events.ACCESS_CODES_REVOKED, (tx, accountId) =>
+    return this.forOwner(viewer, participationId, AccessCodesRevokedEvent, (tx, accountId) =>
       this.codes.revokeAll(tx, accountId),
     );
   }
@@ -91,14 +94,14 @@ export class ConferenceAccessCodeService {
   private async forOwner<T>(
     viewer: Viewer,
     participationId: string,
-    kind: string,
+    kind: EventClass<AccountPayload>,
     work: (tx: Transaction, accountId: string) => Promise<T>,
   ): Promise<T> {
     const id = requireId(participationId);
     return this.transactions.run(viewer, async (tx) => {
       const [owner] = await lockOwners(tx, viewer, [id]);
       const value = await work(tx, owner!.accountId);
-      tx.publish([events.accessCodeEvent(owner!.conferenceId, kind, owner!.accountId)]);
+      tx.publish(kind, owner!.conferenceId, { accountId: owner!.accountId });
       return value;
     });
   }

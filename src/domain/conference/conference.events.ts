@@ -1,21 +1,31 @@
-import type { NewEvent } from "../../event-log/journal.js";
+import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
 
-/**
- * Event kinds of a conference as a whole. They are published in the conference's own topic, which clients cannot
- * subscribe to.
- */
-export const CONFERENCE_LOADED = "CONFERENCE_LOADED";
-export const CONFERENCE_OPENED = "CONFERENCE_OPENED";
-export const CONFERENCE_CLOSED = "CONFERENCE_CLOSED";
-export const CONCLUSIONS_ARRANGED = "CONCLUSIONS_ARRANGED";
-export const ACCESS_CODE_ISSUED = "ACCESS_CODE_ISSUED";
+// These events are published in the topic of the conference. Only the audit trail reads it.
+
+/** The person whom an event about access codes or identities concerns. */
+export type AccountPayload = { accountId: string };
+
+@eventKind("CONFERENCE_LOADED")
+export class ConferenceLoadedEvent extends DeclaredEvent<{ people: number; roundTables: number; isDemo: boolean }> {}
+
+@eventKind("CONFERENCE_OPENED")
+export class ConferenceOpenedEvent extends DeclaredEvent {}
+
+@eventKind("CONFERENCE_CLOSED", { isSigned: true })
+export class ConferenceClosedEvent extends DeclaredEvent {}
+
+@eventKind("ACCESS_CODE_ISSUED")
+export class AccessCodeIssuedEvent extends DeclaredEvent<AccountPayload> {}
+
 /** A command on the server issued a code, without the secretariat. */
-export const EMERGENCY_CODE_ISSUED = "EMERGENCY_CODE_ISSUED";
-export const ACCESS_CODES_REISSUED = "ACCESS_CODES_REISSUED";
-export const ACCESS_CODES_REVOKED = "ACCESS_CODES_REVOKED";
-export const EVENTS_KEPT = "EVENTS_KEPT";
+@eventKind("EMERGENCY_CODE_ISSUED")
+export class EmergencyCodeIssuedEvent extends DeclaredEvent<AccountPayload> {}
 
-/** An event about the access codes of a person, for the conference that they open. */
-export function accessCodeEvent(conferenceId: string, kind: string, accountId: string): NewEvent {
-  return { topicId: conferenceId, kind, payload: { accountId } };
-}
+@eventKind("ACCESS_CODES_REISSUED")
+export class AccessCodesReissuedEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("ACCESS_CODES_REVOKED")
+export class AccessCodesRevokedEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("EVENTS_KEPT")
+export class EventsKeptEvent extends DeclaredEvent<{ days: number }> {}

@@ -5,7 +5,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Conference, ConferenceState } from "./conference.entity.js";
-import * as events from "./conference.events.js";
+import { ConferenceClosedEvent, ConferenceOpenedEvent } from "./conference.events.js";
 import { lockConference } from "./lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
@@ -63,8 +63,8 @@ export class ConferenceService {
       await check(tx, conference);
       const { id } = conference;
       await tx.update(Conference, { id }, { state: to });
-      const kind = to === ConferenceState.CLOSED ? events.CONFERENCE_CLOSED : events.CONFERENCE_OPENED;
-      tx.publish([{ topicId: id, kind, payload: {} }]);
+      const kind = to === ConferenceState.CLOSED ? ConferenceClosedEvent : ConferenceOpenedEvent;
+      tx.publish(kind, id, {});
       return { ...conference, state: to };
     });
   }

@@ -22,13 +22,13 @@ export interface Attendance {
 }
 
 /** The state of a round table's quorum. Integers only, because it is stored in events. */
-export interface QuorumCount {
+export type QuorumCount = {
   readonly basis: QuorumBasis;
   /** Number of delegations that the quorum is based on. `present` is how many of them are present. */
   readonly base: number;
   readonly present: number;
   readonly required: number;
-}
+};
 
 /** Returns how many delegations must be present. `members`: number of delegations that the quorum is based on. */
 export function requiredPresence(quorum: Quorum, members: number): number {

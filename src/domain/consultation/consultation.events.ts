@@ -1,10 +1,24 @@
-/**
- * Event kinds of a conference, for the audit trail. They are about the work of the secretariat, and their payload contains only
- * the id of the consultation. Answers publish no events, because an event has a time and an actor.
- */
-export const CONSULTATION_PREPARED = "CONSULTATION_PREPARED";
-export const CONSULTATION_OPENED = "CONSULTATION_OPENED";
-export const CONSULTATION_EXTENDED = "CONSULTATION_EXTENDED";
-export const CONSULTATION_CLOSED = "CONSULTATION_CLOSED";
-export const THEMES_FILED = "THEMES_FILED";
-export const THEMES_PUBLISHED = "THEMES_PUBLISHED";
+import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
+
+// These events are published in the topic of the conference, for the audit trail. They are about the work of the
+// secretariat. Answers publish no events, because an event has a time and an actor.
+
+export type ConsultationPayload = { consultationId: string };
+
+@eventKind("CONSULTATION_PREPARED")
+export class ConsultationPreparedEvent extends DeclaredEvent<ConsultationPayload> {}
+
+@eventKind("CONSULTATION_OPENED")
+export class ConsultationOpenedEvent extends DeclaredEvent<ConsultationPayload> {}
+
+@eventKind("CONSULTATION_EXTENDED")
+export class ConsultationExtendedEvent extends DeclaredEvent<ConsultationPayload> {}
+
+@eventKind("CONSULTATION_CLOSED")
+export class ConsultationClosedEvent extends DeclaredEvent<ConsultationPayload> {}
+
+@eventKind("THEMES_FILED")
+export class ThemesFiledEvent extends DeclaredEvent<ConsultationPayload> {}
+
+@eventKind("THEMES_PUBLISHED")
+export class ThemesPublishedEvent extends DeclaredEvent<ConsultationPayload> {}

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidInput, InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
@@ -16,7 +17,14 @@ import {
   type ConsultationQuestionKind,
   ConsultationState,
 } from "./consultation.entity.js";
-import * as events from "./consultation.events.js";
+import {
+  ConsultationClosedEvent,
+  ConsultationExtendedEvent,
+  ConsultationOpenedEvent,
+  type ConsultationPayload,
+  ConsultationPreparedEvent,
+  ThemesPublishedEvent,
+} from "./consultation.events.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "./consultation.rules.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 
@@ -80,7 +88,7 @@ export class ConsultationService {
         ConsultationQuestion,
         questions.map((question) => ({ ...question, consultationId: id })),
       );
-      return publishStep(tx, { id, conferenceId }, events.CONSULTATION_PREPARED);
+      return publishStep(tx, { id, conferenceId }, ConsultationPreparedEvent);
     });
   }
 
@@ -105,7 +113,7 @@ export class ConsultationService {
           ),
           [consultation],
         );
-      return publishStep(tx, consultation, events.CONSULTATION_OPENED);
+      return publishStep(tx, consultation, ConsultationOpenedEvent);
     });
   }
 
@@ -121,7 +129,7 @@ export class ConsultationService {
       if (closesAt < consultation.closesAt)
         refuse(outOfRange("closesAt", "closesAt must be later than the present closing time."));
       await tx.update(Consultation, { id: consultation.id }, { closesAt, version: expectedVersion + 1 });
-      return publishStep(tx, consultation, events.CONSULTATION_EXTENDED);
+      return publishStep(tx, consultation, ConsultationExtendedEvent);
     });
   }
 
@@ -133,7 +141,7 @@ export class ConsultationService {
       if (state === CLOSED || state === PUBLISHED) return consultation;
       requireState(access, OPEN);
       await tx.query("UPDATE consultation SET closes_at = clock_timestamp() WHERE id = $1", [consultation.id]);
-      return publishStep(tx, consultation, events.CONSULTATION_CLOSED);
+      return publishStep(tx, consultation, ConsultationClosedEvent);
     });
   }
 
@@ -146,7 +154,7 @@ export class ConsultationService {
       requireState(access, CLOSED);
       requireVersion(consultation, expectedVersion);
       await tx.query("UPDATE consultation SET published_at = clock_timestamp() WHERE id = $1", [consultation.id]);
-      return publishStep(tx, consultation, events.THEMES_PUBLISHED);
+      return publishStep(tx, consultation, ThemesPublishedEvent);
     });
   }
 }
@@ -155,9 +163,9 @@ export class ConsultationService {
 export async function publishStep(
   tx: Transaction,
   { id, conferenceId }: Pick<Consultation, "id" | "conferenceId">,
-  kind: string,
+  kind: EventClass<ConsultationPayload>,
 ): Promise<Consultation> {
-  tx.publish([{ topicId: conferenceId, kind, payload: { consultationId: id } }]);
+  tx.publish(kind, conferenceId, { consultationId: id });
   return tx.findOneByOrFail(Consultation, { id });
 }
 

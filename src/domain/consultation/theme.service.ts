@@ -10,7 +10,7 @@ import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationState } from "./consultation.entity.js";
-import { THEMES_FILED } from "./consultation.events.js";
+import { ThemesFiledEvent } from "./consultation.events.js";
 import { MAX_THEMES } from "./consultation.rules.js";
 import { publishStep, requireVersion } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
@@ -58,7 +58,7 @@ export class ThemeService {
           );
       }
       await tx.update(Consultation, { id: consultationId }, { version: expectedVersion + 1 });
-      return publishStep(tx, consultation, THEMES_FILED);
+      return publishStep(tx, consultation, ThemesFiledEvent);
     });
   }
 }

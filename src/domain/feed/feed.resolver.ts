@@ -1,5 +1,6 @@
 import { Arg, Ctx, Field, ID, Int, ObjectType, Resolver, Root, Subscription } from "type-graphql";
 import { encodeCursor } from "../../event-log/cursor.js";
+import type { EventDeclaration } from "../../event-log/declared-event.js";
 import type { LiveEvent } from "../../event-log/live-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -9,17 +10,8 @@ import { ballotById } from "../ballot/ballot.loaders.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { RoundTableEvent } from "../round-table/round-table-event.js";
 import { FeedService } from "./feed.service.js";
-import { RoundTableEvent, toRoundTableEvent } from "./round-table-event.js";
-// These modules declare the types of events.
-import "./amendment-events.types.js";
-import "./ballot-events.types.js";
-import "./delegation-events.types.js";
-import "./presentation-events.types.js";
-import "./procedure-events.types.js";
-import "./recommendation-events.types.js";
-import "./round-table-events.types.js";
-import "./speakers-list-events.types.js";
 
 @ObjectType({ description: "A new state of a ballot." })
 @guard(inherited)
@@ -72,6 +64,8 @@ async function requireAdmitted(context: Context, roundTableId: string): Promise<
 
 @Resolver()
 export class FeedResolver {
+  constructor(private readonly events: ReadonlyMap<string, EventDeclaration>) {}
+
   @guard(signedInOrCohort)
   @shareable
   @Subscription(() => RoundTableEvent, {
@@ -92,7 +86,9 @@ export class FeedResolver {
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
     await requireAdmitted(context, event.topicId);
-    return toRoundTableEvent(event);
+    const declaration = this.events.get(event.kind);
+    if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
+    return new declaration.Class(event) as RoundTableEvent;
   }
 
   @guard(signedInOrCohort)

@@ -6,7 +6,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Consultation } from "../consultation/consultation.entity.js";
 import { AgendaSource, Theme } from "../consultation/theme.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { AGENDA_CHANGED } from "../programme/programme.events.js";
+import { AgendaChangedEvent } from "../programme/programme.events.js";
 import { lockRow, requireChair, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
@@ -47,7 +47,7 @@ export class AgendaSourcesService {
         );
       if (conclusionIds) await replaceConclusions(tx, roundTable, agendaItemId, conclusionIds);
       await tx.update(RoundTable, { id: roundTableId }, { agendaVersion: agendaVersion + 1 });
-      tx.publish([{ topicId: roundTableId, kind: AGENDA_CHANGED, payload: {} }]);
+      tx.publish(AgendaChangedEvent, roundTableId, {});
       return item;
     });
   }

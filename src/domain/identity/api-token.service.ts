@@ -1,4 +1,5 @@
-import { recordUnlessClosed } from "../../audit-trail/record-unless-closed.js";
+import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { newApiToken } from "../../platform/auth/api-tokens.js";
 import type { Keys } from "../../platform/auth/keys.js";
@@ -8,6 +9,7 @@ import { Participation } from "../conference/participation.entity.js";
 import { Account } from "./account.entity.js";
 import { VALID_API_TOKEN } from "./api-token-viewers.js";
 import { ApiToken } from "./api-token.entity.js";
+import { ApiTokenCreatedEvent, type ApiTokenPayload, ApiTokenRevokedEvent } from "./api-token.events.js";
 import type { SignInService } from "./sign-in.service.js";
 
 export interface NewApiToken extends Pick<ApiToken, "name" | "scopes" | "expiresAt"> {
@@ -20,9 +22,6 @@ export interface CreatedApiToken {
   readonly apiToken: ApiToken;
   readonly token: string;
 }
-
-const API_TOKEN_CREATED = "API_TOKEN_CREATED";
-const API_TOKEN_REVOKED = "API_TOKEN_REVOKED";
 
 /** Without this lock, a new token for all conferences could miss a conference that is being imported. */
 const ALL_CONFERENCES = "hashtextextended('API tokens for all conferences', 0)";
@@ -55,7 +54,7 @@ export class ApiTokenService {
     for (const { id } of rows) {
       const apiToken = await tx.findOneByOrFail(ApiToken, { id });
       for (const participation of await tx.findBy(Participation, { apiTokenId: id }))
-        await record(tx, API_TOKEN_REVOKED, apiToken, participation);
+        await record(tx, ApiTokenRevokedEvent, apiToken, participation);
       tx.afterCommit(() => this.signIns.announceEnd([id]));
     }
   }
@@ -80,15 +79,15 @@ async function addToConference(tx: Transaction, apiToken: ApiToken, conferenceId
     isSecretariat: true,
     apiTokenId,
   });
-  await record(tx, API_TOKEN_CREATED, apiToken, { accountId, conferenceId });
+  await record(tx, ApiTokenCreatedEvent, apiToken, { accountId, conferenceId });
 }
 
 async function record(
   tx: Transaction,
-  kind: string,
+  kind: EventClass<ApiTokenPayload>,
   { id: apiTokenId, scopes, isForAllConferences, expiresAt }: ApiToken,
   { accountId, conferenceId }: Pick<Participation, "accountId" | "conferenceId">,
 ): Promise<void> {
   const payload = { apiTokenId, accountId, scopes, isForAllConferences, expiresAt: expiresAt.toISOString() };
-  await recordUnlessClosed(tx, { topicId: conferenceId, kind, payload });
+  if (!(await isTrailClosed(tx, conferenceId))) tx.publish(kind, conferenceId, payload);
 }

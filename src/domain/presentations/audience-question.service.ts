@@ -1,3 +1,4 @@
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
@@ -13,7 +14,7 @@ import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Presentation } from "./presentation.entity.js";
-import * as events from "./presentation.events.js";
+import { AudienceQuestionAskedEvent, AudienceQuestionChangedEvent } from "./presentation.events.js";
 
 const { OPEN, MERGED, SET_ASIDE, WITHDRAWN } = AudienceQuestionState;
 
@@ -74,7 +75,7 @@ export class AudienceQuestionService {
       await tx.insert(AudienceQuestion, row);
       await tx.insert(QuestionSupport, { questionId: id, participationId: authorId });
       await tx.audit(AUDIENCE_QUESTION_ROWS, { id });
-      publishQuestion(tx, row, events.AUDIENCE_QUESTION_ASKED);
+      publishQuestion(tx, row, AudienceQuestionAskedEvent);
       return tx.findOneByOrFail(AudienceQuestion, { id });
     });
   }
@@ -99,7 +100,7 @@ export class AudienceQuestionService {
       const split = await tx.findBy(AudienceQuestion, { mergedIntoId: id });
       await tx.update(AudienceQuestion, { mergedIntoId: id }, { state: OPEN, mergedIntoId: null });
       await tx.update(AudienceQuestion, { id }, { state: WITHDRAWN, mergedIntoId: null, isShown: false });
-      for (const one of [question, ...split]) publishQuestion(tx, one, events.AUDIENCE_QUESTION_CHANGED);
+      for (const one of [question, ...split]) publishQuestion(tx, one, AudienceQuestionChangedEvent);
       return tx.findOneByOrFail(AudienceQuestion, { id });
     });
   }
@@ -108,9 +109,9 @@ export class AudienceQuestionService {
 export function publishQuestion(
   tx: Transaction,
   { id, presentationId, roundTableId }: Pick<AudienceQuestion, "id" | "presentationId" | "roundTableId">,
-  kind: string,
+  kind: EventClass<{ questionId: string; presentationId: string }>,
 ): void {
-  tx.publish([{ topicId: roundTableId, kind, payload: { questionId: id, presentationId } }]);
+  tx.publish(kind, roundTableId, { questionId: id, presentationId });
 }
 
 export function questionState({ state }: AudienceQuestion): InvalidState {

@@ -1,3 +1,4 @@
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
@@ -10,7 +11,7 @@ import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/a
 import { countAnswers, MIN_ANSWERS } from "./count-answers.js";
 import { Poll, PollAnswer, PollKind, PollState } from "./poll.entity.js";
 import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
-import { POLL_CLOSED, POLL_OPENED, POLL_RESULTS_SHOWN } from "./presentation.events.js";
+import { PollClosedEvent, PollOpenedEvent, PollResultsShownEvent } from "./presentation.events.js";
 import { mayRun, requireMayRun } from "./presentation.policy.js";
 
 const { PREPARED, OPEN, CLOSED, SHOWN } = PollState;
@@ -65,7 +66,7 @@ export class PollService {
       if (poll.state === OPEN) return poll;
       if (poll.state !== PREPARED) refuse(pollState(poll), [poll]);
       requireNotOver(roundTable);
-      return change(tx, poll, { state: OPEN }, POLL_OPENED);
+      return change(tx, poll, { state: OPEN }, PollOpenedEvent);
     });
   }
 
@@ -95,7 +96,7 @@ export class PollService {
           ),
           [poll],
         );
-      return change(tx, poll, { state: SHOWN }, POLL_RESULTS_SHOWN);
+      return change(tx, poll, { state: SHOWN }, PollResultsShownEvent);
     });
   }
 
@@ -124,17 +125,17 @@ export async function closePollsOf(tx: Transaction, roundTableId: string): Promi
 async function closePoll(tx: Transaction, poll: Poll): Promise<Poll> {
   const totals = await countAnswers(tx, poll);
   await tx.delete(PollAnswer, { pollId: poll.id });
-  return change(tx, poll, { ...totals, state: CLOSED }, POLL_CLOSED);
+  return change(tx, poll, { ...totals, state: CLOSED }, PollClosedEvent);
 }
 
 async function change(
   tx: Transaction,
   { id, roundTableId, presentationId }: Poll,
   values: Partial<Poll>,
-  kind: string,
+  kind: EventClass<{ pollId: string; presentationId: string }>,
 ): Promise<Poll> {
   await tx.update(Poll, { id }, values);
-  tx.publish([{ topicId: roundTableId, kind, payload: { pollId: id, presentationId } }]);
+  tx.publish(kind, roundTableId, { pollId: id, presentationId });
   return tx.findOneByOrFail(Poll, { id });
 }
 

@@ -13,7 +13,7 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Presentation, type PresentationForm, PresentationSpeaker } from "./presentation.entity.js";
-import { PRESENTATION_CHANGED } from "./presentation.events.js";
+import { PresentationChangedEvent } from "./presentation.events.js";
 
 const MAX_SPEAKERS = 20;
 
@@ -85,7 +85,7 @@ export class PresentationService {
 }
 
 export function publishChange(tx: Transaction, { id, roundTableId }: Pick<Presentation, "id" | "roundTableId">): void {
-  tx.publish([{ topicId: roundTableId, kind: PRESENTATION_CHANGED, payload: { presentationId: id } }]);
+  tx.publish(PresentationChangedEvent, roundTableId, { presentationId: id });
 }
 
 function requireAbstract({

@@ -8,7 +8,7 @@ import { lockRow, requireChair } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { AudienceQuestion, AudienceQuestionState } from "./audience-question.entity.js";
 import { publishQuestion, questionState } from "./audience-question.service.js";
-import { AUDIENCE_QUESTION_CHANGED } from "./presentation.events.js";
+import { AudienceQuestionChangedEvent } from "./presentation.events.js";
 import { visibleStates } from "./presentation.policy.js";
 
 const { OPEN, ANSWERED, MERGED, SET_ASIDE, WITHDRAWN } = AudienceQuestionState;
@@ -54,7 +54,7 @@ export class QuestionListService {
       requireState(question, [OPEN]);
       requireState(into, [OPEN]);
       await tx.update(AudienceQuestion, { mergedIntoId: question.id }, { mergedIntoId: into.id });
-      publishQuestion(tx, into, AUDIENCE_QUESTION_CHANGED);
+      publishQuestion(tx, into, AudienceQuestionChangedEvent);
       return { state: MERGED, mergedIntoId: into.id, isShown: false };
     });
   }
@@ -101,7 +101,7 @@ export class QuestionListService {
 
 async function write(tx: Transaction, question: AudienceQuestion, change: Change): Promise<void> {
   await tx.update(AudienceQuestion, { id: question.id }, change);
-  publishQuestion(tx, question, AUDIENCE_QUESTION_CHANGED);
+  publishQuestion(tx, question, AudienceQuestionChangedEvent);
 }
 
 function requireState(question: AudienceQuestion, allowed: readonly AudienceQuestionState[]): void {

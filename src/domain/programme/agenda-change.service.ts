@@ -13,7 +13,7 @@ import { AgendaItem, type AgendaItemKind, AgendaItemState } from "../round-table
 import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { AGENDA_CHANGED } from "./programme.events.js";
+import { AgendaChangedEvent } from "./programme.events.js";
 import { Sitting } from "./sitting.entity.js";
 
 const MAXIMUM_ITEMS = 100;
@@ -59,7 +59,7 @@ export class AgendaChangeService {
       );
       if (items.length > 0) await tx.upsert(AgendaItem, items, ["id"]);
       await tx.update(RoundTable, { id: roundTableId }, { agendaVersion: agendaVersion + 1 });
-      tx.publish([{ topicId: roundTableId, kind: AGENDA_CHANGED, payload: {} }]);
+      tx.publish(AgendaChangedEvent, roundTableId, {});
       return { ...roundTable, agendaVersion: agendaVersion + 1 };
     });
   }

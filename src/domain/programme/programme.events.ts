@@ -1,3 +1,17 @@
-/** Event kinds of a round table: changes of its sittings and of its agenda. */
-export const PROGRAMME_CHANGED = "PROGRAMME_CHANGED";
-export const AGENDA_CHANGED = "AGENDA_CHANGED";
+import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
+import { roundTableEvent } from "../round-table/round-table-event.js";
+import { SittingEvent } from "../round-table/round-table.events.js";
+
+@roundTableEvent(
+  "AGENDA_CHANGED",
+  actorForEveryone,
+  "The agenda was changed: items were added, changed, moved or removed.",
+)
+export class AgendaChangedEvent extends SittingEvent {}
+
+@roundTableEvent(
+  "PROGRAMME_CHANGED",
+  actorForNobody,
+  "Sittings of this round table or of the plenary, or sittings for everybody, were added, moved or cancelled. Query `Conference.sittings` again.",
+)
+export class ProgrammeChangedEvent extends SittingEvent {}

@@ -14,7 +14,7 @@ import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js
 import { clashesIn } from "./clashes.js";
 import { canBeAccepted, type Clash } from "./clashes.rules.js";
 import { SittingsClash } from "./programme.errors.js";
-import { PROGRAMME_CHANGED } from "./programme.events.js";
+import { ProgrammeChangedEvent } from "./programme.events.js";
 import { Sitting, SittingKind } from "./sitting.entity.js";
 
 /** Maximum number of sittings of a conference, with the cancelled ones. */
@@ -202,5 +202,9 @@ async function publishChange(
   const isForAll =
     changed.has(null) || roundTables.some(({ id, kind }) => kind === RoundTableKind.PLENARY && changed.has(id));
   const concerned = roundTables.filter(({ id }) => isForAll || changed.has(id));
-  tx.publish(concerned.map(({ id }) => ({ topicId: id, kind: PROGRAMME_CHANGED, payload: {} })));
+  tx.publish(
+    ProgrammeChangedEvent,
+    concerned.map(({ id }) => id),
+    {},
+  );
 }

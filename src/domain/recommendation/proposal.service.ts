@@ -20,10 +20,14 @@ import {
   type RoundTableAccess,
 } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import * as events from "./recommendation.events.js";
 import { auditVersion } from "./recommendation.audit.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { newParagraphs } from "./paragraphs.rules.js";
+import {
+  RecommendationDraftedEvent,
+  RecommendationProposedEvent,
+  RecommendationTakenUpEvent,
+} from "./recommendation.events.js";
 import { symbolOf } from "./recommendation.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { writeVersion } from "./text-versions.js";
@@ -73,7 +77,7 @@ export class ProposalService {
       await requireSponsors(tx, id, rules.texts.minimumSponsors);
       const proposedAt = () => "clock_timestamp()";
       await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedAt });
-      this.publish(tx, roundTable.id, events.RECOMMENDATION_PROPOSED, id);
+      tx.publish(RecommendationProposedEvent, roundTable.id, { recommendationId: id });
     });
   }
 
@@ -95,7 +99,7 @@ export class ProposalService {
       const { delegationId } = admission.seat!;
       await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedById: delegationId });
       await addSponsor(tx, id, delegationId, admission.participationId);
-      this.publish(tx, roundTable.id, events.RECOMMENDATION_TAKEN_UP, id);
+      tx.publish(RecommendationTakenUpEvent, roundTable.id, { recommendationId: id });
     });
   }
 
@@ -144,13 +148,11 @@ export class ProposalService {
       await auditVersion(tx, versionId);
       await addSponsor(tx, id, delegationId, by);
       const isDraft = state === RecommendationState.DRAFT;
-      this.publish(tx, roundTable.id, isDraft ? events.RECOMMENDATION_DRAFTED : events.RECOMMENDATION_PROPOSED, id);
+      tx.publish(isDraft ? RecommendationDraftedEvent : RecommendationProposedEvent, roundTable.id, {
+        recommendationId: id,
+      });
       return tx.findOneByOrFail(Recommendation, { id });
     });
-  }
-
-  private publish(tx: Transaction, topicId: string, kind: string, recommendationId: string): void {
-    tx.publish([{ topicId, kind, payload: { recommendationId } }]);
   }
 
   /** Runs `work` with the recommendation locked, if the viewer may speak for a delegation seated at the round table. */

@@ -1,8 +1,72 @@
-export const RECOMMENDATION_PROPOSED = "RECOMMENDATION_PROPOSED";
-export const RECOMMENDATION_REVISED = "RECOMMENDATION_REVISED";
-export const RECOMMENDATION_WITHDRAWN = "RECOMMENDATION_WITHDRAWN";
-export const TRANSLATION_FILED = "TRANSLATION_FILED";
-export const RECOMMENDATION_DRAFTED = "RECOMMENDATION_DRAFTED";
-export const RECOMMENDATION_TAKEN_UP = "RECOMMENDATION_TAKEN_UP";
-export const RECOMMENDATION_SPONSORED = "RECOMMENDATION_SPONSORED";
-export const SPONSORSHIP_WITHDRAWN = "SPONSORSHIP_WITHDRAWN";
+import { Ctx, Field, Int, ObjectType } from "type-graphql";
+import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { actorForEveryone } from "../round-table/actor.policy.js";
+import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { Recommendation } from "./recommendation.entity.js";
+import { recommendationById } from "./recommendation.loaders.js";
+
+@ObjectType()
+export abstract class RecommendationEvent<More extends Payload = NoPayload> extends RoundTableEvent<
+  { recommendationId: string } & More
+> {
+  @Field(() => Recommendation, { description: "The recommendation in its current state." })
+  recommendation(@Ctx() context: Context): Promise<Recommendation> {
+    return this.load(context, recommendationById, this.payload.recommendationId);
+  }
+}
+
+@ObjectType()
+abstract class VersionEvent<More extends Payload = NoPayload> extends RecommendationEvent<{ version: number } & More> {
+  @Field(() => Int, { description: "Number of the version that the event refers to." })
+  version(): number {
+    return this.payload.version;
+  }
+}
+
+@ObjectType()
+abstract class SponsorEvent extends RecommendationEvent<{ delegationId: string }> {
+  @Field(() => Delegation, { description: "The delegation." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
+  }
+}
+
+@roundTableEvent("RECOMMENDATION_DRAFTED", actorForEveryone, "A recommendation was saved as a draft.")
+export class RecommendationDraftedEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_PROPOSED", actorForEveryone, "A recommendation was proposed.")
+export class RecommendationProposedEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_REVISED", actorForEveryone, "A recommendation has a new version.")
+export class RecommendationRevisedEvent extends VersionEvent {}
+
+@roundTableEvent("RECOMMENDATION_WITHDRAWN", actorForEveryone, "A recommendation was withdrawn.")
+export class RecommendationWithdrawnEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_TAKEN_UP", actorForEveryone, "A delegation took up a withdrawn recommendation again.")
+export class RecommendationTakenUpEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_SPONSORED", actorForEveryone, "A delegation joined the sponsors of a recommendation.")
+export class RecommendationSponsoredEvent extends SponsorEvent {}
+
+@roundTableEvent("SPONSORSHIP_WITHDRAWN", actorForEveryone, "A delegation no longer sponsors a recommendation.")
+export class SponsorshipWithdrawnEvent extends SponsorEvent {}
+
+@roundTableEvent("TRANSLATION_FILED", actorForEveryone, "A translation of a recommendation was filed.")
+export class TranslationFiledEvent extends VersionEvent<{ locale: Locale; conformed: boolean }> {
+  @Field(() => Locale, { description: "Language of the translation." })
+  locale(): Locale {
+    return this.payload.locale;
+  }
+
+  @Field(() => Boolean, {
+    description: "True if the translation was filed as conformed, false if it was filed as a draft.",
+  })
+  isConformed(): boolean {
+    return this.payload.conformed;
+  }
+}

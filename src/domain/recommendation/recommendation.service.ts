@@ -8,9 +8,9 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
-import * as events from "./recommendation.events.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { matchParagraphs } from "./paragraphs.rules.js";
+import { RecommendationRevisedEvent, RecommendationWithdrawnEvent } from "./recommendation.events.js";
 import { isEditable } from "./recommendation.rules.js";
 import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
 import { readCurrentText, replaceText } from "./text-versions.js";
@@ -44,7 +44,7 @@ export class RecommendationService {
       const by = admission.participationId;
       const version = await replaceText(tx, recommendation, before, { title, paragraphs, by });
       const payload = { recommendationId: recommendation.id, version };
-      tx.publish([{ topicId: roundTable.id, kind: events.RECOMMENDATION_REVISED, payload }]);
+      tx.publish(RecommendationRevisedEvent, roundTable.id, payload);
       await adaptAmendmentsToRevision(tx, recommendation, before.paragraphs, paragraphs);
     });
   }
@@ -69,7 +69,7 @@ export class RecommendationService {
       );
       await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN });
       const payload = { recommendationId: id };
-      tx.publish([{ topicId: roundTable.id, kind: events.RECOMMENDATION_WITHDRAWN, payload }]);
+      tx.publish(RecommendationWithdrawnEvent, roundTable.id, payload);
       await lapseAmendmentsTo(tx, recommendation);
     });
   }

@@ -8,8 +8,8 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import * as events from "./recommendation.events.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
+import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
@@ -23,7 +23,10 @@ export class SponsorshipService {
     return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId, by }) => {
       if (await activeSponsorship(tx, recommendation.id, delegationId)) return;
       await addSponsor(tx, recommendation.id, delegationId, by);
-      this.publish(tx, recommendation, events.RECOMMENDATION_SPONSORED, delegationId);
+      tx.publish(RecommendationSponsoredEvent, recommendation.roundTableId, {
+        recommendationId: recommendation.id,
+        delegationId,
+      });
     });
   }
 
@@ -48,17 +51,11 @@ export class SponsorshipService {
       await endSponsorships(tx, [own.id]);
       if (recommendation.proposedById === delegationId)
         await tx.update(Recommendation, { id: recommendation.id }, { proposedById: others[0]!.delegationId });
-      this.publish(tx, recommendation, events.SPONSORSHIP_WITHDRAWN, delegationId);
+      tx.publish(SponsorshipWithdrawnEvent, recommendation.roundTableId, {
+        recommendationId: recommendation.id,
+        delegationId,
+      });
     });
-  }
-
-  private publish(
-    tx: Transaction,
-    { id: recommendationId, roundTableId: topicId }: Recommendation,
-    kind: string,
-    delegationId: string,
-  ): void {
-    tx.publish([{ topicId, kind, payload: { recommendationId, delegationId } }]);
   }
 
   /** Runs `work` with the recommendation locked, if the viewer may speak for a delegation seated at the round table. */

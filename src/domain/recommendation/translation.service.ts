@@ -12,8 +12,8 @@ import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js"
 import { joinText, splitText } from "./paragraphs.rules.js";
 import { TEXT_ROWS } from "./recommendation.audit.js";
 import { Recommendation } from "./recommendation.entity.js";
+import { TranslationFiledEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
-import * as events from "./recommendation.events.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TEXT_LENGTH, MAX_TITLE_LENGTH, requireParagraphText } from "./text-input.js";
 import { ErrorReason } from "../error-reason.enums.js";
@@ -70,7 +70,7 @@ export class TranslationService {
       const conformity = await readConformity(tx, version.id, locale);
       const publish = (): void => {
         const payload = { recommendationId: id, version: version.number, locale, conformed: isConformed };
-        tx.publish([{ topicId: access.roundTable.id, kind: events.TRANSLATION_FILED, payload }]);
+        tx.publish(TranslationFiledEvent, access.roundTable.id, payload);
       };
       if (conformity === Conformity.CONFORMED && isConformed && isSameText(filed, submitted)) {
         const filedTitle = recommendation.titleTranslations[languageTag(locale)];

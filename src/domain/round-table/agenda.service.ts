@@ -1,4 +1,5 @@
 import { type EntityManager, IsNull, Not } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
@@ -15,8 +16,14 @@ import {
   type RoundTableAccess,
 } from "./access.js";
 import type { RoundTable } from "./round-table.entity.js";
-import * as events from "./round-table.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import {
+  AgendaItemClosedEvent,
+  AgendaItemDeferredEvent,
+  AgendaItemReopenedEvent,
+  AgendaItemSuspendedEvent,
+  AgendaItemTakenUpEvent,
+} from "./round-table.events.js";
 
 const { PENDING, UNDER_DISCUSSION, CLOSED, DEFERRED } = AgendaItemState;
 
@@ -28,7 +35,7 @@ export async function returnToAgenda(tx: Transaction, agendaItemId: string): Pro
   const item = await tx.findOneByOrFail(AgendaItem, { id: agendaItemId });
   if (!isItemOver(item)) return;
   await tx.update(AgendaItem, { id: item.id }, { state: PENDING });
-  tx.publish([{ topicId: item.roundTableId, kind: events.AGENDA_ITEM_REOPENED, payload: { agendaItemId: item.id } }]);
+  tx.publish(AgendaItemReopenedEvent, item.roundTableId, { agendaItemId: item.id });
 }
 
 /** Runs when an item is closed or deferred, or when it is reopened. The speakers' list uses it. */
@@ -57,7 +64,7 @@ export class AgendaService {
           [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
-      return startDiscussion(tx, item, events.AGENDA_ITEM_TAKEN_UP);
+      return startDiscussion(tx, item, AgendaItemTakenUpEvent);
     });
   }
 
@@ -74,7 +81,7 @@ export class AgendaService {
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await tx.update(AgendaItem, { id: item.id }, { state: PENDING });
       const payload = { agendaItemId: item.id };
-      tx.publish([{ topicId: roundTable.id, kind: events.AGENDA_ITEM_SUSPENDED, payload }]);
+      tx.publish(AgendaItemSuspendedEvent, roundTable.id, payload);
       return { ...item, state: PENDING };
     });
   }
@@ -98,21 +105,26 @@ export class AgendaService {
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await requireConclusionsUnpublished(tx, roundTable);
-      const reopened = await startDiscussion(tx, item, events.AGENDA_ITEM_REOPENED);
+      const reopened = await startDiscussion(tx, item, AgendaItemReopenedEvent);
       await this.onItemReopen(tx, item.id);
       return reopened;
     });
   }
 
   close(viewer: Viewer, agendaItemId: string): Promise<AgendaItem> {
-    return this.end(viewer, agendaItemId, CLOSED, events.AGENDA_ITEM_CLOSED);
+    return this.end(viewer, agendaItemId, CLOSED, AgendaItemClosedEvent);
   }
 
   defer(viewer: Viewer, agendaItemId: string): Promise<AgendaItem> {
-    return this.end(viewer, agendaItemId, DEFERRED, events.AGENDA_ITEM_DEFERRED);
+    return this.end(viewer, agendaItemId, DEFERRED, AgendaItemDeferredEvent);
   }
 
-  private async end(viewer: Viewer, agendaItemId: string, to: AgendaItemState, kind: string): Promise<AgendaItem> {
+  private async end(
+    viewer: Viewer,
+    agendaItemId: string,
+    to: AgendaItemState,
+    kind: EventClass<{ agendaItemId: string }>,
+  ): Promise<AgendaItem> {
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
       if (item.state !== UNDER_DISCUSSION)
@@ -127,7 +139,7 @@ export class AgendaService {
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await tx.update(AgendaItem, { id: item.id }, { state: to });
       await this.onItemEnd(tx, item.id);
-      tx.publish([{ topicId: roundTable.id, kind, payload: { agendaItemId: item.id } }]);
+      tx.publish(kind, roundTable.id, { agendaItemId: item.id });
       return { ...item, state: to };
     });
   }
@@ -147,13 +159,17 @@ export class AgendaService {
 }
 
 /** Puts an item under discussion instead of the current one, which becomes PENDING. `kind` is the kind of the event. */
-async function startDiscussion(tx: Transaction, item: AgendaItem, kind: string): Promise<AgendaItem> {
+async function startDiscussion(
+  tx: Transaction,
+  item: AgendaItem,
+  kind: EventClass<AgendaItemTakenUpEvent["payload"]>,
+): Promise<AgendaItem> {
   const { id, roundTableId } = item;
   const current = await tx.findOneBy(AgendaItem, { roundTableId, state: UNDER_DISCUSSION });
   if (current) await tx.update(AgendaItem, { id: current.id }, { state: PENDING });
   await tx.update(AgendaItem, { id }, { state: UNDER_DISCUSSION });
   const payload = { agendaItemId: id, previousId: current?.id ?? null };
-  tx.publish([{ topicId: roundTableId, kind, payload }]);
+  tx.publish(kind, roundTableId, payload);
   return { ...item, state: UNDER_DISCUSSION };
 }
 

@@ -1,5 +1,4 @@
 import type { EntityManager } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -14,8 +13,8 @@ import { presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot } from "./access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
-import { insertPresenceRecords, presenceEvents } from "./record-presence.js";
-import * as events from "./round-table.events.js";
+import { insertPresenceRecords, publishPresence } from "./record-presence.js";
+import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
 import type { Seat } from "./seat.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
@@ -63,14 +62,7 @@ export class AppointmentService {
         role,
         endedAt: null,
       });
-      tx.publish([
-        {
-          topicId: id,
-          kind: events.ADMISSION_GRANTED,
-          payload: { participationId: personId },
-          rechecks: [person.accountId],
-        },
-      ]);
+      tx.publish(AdmissionGrantedEvent, id, { participationId: personId }, { rechecks: [person.accountId] });
       await reassignChair(tx, roundTable, presiding, admission);
       return tx.findOneByOrFail(Appointment, { id: appointmentId });
     });
@@ -117,7 +109,7 @@ export class AppointmentService {
       const leftSeats: Seat[] = [];
       for (const seat of seats) if (await checkOut(tx, seat, delegate, viewer)) leftSeats.push(seat);
       await tx.query("UPDATE delegate SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      for (const seat of leftSeats) tx.publish(await checkOutEvents(tx, seat, before.get(seat.roundTableId)!));
+      for (const seat of leftSeats) await publishCheckOut(tx, seat, before.get(seat.roundTableId)!);
       await publishAdmissionEnd(tx, [seen.conferenceId, ...roundTableIds], delegate.participationId);
       return tx.findOneByOrFail(Delegate, { id });
     });
@@ -130,8 +122,7 @@ async function publishAdmissionEnd(
   participationId: string,
 ): Promise<void> {
   const { accountId } = await tx.findOneByOrFail(Participation, { id: participationId });
-  const end = { kind: events.ADMISSION_ENDED, payload: { participationId }, revokes: [accountId] };
-  tx.publish(topicIds.map((topicId) => ({ topicId, ...end })));
+  tx.publish(AdmissionEndedEvent, topicIds, { participationId }, { revokes: [accountId] });
 }
 
 async function requireNoFacilitator(tx: EntityManager, roundTableId: string): Promise<void> {
@@ -163,9 +154,9 @@ async function checkOut(tx: EntityManager, seat: Seat, delegate: Delegate, viewe
   return true;
 }
 
-/** Returns the events of a check-out that is recorded already. `before` was read before it. */
-async function checkOutEvents(tx: EntityManager, seat: Seat, before: QuorumStatus): Promise<NewEvent[]> {
+/** Publishes a check-out that is recorded already. `before` was read before it. */
+async function publishCheckOut(tx: Transaction, seat: Seat, before: QuorumStatus): Promise<void> {
   const { roundTableId, delegationId } = seat;
   const isPresent = (await presentDelegationsOf(tx, [roundTableId])).get(roundTableId)!.has(delegationId);
-  return presenceEvents(seat, { isCheckIn: false, isPresent }, before, await quorumStatusOf(tx, roundTableId));
+  publishPresence(tx, seat, { isCheckIn: false, isPresent }, before, await quorumStatusOf(tx, roundTableId));
 }

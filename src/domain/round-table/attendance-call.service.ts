@@ -8,13 +8,13 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import type { Admission } from "./admission.policy.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
-import { quorumEvents, type QuorumStatus, quorumStatusOf } from "./quorum-status.js";
+import { type QuorumStatus, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords } from "./record-presence.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import type { RoundTable } from "./round-table.entity.js";
-import * as events from "./round-table.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { AttendanceCalledEvent, publishQuorumChange } from "./round-table.events.js";
 
 const MAXIMUM_ENTRIES = 400;
 
@@ -50,9 +50,9 @@ export class AttendanceCallService {
       const after = await quorumStatusOf(tx, roundTableId);
       const attendanceCall = await insertAttendanceCall(tx, { id, roundTable, admission, entries, after });
       const { number, members, present } = attendanceCall;
-      const payload = { rollCallId: id, number, members, present, quorum: { ...after.quorum } };
-      const event = { topicId: roundTableId, kind: events.ATTENDANCE_CALLED, payload };
-      tx.publish([event, ...quorumEvents(roundTableId, before.quorum, after.quorum)]);
+      const payload = { rollCallId: id, number, members, present, quorum: after.quorum };
+      tx.publish(AttendanceCalledEvent, roundTableId, payload);
+      publishQuorumChange(tx, roundTableId, before.quorum, after.quorum);
       return attendanceCall;
     });
   }

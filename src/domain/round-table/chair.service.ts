@@ -1,4 +1,5 @@
 import { type EntityManager, IsNull } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -9,8 +10,8 @@ import { isChair } from "./admission.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "./access.js";
 import { RoundTable } from "./round-table.entity.js";
-import * as events from "./round-table.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { ChairHandedOverEvent, ChairTakenEvent } from "./round-table.events.js";
 
 const CHAIRS: readonly AppointmentRole[] = [AppointmentRole.FACILITATOR, AppointmentRole.VICE_CHAIR];
 
@@ -36,7 +37,7 @@ export class ChairService {
         participationId: admission.participationId,
         previousId: await presidingOfficerOf(tx, roundTable),
       };
-      await setPresidingOfficer(tx, roundTable, change, admission, events.CHAIR_TAKEN);
+      await setPresidingOfficer(tx, roundTable, change, admission, ChairTakenEvent);
       return tx.findOneByOrFail(RoundTable, { id });
     });
   }
@@ -68,7 +69,7 @@ export class ChairService {
       const change = { participationId, previousId: await presidingOfficerOf(tx, roundTable) };
       if (change.previousId === change.participationId) return roundTable;
       await requireNoOpenBallot(tx, id, roundTable.state);
-      await setPresidingOfficer(tx, roundTable, change, admission, events.CHAIR_HANDED_OVER);
+      await setPresidingOfficer(tx, roundTable, change, admission, ChairHandedOverEvent);
       return tx.findOneByOrFail(RoundTable, { id });
     });
   }
@@ -87,7 +88,7 @@ export async function reassignChair(
   const { id, presidingId } = roundTable;
   const nextId = presidingId && (await isChairOf(tx, id, presidingId)) ? presidingId : await facilitatorOf(tx, id);
   if (nextId !== previousId)
-    await setPresidingOfficer(tx, roundTable, { participationId: nextId, previousId }, by, events.CHAIR_HANDED_OVER);
+    await setPresidingOfficer(tx, roundTable, { participationId: nextId, previousId }, by, ChairHandedOverEvent);
 }
 
 async function isChairOf(tx: EntityManager, roundTableId: string, participationId: string): Promise<boolean> {
@@ -109,7 +110,7 @@ async function setPresidingOfficer(
   roundTable: RoundTable,
   { participationId, previousId }: ChairChange,
   by: { readonly participationId: string },
-  kind: string,
+  kind: EventClass<ChairTakenEvent["payload"]>,
 ): Promise<void> {
   const facilitatorId = await facilitatorOf(tx, roundTable.id);
   // Null means that the facilitator presides. It then also applies to the next facilitator.
@@ -120,7 +121,7 @@ async function setPresidingOfficer(
      SELECT $1, $2, $3, coalesce(max(number), 0) + 1, $4, $5 FROM chair_record WHERE round_table_id = $2`,
     [uuidv7(), roundTable.id, roundTable.conferenceId, participationId, by.participationId],
   );
-  tx.publish([{ topicId: roundTable.id, kind, payload: { participationId, previousId } }]);
+  tx.publish(kind, roundTable.id, { participationId, previousId });
 }
 
 export async function presidingOfficerOf(tx: EntityManager, roundTable: RoundTable): Promise<string | null> {

@@ -5,10 +5,9 @@ import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js"
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import {
-  ACCESS_CODE_ISSUED,
-  ACCESS_CODES_REISSUED,
-  ACCESS_CODES_REVOKED,
-  accessCodeEvent,
+  AccessCodeIssuedEvent,
+  AccessCodesReissuedEvent,
+  AccessCodesRevokedEvent,
 } from "../conference/conference.events.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
@@ -17,9 +16,9 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
 import { HallScreen } from "./hall-screen.entity.js";
-import * as events from "./round-table.events.js";
 import type { RoundTable } from "./round-table.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { AdmissionGrantedEvent } from "./round-table.events.js";
 
 /** Display name of the screens' account and participation. */
 const NAME = "Hall screen";
@@ -56,8 +55,8 @@ export class HallScreenService {
       for (const code of replaced) await this.codes.revoke(tx, code);
       const expiresAt = new Date(Date.now() + CODE_HOURS * 3_600_000);
       const issued = await this.codes.issue(tx, accountId, expiresAt, viewer.accountId);
-      const kind = replaced.length > 0 ? ACCESS_CODES_REISSUED : ACCESS_CODE_ISSUED;
-      tx.publish([accessCodeEvent(roundTable.conferenceId, kind, accountId)]);
+      const kind = replaced.length > 0 ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;
+      tx.publish(kind, roundTable.conferenceId, { accountId });
       return { roundTable, issued };
     });
   }
@@ -105,7 +104,7 @@ export async function revokeHallScreens(
     participationId,
   ]);
   for (const { id } of codeRows) await codes.revoke(tx, id);
-  if (codeRows[0]) tx.publish([accessCodeEvent(roundTable.conferenceId, ACCESS_CODES_REVOKED, codeRows[0].account_id)]);
+  if (codeRows[0]) tx.publish(AccessCodesRevokedEvent, roundTable.conferenceId, { accountId: codeRows[0].account_id });
 }
 
 async function screenOf(tx: EntityManager, { id, conferenceId }: RoundTable): Promise<Participation> {
@@ -159,5 +158,5 @@ async function appointAsObserver(tx: Transaction, roundTable: RoundTable, screen
     endedAt: null,
   });
   const payload = { participationId: screen.id };
-  tx.publish([{ topicId: roundTable.id, kind: events.ADMISSION_GRANTED, payload, rechecks: [screen.accountId] }]);
+  tx.publish(AdmissionGrantedEvent, roundTable.id, payload, { rechecks: [screen.accountId] });
 }

@@ -5,7 +5,7 @@ import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { quorumStatusOf } from "./quorum-status.js";
-import { insertPresenceRecords, presenceEvents, type PresenceRequest, recordPresence } from "./record-presence.js";
+import { insertPresenceRecords, type PresenceRequest, publishPresence, recordPresence } from "./record-presence.js";
 import { NotPresent } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
 
@@ -65,7 +65,7 @@ export async function checkInDelegate(tx: Transaction, { id, delegateId }: Deleg
   const record = { seatId: id, delegationId: seat.delegationId, delegateId, number: newest + 1, note: null };
   await insertPresenceRecords(tx, "ROLL_CALL", [{ ...record, recordedBy: tx.actorId! }]);
   const after = await quorumStatusOf(tx, seat.roundTableId);
-  tx.publish(presenceEvents(seat, { isCheckIn: true, isPresent: true }, before, after));
+  publishPresence(tx, seat, { isCheckIn: true, isPresent: true }, before, after);
 }
 
 /** Returns the number of the delegate's newest presence record at the seat: odd while checked in, 0 without a record. */

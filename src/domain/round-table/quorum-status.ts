@@ -1,8 +1,6 @@
 import type { EntityManager } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
-import { type Attendance, countQuorum, isMet, type Quorum, type QuorumCount } from "../conference/quorum.rules.js";
+import { type Attendance, countQuorum, type Quorum, type QuorumCount } from "../conference/quorum.rules.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import * as events from "./round-table.events.js";
 
 /** SQL condition: a delegate is checked in at seat `s`, because that delegate's newest record has an odd number. */
 export const PRESENT_SEAT = `EXISTS (
@@ -75,11 +73,4 @@ export function withDelegation(
     attendance: { ...attendance, present, accreditedPresent },
     quorum: { ...quorum, present: quorum.basis === "MEMBERS" ? present : accreditedPresent },
   };
-}
-
-/** The event QUORUM_REACHED or QUORUM_LOST if a mutation changed whether the quorum is met; otherwise no event. */
-export function quorumEvents(roundTableId: string, before: QuorumCount, after: QuorumCount): NewEvent[] {
-  if (isMet(before) === isMet(after)) return [];
-  const kind = isMet(after) ? events.QUORUM_REACHED : events.QUORUM_LOST;
-  return [{ topicId: roundTableId, kind, payload: { quorum: { ...after } } }];
 }

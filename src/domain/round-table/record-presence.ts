@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { NewEvent } from "../../event-log/journal.js";
+import type { EventOptions } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -11,9 +11,9 @@ import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.poli
 import { acquireRoundTableLock, requireNotOver } from "./access.js";
 import { admissionsOf } from "./admission.policy.js";
 import type { PresenceSource } from "./presence-record.entity.js";
-import { quorumEvents, type QuorumStatus, quorumStatusOf, withDelegation } from "./quorum-status.js";
+import { type QuorumStatus, quorumStatusOf, withDelegation } from "./quorum-status.js";
 import type { RoundTable, RoundTableState } from "./round-table.entity.js";
-import * as events from "./round-table.events.js";
+import { DelegateCheckedInEvent, DelegateCheckedOutEvent, publishQuorumChange } from "./round-table.events.js";
 import { Seat } from "./seat.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 
@@ -51,15 +51,12 @@ export async function recordPresence(
   const outcomes = requests.map((request) => checkRequest(people.get(request.accountId), request, changes));
   if (changes.length === 0) return outcomes;
   let status = await quorumStatusOf(tx, roundTableId);
-  const newEvents: NewEvent[] = [];
   for (const { accountId: by, isCheckIn, delegate, wasPresent, isPresent } of changes) {
     const before = status;
     if (wasPresent !== isPresent) status = withDelegation(status, delegate, isPresent ? 1 : -1);
-    const published = presenceEvents(delegate.seat, { isCheckIn, isPresent }, before, status);
-    newEvents.push(...published.map((event) => ({ ...event, by })));
+    publishPresence(tx, delegate.seat, { isCheckIn, isPresent }, before, status, { by });
   }
   await insertPresenceRecords(tx, "SELF", changes.map(recordOf));
-  tx.publish(newEvents);
   return outcomes;
 }
 
@@ -81,7 +78,7 @@ export async function checkOutEverybody(tx: Transaction, roundTableId: string): 
     const isPresent = people[index + 1]?.seat.id === seat.id; // somebody else of the delegation is still checked in
     const isMember = seat.delegationKind === DelegationKind.MEMBER;
     if (!isPresent) status = withDelegation(status, { isMember, isAccredited }, -1);
-    tx.publish(presenceEvents(seat, { isCheckIn: false, isPresent }, before, status));
+    publishPresence(tx, seat, { isCheckIn: false, isPresent }, before, status);
   }
   const records = people.map(({ seat, delegate_id: delegateId, newest }) => ({
     ...{ seatId: seat.id, delegationId: seat.delegationId, delegateId, number: newest + 1 },
@@ -243,16 +240,19 @@ export async function insertPresenceRecords(
 }
 
 /**
- * Returns the events of a check-in or check-out: one for the delegate and, if the quorum was reached or lost, one for
- * the quorum. `isPresent`: whether the delegation is present after it.
+ * Publishes a check-in or check-out: one event for the delegate and, if the quorum was reached or lost, one for the
+ * quorum. `isPresent`: whether the delegation is present after it.
  */
-export function presenceEvents(
+export function publishPresence(
+  tx: Transaction,
   { id: seatId, roundTableId: topicId }: Seat,
   { isCheckIn, isPresent }: { readonly isCheckIn: boolean; readonly isPresent: boolean },
   before: QuorumStatus,
   { attendance, quorum }: QuorumStatus,
-): NewEvent[] {
-  const kind = isCheckIn ? events.DELEGATE_CHECKED_IN : events.DELEGATE_CHECKED_OUT;
-  const payload = { seatId, isPresent, present: attendance.present, quorum: { ...quorum } };
-  return [{ topicId, kind, payload }, ...quorumEvents(topicId, before.quorum, quorum)];
+  options: EventOptions = {},
+): void {
+  const kind = isCheckIn ? DelegateCheckedInEvent : DelegateCheckedOutEvent;
+  const payload = { seatId, isPresent, present: attendance.present, quorum };
+  tx.publish(kind, topicId, payload, options);
+  publishQuorumChange(tx, topicId, before.quorum, quorum, options);
 }

@@ -14,16 +14,20 @@ import { checkOutEverybody } from "./record-presence.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { quorumStatusOf } from "./quorum-status.js";
 import { QuorumNotMet } from "./round-table.errors.js";
-import * as events from "./round-table.events.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import {
+  RoundTableCancelledEvent,
+  RoundTableClosedEvent,
+  RoundTableOpenedEvent,
+  RoundTableOpeningUndoneEvent,
+  RoundTableResumedEvent,
+  RoundTableSuspendedEvent,
+} from "./round-table.events.js";
 
 interface SittingChange {
   readonly from: readonly RoundTableState[];
   readonly to: RoundTableState;
-  readonly kind: string;
-  /** Whether the topic of the round table ends, so that its subscriptions complete. */
-  readonly endsTopic?: boolean;
-  readonly payload?: { readonly [key: string]: string };
+  readonly publish: (tx: Transaction, roundTableId: string) => void;
   readonly resumesAt?: Date | null;
   readonly prepare?: (tx: Transaction, roundTable: RoundTable) => Promise<void>;
 }
@@ -44,7 +48,7 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [SCHEDULED],
       to: OPEN,
-      kind: events.ROUND_TABLE_OPENED,
+      publish: (tx, topicId) => tx.publish(RoundTableOpenedEvent, topicId, {}),
       prepare: async (tx, roundTable) =>
         requireQuorum(tx, roundTable, await requireConferenceInSession(tx, roundTable)),
     });
@@ -55,7 +59,7 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [OPEN],
       to: SCHEDULED,
-      kind: events.ROUND_TABLE_OPENING_UNDONE,
+      publish: (tx, topicId) => tx.publish(RoundTableOpeningUndoneEvent, topicId, {}),
       prepare: async (tx, roundTable) => {
         await requireNoWorkDone(tx, roundTable);
         await endDiscussion(tx, roundTable);
@@ -68,7 +72,7 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [OPEN],
       to: SUSPENDED,
-      kind: events.ROUND_TABLE_SUSPENDED,
+      publish: (tx, topicId) => tx.publish(RoundTableSuspendedEvent, topicId, {}),
       resumesAt,
       prepare: async (tx, roundTable) => {
         await requireFuture(tx, "resumesAt", resumesAt);
@@ -82,7 +86,7 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [SUSPENDED],
       to: OPEN,
-      kind: events.ROUND_TABLE_RESUMED,
+      publish: (tx, topicId) => tx.publish(RoundTableResumedEvent, topicId, {}),
       prepare: async (tx, roundTable) => void (await requireConferenceInSession(tx, roundTable)),
     });
   }
@@ -92,7 +96,7 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [OPEN],
       to: CLOSED,
-      kind: events.ROUND_TABLE_CLOSED,
+      publish: (tx, topicId) => tx.publish(RoundTableClosedEvent, topicId, {}),
       prepare: async (tx, roundTable) => {
         await requireNoOpenBallot(tx, roundTable.id, roundTable.state);
         await endDiscussion(tx, roundTable);
@@ -106,9 +110,8 @@ export class SittingService {
     return this.changeState(viewer, id, {
       from: [SCHEDULED],
       to: CANCELLED,
-      kind: events.ROUND_TABLE_CANCELLED,
-      endsTopic: true,
-      payload: { reason: text },
+      // The topic ends, so that its subscriptions complete.
+      publish: (tx, topicId) => tx.publish(RoundTableCancelledEvent, topicId, { reason: text }, { ends: true }),
     });
   }
 
@@ -130,7 +133,7 @@ export class SittingService {
       const { to, resumesAt = null } = change;
       if (to === SUSPENDED || to === CLOSED || to === CANCELLED) await this.onSittingEnd(tx, id, to);
       await tx.update(RoundTable, { id }, { state: to, resumesAt });
-      tx.publish([{ topicId: id, kind: change.kind, payload: { ...change.payload }, ends: change.endsTopic ?? false }]);
+      change.publish(tx, id);
       return { ...roundTable, state: to, resumesAt };
     });
   }

@@ -1,3 +1,11 @@
-/** Event kinds in the topic of the conference. They name the account, but neither the subject nor the email address. */
-export const IDENTITY_LINKED = "IDENTITY_LINKED";
-export const IDENTITY_UNLINKED = "IDENTITY_UNLINKED";
+import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
+import type { AccountPayload } from "../conference/conference.events.js";
+
+// These events are published in the topic of the conference. They name the account, but neither the subject nor the
+// email address.
+
+@eventKind("IDENTITY_LINKED")
+export class IdentityLinkedEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("IDENTITY_UNLINKED")
+export class IdentityUnlinkedEvent extends DeclaredEvent<AccountPayload> {}

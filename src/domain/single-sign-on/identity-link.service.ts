@@ -6,14 +6,13 @@ import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { expiryOrDefault, lockOwners } from "../conference/access-codes.service.js";
-import { accessCodeEvent } from "../conference/conference.events.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
-import { IDENTITY_LINKED, IDENTITY_UNLINKED } from "./identity-link.events.js";
+import { IdentityLinkedEvent, IdentityUnlinkedEvent } from "./identity-link.events.js";
 import { ACTIVE_LINK } from "./identity-link.loaders.js";
 import { type IdentityName, namesLink, requireIdentityName } from "./identity-name.js";
 
@@ -76,7 +75,7 @@ export class IdentityLinkService {
 
       for (const link of existing) if (changed.has(link.accountId)) await this.revoke(tx, conferenceId, link);
       await insertLinks(tx, added, expiresAt, viewer);
-      tx.publish(added.map(({ accountId }) => accessCodeEvent(conferenceId, IDENTITY_LINKED, accountId)));
+      for (const { accountId } of added) tx.publish(IdentityLinkedEvent, conferenceId, { accountId });
       return added.length;
     });
   }
@@ -96,7 +95,7 @@ export class IdentityLinkService {
     await this.codes.revoke(tx, link.id);
     // If the wrong identity was linked, its owner could have created API tokens or webhooks.
     await this.codes.revokeProgramAccess(tx, link.accountId);
-    tx.publish([accessCodeEvent(conferenceId, IDENTITY_UNLINKED, link.accountId)]);
+    tx.publish(IdentityUnlinkedEvent, conferenceId, { accountId: link.accountId });
   }
 
   private requireIssuer(): string {

@@ -1,11 +1,19 @@
 import { type EntityManager, IsNull, Not } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
-import * as events from "./speakers-list.events.js";
 import { floorHolderIn, interventionPayload, setInterventionState } from "./floor.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
+import {
+  FloorRequestWithdrawnEvent,
+  type InterventionPayload,
+  InterventionRestoredEvent,
+  SpeakerSkippedEvent,
+  SpeechEndedEvent,
+  SpeechPausedEvent,
+} from "./speakers-list.events.js";
 
 const { QUEUED, SPEAKING, PAUSED, DONE, SKIPPED, WITHDRAWN } = InterventionState;
 
@@ -44,13 +52,7 @@ export async function restoreFloorOfItem(tx: Transaction, agendaItemId: string):
   });
   for (const one of ended) if (one.stateAtItemEnd !== QUEUED) await requireFloorFor(tx, one);
   await tx.query(RESTORE, [agendaItemId]);
-  tx.publish(
-    ended.map((one) => ({
-      topicId: one.roundTableId,
-      kind: events.INTERVENTION_RESTORED,
-      payload: interventionPayload(one),
-    })),
-  );
+  for (const one of ended) tx.publish(InterventionRestoredEvent, one.roundTableId, interventionPayload(one));
 }
 
 const RESTORE = `
@@ -80,23 +82,23 @@ async function clearFloor(
     const next = isOver ? endOf(one) : pauseOf(one);
     if (!next) continue;
     const changed = await setInterventionState(tx, one.id, next.to);
-    tx.publish([{ topicId: one.roundTableId, kind: next.kind, payload: interventionPayload(changed) }]);
+    tx.publish(next.kind, one.roundTableId, interventionPayload(changed));
   }
 }
 
 interface StateChange {
   readonly to: InterventionState;
-  readonly kind: string;
+  readonly kind: EventClass<InterventionPayload>;
 }
 
 /** A point of order is not paused, because it has no time limit and still waits for its ruling. */
 function pauseOf({ kind, state }: Intervention): StateChange | null {
   if (state !== SPEAKING || kind === InterventionKind.POINT_OF_ORDER) return null;
-  return { to: PAUSED, kind: events.SPEECH_PAUSED };
+  return { to: PAUSED, kind: SpeechPausedEvent };
 }
 
 function endOf({ kind, state }: Intervention): StateChange {
-  if (kind === InterventionKind.POINT_OF_ORDER) return { to: WITHDRAWN, kind: events.FLOOR_REQUEST_WITHDRAWN };
-  if (state === SPEAKING || state === PAUSED) return { to: DONE, kind: events.SPEECH_ENDED };
-  return { to: SKIPPED, kind: events.SPEAKER_SKIPPED };
+  if (kind === InterventionKind.POINT_OF_ORDER) return { to: WITHDRAWN, kind: FloorRequestWithdrawnEvent };
+  if (state === SPEAKING || state === PAUSED) return { to: DONE, kind: SpeechEndedEvent };
+  return { to: SKIPPED, kind: SpeakerSkippedEvent };
 }

@@ -11,8 +11,8 @@ import { lockRow, requireOpen, type RoundTableAccess } from "../round-table/acce
 import { requireCheckedIn } from "../round-table/presence.service.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
+import { FloorRequestedEvent, FloorRequestWithdrawnEvent, PointOfOrderRaisedEvent } from "./speakers-list.events.js";
 import { settingsOf } from "./speakers-queue.js";
-import * as events from "./speakers-list.events.js";
 import {
   floorHolderIn,
   interventionPayload,
@@ -100,7 +100,7 @@ export class FloorRequestService {
       const withdrawn = await setInterventionState(tx, id, step.to);
       const topicId = withdrawn.roundTableId;
       const payload = interventionPayload(withdrawn);
-      tx.publish([{ topicId, kind: events.FLOOR_REQUEST_WITHDRAWN, payload }]);
+      tx.publish(FloorRequestWithdrawnEvent, topicId, payload);
       return withdrawn;
     });
   }
@@ -113,12 +113,7 @@ export class FloorRequestService {
     subject: InterventionSubject,
   ) {
     const intervention = await insertIntervention(tx, { id, access, item, subject, state: QUEUED });
-    const event = {
-      topicId: item.roundTableId,
-      kind: events.FLOOR_REQUESTED,
-      payload: interventionPayload(intervention),
-    };
-    tx.publish([event]);
+    tx.publish(FloorRequestedEvent, item.roundTableId, interventionPayload(intervention));
     return intervention;
   }
 
@@ -136,7 +131,7 @@ export class FloorRequestService {
     await insertIntervention(tx, { id, access, item, subject: { ...subject, interruptedId }, state: QUEUED });
     const point = await setInterventionState(tx, id, SPEAKING);
     const payload = { ...interventionPayload(point), interruptedId };
-    tx.publish([{ topicId: item.roundTableId, kind: events.POINT_OF_ORDER_RAISED, payload }]);
+    tx.publish(PointOfOrderRaisedEvent, item.roundTableId, payload);
     return point;
   }
 }

@@ -9,6 +9,7 @@ import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Intervention } from "./intervention.entity.js";
 import { PointOfOrderPending } from "./speakers-list.errors.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
+import type { InterventionPayload } from "./speakers-list.events.js";
 
 export function requireUnderDiscussion(item: AgendaItem): void {
   if (item.state !== AgendaItemState.UNDER_DISCUSSION) refuse(new AgendaItemNotUnderDiscussion(item.state), [item]);
@@ -67,7 +68,7 @@ export async function setInterventionState(
 }
 
 /** The payload that all events about an intervention have in common. */
-export function interventionPayload(intervention: Intervention): { [key: string]: string | number } {
+export function interventionPayload(intervention: Intervention): InterventionPayload {
   const { id: interventionId, agendaItemId, delegationId, usedMs } = intervention;
   return { interventionId, agendaItemId, delegationId, secondsUsed: Math.floor(usedMs / 1000) };
 }

@@ -1,15 +1,119 @@
-/** Event kinds of speakers' lists. Payloads contain ids and, for an intervention, the seconds used so far. */
-export const SPEAKERS_LIST_OPENED = "SPEAKERS_LIST_OPENED";
-export const SPEAKERS_LIST_CLOSED = "SPEAKERS_LIST_CLOSED";
-export const FLOOR_REQUESTED = "FLOOR_REQUESTED";
-export const FLOOR_REQUEST_WITHDRAWN = "FLOOR_REQUEST_WITHDRAWN";
-export const SPEAKER_CALLED = "SPEAKER_CALLED";
-export const SPEAKER_SKIPPED = "SPEAKER_SKIPPED";
-export const SPEECH_STARTED = "SPEECH_STARTED";
-export const SPEECH_PAUSED = "SPEECH_PAUSED";
-export const SPEECH_RESUMED = "SPEECH_RESUMED";
-export const SPEECH_ENDED = "SPEECH_ENDED";
-export const SPEAKING_TIME_EXTENDED = "SPEAKING_TIME_EXTENDED";
-export const POINT_OF_ORDER_RAISED = "POINT_OF_ORDER_RAISED";
-export const POINT_OF_ORDER_RULED = "POINT_OF_ORDER_RULED";
-export const INTERVENTION_RESTORED = "INTERVENTION_RESTORED";
+import { Ctx, Field, Int, ObjectType } from "type-graphql";
+import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { actorForEveryone } from "../round-table/actor.policy.js";
+import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { AgendaItemEvent } from "../round-table/round-table.events.js";
+import { Intervention } from "./intervention.entity.js";
+import { interventionById } from "./speakers-list.loaders.js";
+
+/** `secondsUsed`: the speaking time used up to the event. */
+export type InterventionPayload = {
+  interventionId: string;
+  agendaItemId: string;
+  delegationId: string;
+  secondsUsed: number;
+};
+
+@ObjectType()
+abstract class InterventionEvent<More extends Payload = NoPayload> extends RoundTableEvent<InterventionPayload & More> {
+  @Field(() => Intervention, { description: "The intervention in its current state." })
+  intervention(@Ctx() context: Context): Promise<Intervention> {
+    return this.load(context, interventionById, this.payload.interventionId);
+  }
+}
+
+@ObjectType()
+abstract class SpeakingTimeEvent extends InterventionEvent {
+  @Field(() => Int, { description: "Speaking time used up to this event, in seconds." })
+  secondsUsed(): number {
+    return this.payload.secondsUsed;
+  }
+}
+
+@roundTableEvent(
+  "SPEAKERS_LIST_OPENED",
+  actorForEveryone,
+  "The speakers' list of an agenda item was opened. Delegations can request the floor.",
+)
+export class SpeakersListOpenedEvent extends AgendaItemEvent<{ seconds: number | null }> {}
+
+@roundTableEvent(
+  "SPEAKERS_LIST_CLOSED",
+  actorForEveryone,
+  "The speakers' list of an agenda item was closed to further requests.",
+)
+export class SpeakersListClosedEvent extends AgendaItemEvent {}
+
+@roundTableEvent("FLOOR_REQUESTED", actorForEveryone, "A delegation requested the floor.")
+export class FloorRequestedEvent extends InterventionEvent {}
+
+@roundTableEvent("FLOOR_REQUEST_WITHDRAWN", actorForEveryone, "A delegation withdrew its request for the floor.")
+export class FloorRequestWithdrawnEvent extends InterventionEvent {}
+
+@roundTableEvent("SPEAKER_CALLED", actorForEveryone, "The chair called a delegation to speak.")
+export class SpeakerCalledEvent extends InterventionEvent {}
+
+@roundTableEvent(
+  "SPEAKER_SKIPPED",
+  actorForEveryone,
+  "The chair skipped a delegation on the speakers' list. If the delegation is absent, it keeps its place, and the state of the intervention is QUEUED.",
+)
+export class SpeakerSkippedEvent extends InterventionEvent {}
+
+@roundTableEvent("SPEECH_STARTED", actorForEveryone, "A delegation started to speak. Its speaking time is running.")
+export class SpeechStartedEvent extends InterventionEvent {}
+
+@roundTableEvent("SPEECH_PAUSED", actorForEveryone, "The current speech was paused. Its speaking time is not running.")
+export class SpeechPausedEvent extends SpeakingTimeEvent {}
+
+@roundTableEvent("SPEECH_RESUMED", actorForEveryone, "A paused speech continues. Its speaking time is running again.")
+export class SpeechResumedEvent extends SpeakingTimeEvent {}
+
+@roundTableEvent("SPEECH_ENDED", actorForEveryone, "A delegation finished speaking.")
+export class SpeechEndedEvent extends SpeakingTimeEvent {}
+
+@roundTableEvent("SPEAKING_TIME_EXTENDED", actorForEveryone, "The speaking time of an intervention was extended.")
+export class SpeakingTimeExtendedEvent extends InterventionEvent<{ seconds: number }> {
+  @Field(() => Int, { description: "Seconds that were added." })
+  secondsAdded(): number {
+    return this.payload.seconds;
+  }
+}
+
+@roundTableEvent(
+  "POINT_OF_ORDER_RAISED",
+  actorForEveryone,
+  "A delegation raised a point of order. The current speech is paused until the chair rules on it.",
+)
+export class PointOfOrderRaisedEvent extends InterventionEvent<{ interruptedId: string | null }> {
+  @Field(() => Intervention, {
+    nullable: true,
+    description: "The interrupted intervention in its current state; null if no delegation was speaking.",
+  })
+  interrupted(@Ctx() context: Context): Promise<Intervention | null> {
+    return this.loadIfSet(context, interventionById, this.payload.interruptedId);
+  }
+}
+
+@roundTableEvent("POINT_OF_ORDER_RULED", actorForEveryone, "The chair ruled on a point of order.", {
+  freeText: ["ruling"],
+})
+export class PointOfOrderRuledEvent extends InterventionEvent<{ isUpheld: boolean; ruling: string }> {
+  @Field(() => Boolean, { description: "Whether the chair upheld the point of order." })
+  isUpheld(): boolean {
+    return this.payload.isUpheld;
+  }
+
+  @Field(() => String, { description: "The text of the ruling." })
+  ruling(): string {
+    return this.payload.ruling;
+  }
+}
+
+@roundTableEvent(
+  "INTERVENTION_RESTORED",
+  actorForEveryone,
+  "The chair reopened an agenda item. An intervention that had ended with the item has its earlier state again, or is PAUSED if the delegation was speaking.",
+)
+export class InterventionRestoredEvent extends SpeakingTimeEvent {}

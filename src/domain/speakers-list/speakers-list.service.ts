@@ -7,10 +7,10 @@ import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.j
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { SpeakersList } from "./speakers-list.entity.js";
-import * as events from "./speakers-list.events.js";
 import { speakingRules } from "./floor.js";
 import { SpeakingPolicy } from "./speakers-list.enums.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { SpeakersListClosedEvent, SpeakersListOpenedEvent } from "./speakers-list.events.js";
 
 export const MOST_SECONDS = 3_600;
 
@@ -34,7 +34,7 @@ export class SpeakersListService {
       const key = { agendaItemId: item.id, roundTableId: roundTable.id };
       await tx.upsert(SpeakersList, { ...key, ...settings }, ["agendaItemId"]);
       const payload = { agendaItemId: item.id, seconds: limit };
-      tx.publish([{ topicId: roundTable.id, kind: events.SPEAKERS_LIST_OPENED, payload }]);
+      tx.publish(SpeakersListOpenedEvent, roundTable.id, payload);
     });
   }
 
@@ -45,7 +45,7 @@ export class SpeakersListService {
       if (!list?.isOpen) return;
       await tx.update(SpeakersList, { agendaItemId: item.id }, { isOpen: false });
       const payload = { agendaItemId: item.id };
-      tx.publish([{ topicId: roundTable.id, kind: events.SPEAKERS_LIST_CLOSED, payload }]);
+      tx.publish(SpeakersListClosedEvent, roundTable.id, payload);
     });
   }
 

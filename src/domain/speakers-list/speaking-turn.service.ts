@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -10,8 +11,18 @@ import { presentDelegationsOf } from "../round-table/quorum-status.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
+import {
+  type InterventionPayload,
+  PointOfOrderRuledEvent,
+  SpeakerCalledEvent,
+  SpeakerSkippedEvent,
+  SpeakingTimeExtendedEvent,
+  SpeechEndedEvent,
+  SpeechPausedEvent,
+  SpeechResumedEvent,
+  SpeechStartedEvent,
+} from "./speakers-list.events.js";
 import { queuesOf } from "./speakers-queue.js";
-import * as events from "./speakers-list.events.js";
 import {
   floorHolderIn,
   interventionPayload,
@@ -67,32 +78,32 @@ export class SpeakingTurnService {
       const holder = await floorHolderIn(tx, roundTable.id);
       if (holder) refuse(new FloorTaken(holder.state), [holder]);
       requireEarlierStagesDone(presentSpeakers, wanted);
-      return this.changeState(tx, wanted, step.to, events.SPEAKER_CALLED);
+      return this.changeState(tx, wanted, step.to, SpeakerCalledEvent);
     });
   }
 
   /** Starts the speaking time. The chair and the delegation that was called may do this. */
   start(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    return this.transition(viewer, interventionId, "start", events.SPEECH_STARTED, requireFreeFloor);
+    return this.transition(viewer, interventionId, "start", SpeechStartedEvent, requireFreeFloor);
   }
 
   pause(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    return this.transition(viewer, interventionId, "pause", events.SPEECH_PAUSED);
+    return this.transition(viewer, interventionId, "pause", SpeechPausedEvent);
   }
 
   /** Lets a paused speaker continue. Throws `PointOfOrderPending` while a point of order waits for a ruling. */
   resume(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    return this.transition(viewer, interventionId, "resume", events.SPEECH_RESUMED, requireFreeFloor);
+    return this.transition(viewer, interventionId, "resume", SpeechResumedEvent, requireFreeFloor);
   }
 
   /** Ends the turn. The chair and the speaker's delegation may do this. */
   end(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    return this.transition(viewer, interventionId, "end", events.SPEECH_ENDED);
+    return this.transition(viewer, interventionId, "end", SpeechEndedEvent);
   }
 
   /** Removes a waiting or called intervention from the list. An absent delegation keeps its place instead. */
   skip(viewer: Viewer, interventionId: string): Promise<Intervention> {
-    return this.transition(viewer, interventionId, "skip", events.SPEAKER_SKIPPED);
+    return this.transition(viewer, interventionId, "skip", SpeakerSkippedEvent);
   }
 
   /** Adds seconds to the time limit of an intervention that has not ended. Throws `InvalidState` if it has no limit. */
@@ -117,7 +128,7 @@ export class SpeakingTurnService {
         );
       await tx.update(Intervention, { id }, { secondsAllotted: before + seconds });
       const payload = { ...interventionPayload(intervention), seconds };
-      tx.publish([{ topicId: roundTable.id, kind: events.SPEAKING_TIME_EXTENDED, payload }]);
+      tx.publish(SpeakingTimeExtendedEvent, roundTable.id, payload);
       return tx.findOneByOrFail(Intervention, { id });
     });
   }
@@ -141,10 +152,9 @@ export class SpeakingTurnService {
           [intervention],
         );
       await tx.update(Intervention, { id }, { isUpheld, ruling });
-      return this.changeState(tx, intervention, InterventionState.DONE, events.POINT_OF_ORDER_RULED, {
-        isUpheld,
-        ruling,
-      });
+      const ruled = await setInterventionState(tx, id, InterventionState.DONE);
+      tx.publish(PointOfOrderRuledEvent, ruled.roundTableId, { ...interventionPayload(ruled), isUpheld, ruling });
+      return ruled;
     });
   }
 
@@ -152,7 +162,7 @@ export class SpeakingTurnService {
     viewer: Viewer,
     interventionId: string,
     transition: Transition,
-    kind: string,
+    kind: EventClass<InterventionPayload>,
     check: (tx: EntityManager, access: RoundTableAccess) => Promise<void> = async () => undefined,
   ): Promise<Intervention> {
     const id = requireId(interventionId);
@@ -187,12 +197,10 @@ export class SpeakingTurnService {
     tx: Transaction,
     { id }: Intervention,
     to: InterventionState,
-    kind: string,
-    details: { [key: string]: string | boolean } = {},
+    kind: EventClass<InterventionPayload>,
   ): Promise<Intervention> {
     const changed = await setInterventionState(tx, id, to);
-    const payload = { ...interventionPayload(changed), ...details };
-    tx.publish([{ topicId: changed.roundTableId, kind, payload }]);
+    tx.publish(kind, changed.roundTableId, interventionPayload(changed));
     return changed;
   }
 }

@@ -1,14 +1,21 @@
-import type { NewEvent } from "../../event-log/journal.js";
+import { DeclaredEvent, eventKind } from "../../event-log/declared-event.js";
 import type { Webhook } from "./webhook.entity.js";
+import type { WebhookEventType } from "./webhook.enums.js";
 
-/** Event kinds of a conference, for the audit trail. They contain only the origin of the URL, because a path can be confidential. */
-export const WEBHOOK_CREATED = "WEBHOOK_CREATED";
-export const WEBHOOK_DELETED = "WEBHOOK_DELETED";
+/** For the audit trail of the conference. It has only the origin of the URL, because a path can be confidential. */
+export type WebhookPayload = {
+  webhookId: string;
+  origin: `${string}://${string}`;
+  eventTypes: readonly WebhookEventType[];
+};
 
-export function webhookEvent(
-  kind: string,
-  webhook: Pick<Webhook, "id" | "conferenceId" | "url" | "eventTypes">,
-): NewEvent {
-  const { id, conferenceId, url, eventTypes } = webhook;
-  return { topicId: conferenceId, kind, payload: { webhookId: id, origin: new URL(url).origin, eventTypes } };
+@eventKind("WEBHOOK_CREATED")
+export class WebhookCreatedEvent extends DeclaredEvent<WebhookPayload> {}
+
+@eventKind("WEBHOOK_DELETED")
+export class WebhookDeletedEvent extends DeclaredEvent<WebhookPayload> {}
+
+export function webhookPayload({ id, url, eventTypes }: Pick<Webhook, "id" | "url" | "eventTypes">): WebhookPayload {
+  const { protocol, host } = new URL(url);
+  return { webhookId: id, origin: `${protocol.slice(0, -1)}://${host}`, eventTypes };
 }

@@ -1,4 +1,5 @@
-import { recordUnlessClosed } from "../../audit-trail/record-unless-closed.js";
+import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
+import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
@@ -17,8 +18,8 @@ import { newestPositions } from "./queue-deliveries.js";
 import { secretOf } from "./signature.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { WebhookDeliveryState, type WebhookEventType } from "./webhook.enums.js";
-import { WEBHOOK_CREATED, WEBHOOK_DELETED, webhookEvent } from "./webhook.events.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
+import { WebhookCreatedEvent, WebhookDeletedEvent, webhookPayload, type WebhookPayload } from "./webhook.events.js";
 
 export const MAXIMUM_WEBHOOKS = 10;
 
@@ -56,7 +57,7 @@ export class WebhookService {
           creatorId: viewer.accountId,
           positions: await newestPositions(tx, conferenceId),
         });
-        await recordUnlessClosed(tx, webhookEvent(WEBHOOK_CREATED, { id, ...values }));
+        await record(tx, WebhookCreatedEvent, { id, ...values });
       }
       const webhook = (await tx.findOneBy(Webhook, { id: earlierId ?? id })) ?? refuse(new NotFound());
       return { webhook, secret: secretOf(this.keys, webhook.id) };
@@ -68,7 +69,7 @@ export class WebhookService {
     return this.transactions.run(viewer, async (tx) => {
       const webhook = await lockWebhook(tx, viewer, requireId(webhookId));
       await tx.delete(Webhook, { id: webhook.id });
-      await recordUnlessClosed(tx, webhookEvent(WEBHOOK_DELETED, webhook));
+      await record(tx, WebhookDeletedEvent, webhook);
       return tx.findOneByOrFail(Conference, { id: webhook.conferenceId });
     });
   }
@@ -133,6 +134,14 @@ async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promi
 export async function deleteWebhooksOf(tx: Transaction, creatorId: string): Promise<void> {
   for (const webhook of await tx.find(Webhook, { where: { creatorId }, lock: { mode: "pessimistic_write" } })) {
     await tx.delete(Webhook, { id: webhook.id });
-    await recordUnlessClosed(tx, webhookEvent(WEBHOOK_DELETED, webhook));
+    await record(tx, WebhookDeletedEvent, webhook);
   }
+}
+
+async function record(
+  tx: Transaction,
+  kind: EventClass<WebhookPayload>,
+  webhook: Pick<Webhook, "id" | "conferenceId" | "url" | "eventTypes">,
+): Promise<void> {
+  if (!(await isTrailClosed(tx, webhook.conferenceId))) tx.publish(kind, webhook.conferenceId, webhookPayload(webhook));
 }

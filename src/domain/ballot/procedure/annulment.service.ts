@@ -6,14 +6,15 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { type Admission, isChair } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
-import * as events from "./procedure.events.js";
+import { topicsOf } from "../ballot.events.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
 import { BallotState } from "../ballot.enums.js";
 import { AnnullingOffice } from "./procedure.enums.js";
 import { Annulment } from "./procedure.entity.js";
-import { eventsFor, type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
+import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
 import { reopenSubject } from "../ballot-subject.js";
 import { ErrorReason } from "../../error-reason.enums.js";
+import { AnnulmentProposedEvent, AnnulmentWithdrawnEvent, BallotAnnulledEvent } from "./procedure.events.js";
 
 /**
  * Annuls closed ballots. The chair and the secretariat must agree: one proposes and the other confirms. The ballot and
@@ -43,7 +44,7 @@ export class AnnulmentService {
         ...{ ballotId: ballot.id, number, reason: why, proposedById },
         proposedAs: officeOf(admission),
       });
-      tx.publish(eventsFor(ballot, events.ANNULMENT_PROPOSED, { reason: why }));
+      tx.publish(AnnulmentProposedEvent, topicsOf(ballot), { ballotId: ballot.id, reason: why });
     });
   }
 
@@ -56,7 +57,7 @@ export class AnnulmentService {
         ballot.id,
         current.number,
       ]);
-      tx.publish(eventsFor(ballot, events.ANNULMENT_WITHDRAWN));
+      tx.publish(AnnulmentWithdrawnEvent, topicsOf(ballot), { ballotId: ballot.id });
     });
   }
 
@@ -76,7 +77,7 @@ export class AnnulmentService {
       if (current.confirmedById === admission.participationId) return;
       requireClosed(ballot);
       requireOtherOffice(locked, current);
-      tx.publish(eventsFor(ballot, events.BALLOT_ANNULLED, { reason: current.reason }));
+      tx.publish(BallotAnnulledEvent, topicsOf(ballot), { ballotId: ballot.id, reason: current.reason });
       await reopenSubject(tx, roundTable, ballot);
       await tx.query(
         "UPDATE annulment SET confirmed_at = clock_timestamp(), confirmed_by_id = $3 WHERE ballot_id = $1 AND number = $2",

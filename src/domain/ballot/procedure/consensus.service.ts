@@ -5,11 +5,12 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import { requireCheckedIn } from "../../round-table/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Ballot } from "../ballot.entity.js";
-import * as events from "./procedure.events.js";
 import { BallotMode } from "../ballot.enums.js";
-import { eventsFor, requireAcceptingVotes, requireBeforeClose, withLockedBallot } from "../lock-ballot.js";
+import { topicsOf } from "../ballot.events.js";
+import { requireAcceptingVotes, requireBeforeClose, withLockedBallot } from "../lock-ballot.js";
 import { ConsensusObjection } from "./procedure.entity.js";
 import { closeBallot } from "../close-ballot.js";
+import { ConsensusObjectedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -39,7 +40,7 @@ export class ConsensusService {
       await requireCheckedIn(tx, seat);
       const { delegationId, delegateId } = seat;
       await tx.insert(ConsensusObjection, { ballotId: ballot.id, delegationId, delegateId, reason: why });
-      tx.publish(eventsFor(ballot, events.CONSENSUS_OBJECTED, { delegationId }));
+      tx.publish(ConsensusObjectedEvent, topicsOf(ballot), { ballotId: ballot.id, delegationId });
       await closeBallot(tx, ballot, admission.participationId, null);
     });
   }

@@ -11,21 +11,21 @@ import { presidingOfficerOf } from "../../round-table/chair.service.js";
 import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
 import type { Ballot } from "../ballot.entity.js";
-import * as events from "./procedure.events.js";
 import { AlreadyVoted, NotCalled, VotesNotTaken } from "../ballot.errors.js";
+import { topicsOf } from "../ballot.events.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
 import { BallotMode, type VoteChoice, VoteSource } from "../ballot.enums.js";
 import { ReadIn } from "./procedure.entity.js";
 import {
-  eventsFor,
   type LockedBallot,
   requireAcceptingVotes,
   requireBeforeClose,
   withLockedBallotAsChair,
 } from "../lock-ballot.js";
 import { countBallot } from "../ballot-counts.js";
-import { addToCounts, insertVotes, voteEvents } from "../record-votes.js";
+import { addToCounts, insertVotes, publishVote } from "../record-votes.js";
 import { Vote } from "../vote.entity.js";
+import { ReadInProposedEvent, ReadInRejectedEvent } from "./procedure.events.js";
 import { isEligible } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -84,7 +84,7 @@ export class ReadInVoteService {
           proposedById: locked.admission.participationId,
         });
         const details = { delegationId: delegate.delegation_id, readInId: id };
-        tx.publish(eventsFor(locked.ballot, events.READ_IN_PROPOSED, details));
+        tx.publish(ReadInProposedEvent, topicsOf(locked.ballot), { ballotId: locked.ballot.id, ...details });
         proposed = await tx.findOneByOrFail(ReadIn, { id });
       },
     );
@@ -121,7 +121,7 @@ export class ReadInVoteService {
       requirePending(readIn);
       await tx.query("UPDATE read_in SET rejected_at = clock_timestamp() WHERE id = $1", [readIn.id]);
       const details = { delegationId: readIn.delegationId, readInId: readIn.id };
-      tx.publish(eventsFor(ballot, events.READ_IN_REJECTED, details));
+      tx.publish(ReadInRejectedEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
     });
   }
 
@@ -132,7 +132,7 @@ export class ReadInVoteService {
     const source = VoteSource.READ_IN;
     const vote = { delegationId, delegateId, choice, participationId, key: null, replaces: false, source };
     const recordedVote = (await insertVotes(tx, ballot.id, [vote])).get(delegationId)!;
-    tx.publish(voteEvents(ballot, vote, recordedVote, addToCounts(before, null, choice)));
+    publishVote(tx, ballot, vote, recordedVote, addToCounts(before, null, choice));
   }
 
   private async settle(

@@ -3,7 +3,8 @@ import type { Transaction, Transactions } from "../../../event-log/transactions.
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
 import { InvalidState, NotEntitled, NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { eventsFor, requireAcceptingVotes, requireBeforeClose, withLockedBallotAsChair } from "../lock-ballot.js";
+import { topicsOf } from "../ballot.events.js";
+import { requireAcceptingVotes, requireBeforeClose, withLockedBallotAsChair } from "../lock-ballot.js";
 import type { Ballot } from "../ballot.entity.js";
 import { RuleSetForbids } from "../ballot.errors.js";
 import { BallotMode } from "../ballot.enums.js";
@@ -14,8 +15,8 @@ import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
 import { BallotCall } from "./procedure.entity.js";
+import { AdmittedToBallotEvent, DelegationCalledEvent, DelegationsPassedOverEvent } from "./procedure.events.js";
 import { type CallableDelegation, nextToCall } from "./roll-call-vote.rules.js";
-import * as events from "./procedure.events.js";
 import { isEligible } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -69,7 +70,7 @@ export class RollCallVoteService {
           );
         const call = { number: last + 1, delegationId: calledId };
         await tx.insert(BallotCall, { ...call, ballotId: ballot.id, calledById: admission.participationId });
-        tx.publish(eventsFor(ballot, events.DELEGATION_CALLED, call));
+        tx.publish(DelegationCalledEvent, topicsOf(ballot), { ballotId: ballot.id, ...call });
       },
     );
   }
@@ -101,8 +102,8 @@ export class RollCallVoteService {
           [ballot.id, id, admission.participationId],
         );
         const { turnout } = await countBallot(tx, ballot.id);
-        const details = { delegationId: id, turnout: { ...turnout } };
-        tx.publish(eventsFor(ballot, events.ADMITTED_TO_BALLOT, details));
+        const details = { delegationId: id, turnout };
+        tx.publish(AdmittedToBallotEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
       },
     );
   }
@@ -164,7 +165,7 @@ async function markAbsent(tx: Transaction, ballot: Ballot, delegationIds: readon
     "UPDATE ballot_eligibility SET absent_at = clock_timestamp() WHERE ballot_id = $1 AND delegation_id = ANY($2)",
     [ballot.id, delegationIds],
   );
-  tx.publish(eventsFor(ballot, events.DELEGATIONS_PASSED_OVER, { delegationIds }));
+  tx.publish(DelegationsPassedOverEvent, topicsOf(ballot), { ballotId: ballot.id, delegationIds });
 }
 
 async function requireEntitledSeat(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {

@@ -4,10 +4,11 @@ import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Ballot } from "../ballot.entity.js";
-import * as events from "./procedure.events.js";
 import { BallotMode, BallotState, type VoteChoice } from "../ballot.enums.js";
+import { topicsOf } from "../ballot.events.js";
 import { VoteIntention } from "./procedure.entity.js";
-import { eventsFor, withLockedBallot } from "../lock-ballot.js";
+import { withLockedBallot } from "../lock-ballot.js";
+import { VoteIntentionRecordedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -50,7 +51,7 @@ export class VoteIntentionService {
           [ballot],
         );
       await tx.insert(VoteIntention, { ballotId: ballot.id, delegationId, delegateId, choice, statement: text });
-      tx.publish(eventsFor(ballot, events.VOTE_INTENTION_RECORDED, { delegationId }));
+      tx.publish(VoteIntentionRecordedEvent, topicsOf(ballot), { ballotId: ballot.id, delegationId });
     });
   }
 }

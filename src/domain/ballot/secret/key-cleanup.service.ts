@@ -1,6 +1,7 @@
 import { storedIdentity } from "../../../event-log/database-identity.js";
 import type { Transactions } from "../../../event-log/transactions.js";
 import type { KeyStore, StoredKey } from "../../../platform/sealing/key-store.js";
+import { SealFault } from "../ballot.enums.js";
 import { lockKey, ownerOf } from "./sealing.service.js";
 import { recordSealFault } from "./seal-faults.js";
 
@@ -78,7 +79,7 @@ export class KeyCleanupService {
     for (const { id, fault } of open) {
       const hasKey = store.read(id) !== null;
       if (hasKey === (fault === null)) continue;
-      const newFault = hasKey ? null : "KEY_MISSING";
+      const newFault = hasKey ? null : SealFault.KEY_MISSING;
       const isNew = await this.transactions.run(null, (tx) => recordSealFault(tx, id, newFault));
       if (isNew && !hasKey)
         this.log(

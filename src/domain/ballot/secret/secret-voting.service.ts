@@ -1,4 +1,3 @@
-import type { NewEvent } from "../../../event-log/journal.js";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import type { Keys } from "../../../platform/auth/keys.js";
 import { isTemporary } from "../../../platform/database/errors.js";
@@ -7,7 +6,7 @@ import { InvalidInput, NotFound } from "../../../platform/graphql/domain-errors.
 import { BatchQueue, type Outcome } from "../../../platform/kernel/batch-queue.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import type { Ballot } from "../ballot.entity.js";
-import { eventsFor } from "../lock-ballot.js";
+import { topicsOf } from "../ballot.events.js";
 import { AlreadyVoted, BallotSealFaulty, ModeMismatch } from "../ballot.errors.js";
 import { BallotMode, SealFault } from "../ballot.enums.js";
 import {
@@ -21,10 +20,10 @@ import { countBallot } from "../ballot-counts.js";
 import { coarseTurnout } from "../turnout.rules.js";
 import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { TurnoutChangedEvent } from "./secret.events.js";
 import { signReceipt } from "./sign-receipt.js";
 import type { SealingService } from "./sealing.service.js";
 import { BallotSeal } from "./secret.entity.js";
-import { TURNOUT_CHANGED } from "./secret.events.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
 export interface SecretVoteRequest {
@@ -200,7 +199,7 @@ export class SecretVotingService {
     ]);
     if (coarseTurnout(voted + accepted.length, eligible) === coarseTurnout(voted, eligible)) return;
     const { turnout } = await countBallot(tx, ballot.id);
-    tx.publish(turnoutEvents(ballot, { ...turnout }));
+    tx.publish(TurnoutChangedEvent, topicsOf(ballot), { ballotId: ballot.id, turnout });
   }
 }
 
@@ -217,8 +216,4 @@ const MARK = `
 function isSameRequest(first: AcceptedPaper, voter: VoterStatus, paper: Paper): boolean {
   const sameVoter = first.voter.admission.participationId === voter.admission.participationId;
   return sameVoter && paper.key !== null && paper.key === first.paper.key;
-}
-
-function turnoutEvents(ballot: Ballot, turnout: { readonly [key: string]: number }): NewEvent[] {
-  return eventsFor(ballot, TURNOUT_CHANGED, { turnout });
 }

@@ -21,6 +21,7 @@ import { readCurrentText } from "../text-versions.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { lockRow, requireOpen } from "../../round-table/access.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
+import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
 import {
   type AmendmentChange,
   applyChange,
@@ -30,7 +31,7 @@ import {
   placeAfter,
   proposedEdits,
 } from "./apply-amendment.rules.js";
-import { amendmentEvent, changeOf, unsettledAmendments } from "./settle-amendments.js";
+import { changeOf, unsettledAmendments } from "./settle-amendments.js";
 import {
   type AmendmentRequest,
   idempotentInput,
@@ -38,7 +39,6 @@ import {
   requireAmendment,
 } from "./amendment-input.js";
 import { Amendment } from "./amendment.entity.js";
-import * as events from "./amendment.events.js";
 import { isWithdrawable } from "./amendment.rules.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { requireAmendable } from "./amendment-checks.js";
@@ -86,7 +86,7 @@ export class AmendmentProposalService {
       });
       await tx.audit(AMENDMENT_ROWS, { id });
       const amendment = await tx.findOneByOrFail(Amendment, { id });
-      tx.publish([amendmentEvent(amendment, events.AMENDMENT_PROPOSED)]);
+      tx.publish(AmendmentProposedEvent, amendment.roundTableId, idsOf(amendment));
       return amendment;
     });
   }

@@ -12,12 +12,12 @@ import { requireParagraphText } from "../text-input.js";
 import { readCurrentText } from "../text-versions.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import type { Amendment } from "./amendment.entity.js";
-import * as events from "./amendment.events.js";
+import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
 import { lockAmendment } from "./lock-amendment.js";
 import { isUnsettled } from "./amendment.rules.js";
 import type { AmendmentChange } from "./apply-amendment.rules.js";
 import { deleteTexts, readTranslations } from "./merge-translations.js";
-import { amendmentEvent, changeOf } from "./settle-amendments.js";
+import { changeOf } from "./settle-amendments.js";
 import { applyEdits, editsBetween, keepTypography } from "./word-edits.rules.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -53,7 +53,7 @@ export class AmendmentTranslationService {
       // Translations of the amendments to this one refer to the old text.
       await deleteTexts(tx, id, locale);
       await tx.insert(AmendmentText, { amendmentId: id, ...translation, filedById: admission.participationId });
-      tx.publish([amendmentEvent(amendment, events.AMENDMENT_TRANSLATED, { locale })]);
+      tx.publish(AmendmentTranslatedEvent, amendment.roundTableId, { ...idsOf(amendment), locale });
       return amendment;
     });
   }

@@ -5,8 +5,8 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { readCurrentText } from "../text-versions.js";
+import { AmendmentAdoptedEvent, AmendmentRejectedEvent, AmendmentRuledEvent, idsOf } from "./amendment.events.js";
 import {
-  amendmentEvent,
   changeOf,
   incorporate,
   lapseSubAmendments,
@@ -19,7 +19,6 @@ import type { AmendmentChange } from "./apply-amendment.rules.js";
 import { consequences, consequencesOfRevision } from "./consequences.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
 import { Amendment } from "./amendment.entity.js";
-import * as events from "./amendment.events.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { deleteOutdatedTexts } from "./merge-translations.js";
@@ -39,7 +38,7 @@ export interface AmendmentUnderVote {
 export async function putToVote(tx: Transaction, amendmentId: string): Promise<AmendmentUnderVote> {
   const { amendment, recommendation } = await lockRecommendation(tx, amendmentId);
   if (amendment.state === AmendmentState.PROPOSED) {
-    tx.publish([amendmentEvent(amendment, events.AMENDMENT_RULED, { inOrder: true, grounds: null })]);
+    tx.publish(AmendmentRuledEvent, amendment.roundTableId, { ...idsOf(amendment), inOrder: true, grounds: null });
     amendment.state = AmendmentState.IN_ORDER;
     await tx.update(Amendment, { id: amendmentId }, { state: amendment.state });
   }
@@ -100,7 +99,7 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
 export async function settleAmendment(tx: Transaction, amendmentId: string, isAdopted: boolean): Promise<void> {
   const { amendment, recommendation } = await lockRecommendation(tx, amendmentId);
   if (amendment.state !== AmendmentState.PUT_TO_VOTE) return;
-  tx.publish([amendmentEvent(amendment, isAdopted ? events.AMENDMENT_ADOPTED : events.AMENDMENT_REJECTED)]);
+  tx.publish(isAdopted ? AmendmentAdoptedEvent : AmendmentRejectedEvent, amendment.roundTableId, idsOf(amendment));
   if (isAdopted) return incorporate(tx, recommendation, amendment, "VOTE", null);
   await settle(tx, amendmentId, AmendmentState.REJECTED);
   await lapseSubAmendments(tx, amendment, "The amendment that it amends was rejected.");

@@ -1,10 +1,113 @@
-export const AMENDMENT_PROPOSED = "AMENDMENT_PROPOSED";
-export const AMENDMENT_RULED = "AMENDMENT_RULED";
-export const AMENDMENT_ACCEPTED = "AMENDMENT_ACCEPTED";
-export const AMENDMENT_ADOPTED = "AMENDMENT_ADOPTED";
-export const AMENDMENT_REJECTED = "AMENDMENT_REJECTED";
-export const AMENDMENT_LAPSED = "AMENDMENT_LAPSED";
-export const AMENDMENT_WITHDRAWN = "AMENDMENT_WITHDRAWN";
-export const AMENDMENT_REDUCED = "AMENDMENT_REDUCED";
-export const AMENDMENT_ALTERNATIVES_RULED = "AMENDMENT_ALTERNATIVES_RULED";
-export const AMENDMENT_TRANSLATED = "AMENDMENT_TRANSLATED";
+import { Ctx, Field, ObjectType } from "type-graphql";
+import type { NoPayload, Payload } from "../../../event-log/declared-event.js";
+import type { Context } from "../../../platform/graphql/context.js";
+import { Locale } from "../../../platform/graphql/locale.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { actorForEveryone } from "../../round-table/actor.policy.js";
+import { RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
+import { Amendment } from "./amendment.entity.js";
+import { amendmentById } from "./amendment.loaders.js";
+
+@ObjectType()
+abstract class AmendmentEvent<More extends Payload = NoPayload> extends RoundTableEvent<
+  { amendmentId: string; recommendationId: string } & More
+> {
+  @Field(() => Amendment, { description: "The amendment in its current state." })
+  amendment(@Ctx() context: Context): Promise<Amendment> {
+    return this.load(context, amendmentById, this.payload.amendmentId);
+  }
+}
+
+@roundTableEvent("AMENDMENT_PROPOSED", actorForEveryone, "An amendment was proposed.")
+export class AmendmentProposedEvent extends AmendmentEvent {}
+
+@roundTableEvent("AMENDMENT_RULED", actorForEveryone, "The chair ruled on an amendment.", { freeText: ["grounds"] })
+export class AmendmentRuledEvent extends AmendmentEvent<{ inOrder: boolean; grounds: string | null }> {
+  @Field(() => Boolean, { description: "Whether the amendment is in order, so that it can be considered." })
+  isInOrder(): boolean {
+    return this.payload.inOrder;
+  }
+
+  @Field(() => String, { nullable: true, description: "The grounds of the ruling; null if none were given." })
+  grounds(): string | null {
+    return this.payload.grounds;
+  }
+}
+
+@roundTableEvent("AMENDMENT_ACCEPTED", actorForEveryone, "A sponsor accepted an amendment.")
+export class AmendmentAcceptedEvent extends AmendmentEvent<{ delegationId: string; complete: boolean }> {
+  @Field(() => Delegation, { description: "The delegation that accepted it." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
+  }
+
+  @Field(() => Boolean, {
+    description: "Whether all sponsors have now accepted the amendment. If so, it is part of the text.",
+  })
+  isAcceptedByAll(): boolean {
+    return this.payload.complete;
+  }
+}
+
+@roundTableEvent("AMENDMENT_ADOPTED", actorForEveryone, "An amendment was adopted by vote and is part of the text.")
+export class AmendmentAdoptedEvent extends AmendmentEvent {}
+
+@roundTableEvent("AMENDMENT_REJECTED", actorForEveryone, "An amendment was rejected by vote.")
+export class AmendmentRejectedEvent extends AmendmentEvent {}
+
+@roundTableEvent(
+  "AMENDMENT_LAPSED",
+  actorForEveryone,
+  "An amendment lapsed; there is nothing left to decide about it.",
+  { freeText: ["reason"] },
+)
+export class AmendmentLapsedEvent extends AmendmentEvent<{ reason: string }> {
+  @Field(() => String, { description: "The reason." })
+  reason(): string {
+    return this.payload.reason;
+  }
+}
+
+@roundTableEvent("AMENDMENT_WITHDRAWN", actorForEveryone, "An amendment was withdrawn.")
+export class AmendmentWithdrawnEvent extends AmendmentEvent {}
+
+@roundTableEvent(
+  "AMENDMENT_REDUCED",
+  actorForEveryone,
+  "The chair limited an amendment to the changes that no adopted amendment contradicts.",
+)
+export class AmendmentReducedEvent extends AmendmentEvent {}
+
+@roundTableEvent(
+  "AMENDMENT_ALTERNATIVES_RULED",
+  actorForEveryone,
+  "The chair ruled whether two amendments are alternatives.",
+)
+export class AmendmentAlternativesRuledEvent extends AmendmentEvent<{
+  alternativeId: string;
+  areAlternatives: boolean;
+}> {
+  @Field(() => Amendment, { description: "The other amendment in its current state." })
+  alternative(@Ctx() context: Context): Promise<Amendment> {
+    return this.load(context, amendmentById, this.payload.alternativeId);
+  }
+
+  @Field(() => Boolean, { description: "Whether they are alternatives, so that adopting one contradicts the other." })
+  areAlternatives(): boolean {
+    return this.payload.areAlternatives;
+  }
+}
+
+@roundTableEvent("AMENDMENT_TRANSLATED", actorForEveryone, "A translation of an amendment was filed.")
+export class AmendmentTranslatedEvent extends AmendmentEvent<{ locale: Locale }> {
+  @Field(() => Locale, { description: "The language of the translation." })
+  locale(): Locale {
+    return this.payload.locale;
+  }
+}
+
+/** Returns what the payload of every event of an amendment has. */
+export function idsOf({ id, recommendationId }: Amendment): AmendmentEvent["payload"] {
+  return { amendmentId: id, recommendationId };
+}

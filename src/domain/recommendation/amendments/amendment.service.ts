@@ -7,10 +7,10 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
-import { amendmentEvent, incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
+import { AmendmentAcceptedEvent, AmendmentRuledEvent, AmendmentWithdrawnEvent, idsOf } from "./amendment.events.js";
+import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
-import * as events from "./amendment.events.js";
 import { isUnsettled, isWithdrawable } from "./amendment.rules.js";
 import { AmendmentState, type ContradictionRuling } from "./amendment.enums.js";
 import { requireAmendable, requireNoAmendmentUnderVote } from "./amendment-checks.js";
@@ -48,7 +48,11 @@ export class AmendmentService {
           new InvalidInput(ErrorReason.VALUE_MISSING, "reason", "Give the reason why the amendment is not in order."),
         );
       requireState(amendment, AmendmentState.PROPOSED, "The chair can rule on it only once.");
-      tx.publish([amendmentEvent(amendment, events.AMENDMENT_RULED, { inOrder: isInOrder, grounds: rulingReason })]);
+      tx.publish(AmendmentRuledEvent, amendment.roundTableId, {
+        ...idsOf(amendment),
+        inOrder: isInOrder,
+        grounds: rulingReason,
+      });
       if (isInOrder) {
         await tx.update(Amendment, { id: amendment.id }, { state: AmendmentState.IN_ORDER, reason: rulingReason });
         return;
@@ -119,7 +123,7 @@ export class AmendmentService {
       const accepted = new Set((await acceptancesOf(tx, amendment.id)).map(({ delegationId }) => delegationId));
       const complete = acceptors.every((one) => accepted.has(one) || one === amendment.proposedById);
       if (added.length === 0 && !complete) return;
-      tx.publish([amendmentEvent(amendment, events.AMENDMENT_ACCEPTED, { delegationId: own, complete })]);
+      tx.publish(AmendmentAcceptedEvent, amendment.roundTableId, { ...idsOf(amendment), delegationId: own, complete });
       if (complete) await incorporate(tx, recommendation, amendment, "ACCEPTANCE", admission.participationId);
     });
   }
@@ -148,7 +152,7 @@ export class AmendmentService {
           [amendment],
         );
       await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
-      tx.publish([amendmentEvent(amendment, events.AMENDMENT_WITHDRAWN)]);
+      tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
       await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");
     });
   }

@@ -7,13 +7,12 @@ import { readCurrentText } from "../text-versions.js";
 import { contestInsertions, mayBeAlternatives } from "./alternatives.rules.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
 import { ContradictionRuling } from "./amendment.enums.js";
-import * as events from "./amendment.events.js";
+import { AmendmentAlternativesRuledEvent, AmendmentReducedEvent, idsOf } from "./amendment.events.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
 import { consequencesOfRuling } from "./consequences.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
 import { deleteTexts } from "./merge-translations.js";
 import {
-  amendmentEvent,
   applyConsequences,
   changeOf,
   lapseAmendments,
@@ -54,7 +53,7 @@ export async function ruleOnContradiction(
     );
   // The sponsors accepted another text.
   await tx.delete(AmendmentAcceptance, { amendmentId: amendment.id });
-  tx.publish([amendmentEvent(amendment, events.AMENDMENT_REDUCED)]);
+  tx.publish(AmendmentReducedEvent, amendment.roundTableId, idsOf(amendment));
   await replaceEdits(tx, recommendation, amendment, rest);
 }
 
@@ -107,7 +106,7 @@ export async function ruleOnAlternatives(
     if (isUnsettled(one.state))
       await tx.query(`UPDATE amendment SET alternatives = ${update}(alternatives, $2) WHERE id = $1`, [one.id, number]);
   const details = { alternativeId: other.id, areAlternatives };
-  tx.publish([amendmentEvent(amendment, events.AMENDMENT_ALTERNATIVES_RULED, details)]);
+  tx.publish(AmendmentAlternativesRuledEvent, amendment.roundTableId, { ...idsOf(amendment), ...details });
   const contested = isPending ? null : contestInsertions(before, otherChange, change);
   if (contested) await replaceEdits(tx, recommendation, amendment, contested);
 }

@@ -1,13 +1,12 @@
 import { type EntityManager, IsNull } from "typeorm";
-import type { NewEvent } from "../../../event-log/journal.js";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Paragraph } from "../paragraphs.rules.js";
-import { RECOMMENDATION_REVISED } from "../recommendation.events.js";
 import type { Recommendation } from "../recommendation.entity.js";
+import { RecommendationRevisedEvent } from "../recommendation.events.js";
 import { readCurrentText, replaceText } from "../text-versions.js";
+import { AmendmentLapsedEvent, idsOf } from "./amendment.events.js";
 import { type AmendmentChange, applyChange } from "./apply-amendment.rules.js";
 import { Amendment } from "./amendment.entity.js";
-import * as events from "./amendment.events.js";
 import { AmendmentState } from "./amendment.enums.js";
 import { type Consequence, consequences, consequencesOfRevision } from "./consequences.rules.js";
 import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
@@ -57,7 +56,7 @@ export async function incorporate(
     const paragraphs = applyChange(before.paragraphs, change);
     const version = await replaceText(tx, recommendation, before, { paragraphs, translations, by });
     const payload = { recommendationId: recommendation.id, version };
-    tx.publish([{ topicId: recommendation.roundTableId, kind: RECOMMENDATION_REVISED, payload }]);
+    tx.publish(RecommendationRevisedEvent, recommendation.roundTableId, payload);
   } else {
     // The sponsors accepted the old text.
     await tx.query("DELETE FROM amendment_acceptance WHERE amendment_id = $1", [amendment.parentId]);
@@ -95,9 +94,8 @@ export async function lapseAmendments(
     for (const sub of await unsettledSubAmendments(tx, amendment))
       if (!all.has(sub.id)) all.set(sub.id, { amendment: sub, reason: "The amendment that it amends lapsed." });
   for (const { amendment, reason } of all.values()) await settle(tx, amendment.id, AmendmentState.LAPSED, reason);
-  tx.publish(
-    [...all.values()].map(({ amendment, reason }) => amendmentEvent(amendment, events.AMENDMENT_LAPSED, { reason })),
-  );
+  for (const { amendment, reason } of all.values())
+    tx.publish(AmendmentLapsedEvent, amendment.roundTableId, { ...idsOf(amendment), reason });
 }
 
 /** Marks the open amendments to an amendment as lapsed. */
@@ -119,11 +117,6 @@ export async function settle(
     "UPDATE amendment SET state = $2, reason = coalesce($3, reason), settled_at = clock_timestamp() WHERE id = $1",
     [amendmentId, state, reason],
   );
-}
-
-export function amendmentEvent(amendment: Amendment, kind: string, details: NewEvent["payload"] = {}): NewEvent {
-  const { id: amendmentId, recommendationId, roundTableId: topicId } = amendment;
-  return { topicId, kind, payload: { amendmentId, recommendationId, ...details } };
 }
 
 /** Adapts the open amendments to a new version by the proposer. */

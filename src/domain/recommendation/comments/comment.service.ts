@@ -9,7 +9,7 @@ import { Recommendation } from "../recommendation.entity.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../../round-table/access.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
-import * as events from "./comment.events.js";
+import { CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
 import { mayComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
 import { COMMENT_ROWS } from "./comment.audit.js";
 import { ErrorReason } from "../../error-reason.enums.js";
@@ -58,9 +58,7 @@ export class CommentService {
         parentId: parent && (parent.parentId ?? parent.id),
       });
       await tx.audit(COMMENT_ROWS, { id });
-      tx.publish([
-        { topicId: roundTable.id, kind: events.COMMENT_POSTED, payload: { commentId: id, recommendationId, audience } },
-      ]);
+      tx.publish(CommentPostedEvent, roundTable.id, { commentId: id, recommendationId, audience });
       return tx.findOneByOrFail(Comment, { id });
     });
   }
@@ -85,13 +83,11 @@ export class CommentService {
       if (comment.withdrawnAt) return comment;
 
       await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      tx.publish([
-        {
-          topicId: roundTable.id,
-          kind: events.COMMENT_WITHDRAWN,
-          payload: { commentId: id, recommendationId: comment.recommendationId, audience: comment.audience },
-        },
-      ]);
+      tx.publish(CommentWithdrawnEvent, roundTable.id, {
+        commentId: id,
+        recommendationId: comment.recommendationId,
+        audience: comment.audience,
+      });
       return tx.findOneByOrFail(Comment, { id });
     });
   }

@@ -10,7 +10,6 @@ import {
   StaleVersion,
 } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { CONCLUSIONS_ARRANGED } from "../../conference/conference.events.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { mayManage } from "../../conference/conference.policy.js";
 import { Participation } from "../../conference/participation.entity.js";
@@ -19,7 +18,7 @@ import { RecommendationState } from "../recommendation.entity.js";
 import { lockRoundTable, requireNoOpenBallot } from "../../round-table/access.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { Conclusions } from "./conclusions.entity.js";
-import * as events from "./conclusions.events.js";
+import { ConclusionsArrangedEvent, ConclusionsPublishedEvent } from "./conclusions.events.js";
 import { type ArrangedConclusions, documentOf } from "./conclusions.loaders.js";
 import { documentHash } from "./conclusions.rules.js";
 import { ErrorReason } from "../../error-reason.enums.js";
@@ -78,7 +77,7 @@ export class ConclusionsService {
       await requireEndorsed(tx, plenary.id, ids);
       await saveArrangement(tx, conference.id, version + 1, locked.participationId, ids, preamble);
       const payload = { version: version + 1 };
-      tx.publish([{ topicId: conference.id, kind: CONCLUSIONS_ARRANGED, payload }]);
+      tx.publish(ConclusionsArrangedEvent, conference.id, payload);
     });
   }
 
@@ -109,7 +108,7 @@ export class ConclusionsService {
         );
         await tx.audit(PUBLISHED_CONCLUSIONS_ROWS, { conference_id: conference.id });
         const payload = { conferenceId: conference.id };
-        tx.publish([{ topicId: plenary.id, kind: events.CONCLUSIONS_PUBLISHED, payload }]);
+        tx.publish(ConclusionsPublishedEvent, plenary.id, payload);
       },
     );
   }

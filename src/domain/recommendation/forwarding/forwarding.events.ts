@@ -1,3 +1,43 @@
-export const RECOMMENDATION_FORWARDED = "RECOMMENDATION_FORWARDED";
-export const RECOMMENDATION_RECEIVED = "RECOMMENDATION_RECEIVED";
-export const RECOMMENDATIONS_MERGED = "RECOMMENDATIONS_MERGED";
+import { Ctx, Field } from "type-graphql";
+import type { Context } from "../../../platform/graphql/context.js";
+import { actorForEveryone, actorForNobody } from "../../round-table/actor.policy.js";
+import { roundTableEvent, RoundTableEvent } from "../../round-table/round-table-event.js";
+import { Recommendation } from "../recommendation.entity.js";
+import { RecommendationEvent } from "../recommendation.events.js";
+import { recommendationById } from "../recommendation.loaders.js";
+
+@roundTableEvent(
+  "RECOMMENDATION_FORWARDED",
+  actorForEveryone,
+  "A recommendation that this round table adopted was forwarded to the plenary.",
+)
+export class RecommendationForwardedEvent extends RecommendationEvent {}
+
+@roundTableEvent(
+  "RECOMMENDATION_RECEIVED",
+  actorForNobody,
+  "The plenary received a recommendation from another round table.",
+)
+export class RecommendationReceivedEvent extends RoundTableEvent<{ recommendationId: string }> {
+  @Field(() => Recommendation, { description: "The plenary's copy in its current state." })
+  recommendation(@Ctx() context: Context): Promise<Recommendation> {
+    return this.load(context, recommendationById, this.payload.recommendationId);
+  }
+}
+
+@roundTableEvent("RECOMMENDATIONS_MERGED", actorForEveryone, "Several recommendations were merged into a new one.")
+export class RecommendationsMergedEvent extends RoundTableEvent<{
+  recommendationId: string;
+  sourceIds: readonly string[];
+}> {
+  @Field(() => Recommendation, { description: "The new recommendation in its current state." })
+  recommendation(@Ctx() context: Context): Promise<Recommendation> {
+    return this.load(context, recommendationById, this.payload.recommendationId);
+  }
+
+  @Field(() => [Recommendation], { description: "The merged recommendations in their current state." })
+  sources(@Ctx() context: Context): Promise<Recommendation[]> {
+    const ids = this.payload.sourceIds;
+    return Promise.all(ids.map(async (id) => (await context.load(recommendationById, id))!));
+  }
+}

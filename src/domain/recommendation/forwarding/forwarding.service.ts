@@ -21,7 +21,7 @@ import {
 } from "../../round-table/access.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { allParagraphs, assemble } from "./assemble-text.rules.js";
-import * as events from "./forwarding.events.js";
+import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./forwarding.events.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 import { ErrorReason } from "../../error-reason.enums.js";
@@ -93,10 +93,8 @@ export class ForwardingService {
         ...{ relation: LineageRelation.FORWARDED, sources: [source] },
       });
       await tx.update(Recommendation, { id }, { state: RecommendationState.FORWARDED });
-      tx.publish([
-        { topicId: roundTable.id, kind: events.RECOMMENDATION_FORWARDED, payload: { recommendationId: id } },
-        { topicId: plenaryId, kind: events.RECOMMENDATION_RECEIVED, payload: { recommendationId: copyId } },
-      ]);
+      tx.publish(RecommendationForwardedEvent, roundTable.id, { recommendationId: id });
+      tx.publish(RecommendationReceivedEvent, plenaryId, { recommendationId: copyId });
       return readForwardResult(tx, viewer, id, copyId);
     });
   }

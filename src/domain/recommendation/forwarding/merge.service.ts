@@ -23,7 +23,7 @@ import {
   type Source,
   unreliableIn,
 } from "./assemble-text.rules.js";
-import * as events from "./forwarding.events.js";
+import { RecommendationsMergedEvent } from "./forwarding.events.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 import { ErrorReason } from "../../error-reason.enums.js";
@@ -91,7 +91,7 @@ export class MergeService {
       });
       await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
       const payload = { recommendationId: id, sourceIds: ids };
-      tx.publish([{ topicId: roundTable.id, kind: events.RECOMMENDATIONS_MERGED, payload }]);
+      tx.publish(RecommendationsMergedEvent, roundTable.id, payload);
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }

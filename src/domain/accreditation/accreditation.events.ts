@@ -1,86 +1,96 @@
 import { Ctx, Field, ObjectType } from "type-graphql";
+import type { NoPayload, Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
-import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
+import { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import { Credentials, Delegation } from "../conference/delegations/delegation.entity.js";
-import * as delegations from "../conference/delegations/delegation.events.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
-import { actorForNobody, actorForStaff } from "./actor.policy.js";
-import { eventType, RoundTableEvent } from "./round-table-event.js";
-import { ParticipationEvent } from "./round-table-events.types.js";
+import { actorForNobody, actorForStaff } from "../round-table/actor.policy.js";
+import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { ParticipationEvent } from "../round-table/round-table.events.js";
+
+// These events are published in the topic of the conference and in each round table in which the delegation has a seat.
+// Events about a credentials officer are published in all round tables.
 
 @ObjectType()
-abstract class DelegationEvent extends RoundTableEvent {
+abstract class DelegationEvent<More extends Payload = NoPayload> extends RoundTableEvent<
+  { delegationId: string } & More
+> {
   @Field(() => Delegation, { description: "The delegation in its current state." })
   delegation(@Ctx() context: Context): Promise<Delegation> {
-    return this.load(context, delegationById, "delegationId");
+    return this.load(context, delegationById, this.payload.delegationId);
   }
 }
 
 @ObjectType()
-abstract class DelegateEvent extends DelegationEvent {
+abstract class DelegateEvent<More extends Payload = NoPayload> extends DelegationEvent<{ delegateId: string } & More> {
   @Field(() => Delegate, { description: "The delegate in its current state." })
   delegate(@Ctx() context: Context): Promise<Delegate> {
-    return this.load(context, delegateById, "delegateId");
+    return this.load(context, delegateById, this.payload.delegateId);
   }
 }
 
-@eventType(
-  delegations.CREDENTIALS_DECIDED,
+@roundTableEvent(
+  "CREDENTIALS_DECIDED",
   actorForNobody,
   "The credentials of a delegation with a seat in this round table were decided.",
+  { isSigned: true },
 )
-export class CredentialsDecidedEvent extends DelegationEvent {
+export class CredentialsDecidedEvent extends DelegationEvent<{ before: Credentials; decision: CredentialsRuling }> {
   @Field(() => Credentials, { description: "The credentials before the decision." })
   credentialsBefore(): Credentials {
-    return this.event.payload["before"] as Credentials;
+    return this.payload.before;
   }
 
   @Field(() => CredentialsRuling, { description: "The decision." })
   credentialsRuling(): CredentialsRuling {
-    return this.event.payload["decision"] as CredentialsRuling;
+    return this.payload.decision;
   }
 }
 
-@eventType(
-  delegations.VOTING_RIGHTS_SUSPENDED,
+@roundTableEvent(
+  "VOTING_RIGHTS_SUSPENDED",
   actorForNobody,
   "The voting rights of a delegation with a seat in this round table were suspended. It cannot vote in ballots that open from now on.",
 )
 export class VotingRightsSuspendedEvent extends DelegationEvent {}
 
-@eventType(
-  delegations.VOTING_RIGHTS_RESTORED,
+@roundTableEvent(
+  "VOTING_RIGHTS_RESTORED",
   actorForNobody,
   "The voting rights of a delegation with a seat in this round table were restored.",
 )
 export class VotingRightsRestoredEvent extends DelegationEvent {}
 
-@eventType(delegations.DELEGATE_ADDED, actorForStaff, "A person joined a delegation with a seat in this round table.")
+@roundTableEvent("DELEGATE_ADDED", actorForStaff, "A person joined a delegation with a seat in this round table.")
 export class DelegateAddedEvent extends DelegateEvent {}
 
-@eventType(
-  delegations.DELEGATE_FUNCTION_CHANGED,
+@roundTableEvent(
+  "DELEGATE_FUNCTION_CHANGED",
   actorForStaff,
   "The function of a person changed in a delegation with a seat in this round table.",
 )
-export class DelegateFunctionChangedEvent extends DelegateEvent {
+export class DelegateFunctionChangedEvent extends DelegateEvent<{
+  before: DelegateFunction;
+  function: DelegateFunction;
+}> {
   @Field(() => DelegateFunction, { description: "The function before the change." })
   functionBefore(): DelegateFunction {
-    return this.event.payload["before"] as DelegateFunction;
+    return this.payload.before;
   }
 
   @Field(() => DelegateFunction, { description: "The function after the change." })
   function(): DelegateFunction {
-    return this.event.payload["function"] as DelegateFunction;
+    return this.payload.function;
   }
 }
 
-@eventType(delegations.HEAD_HANDED_OVER, actorForStaff, "A delegation with a seat in this round table has a new head.")
-export class HeadHandedOverEvent extends DelegationEvent {
+@roundTableEvent("HEAD_HANDED_OVER", actorForStaff, "A delegation with a seat in this round table has a new head.")
+export class HeadHandedOverEvent extends DelegationEvent<{ delegateId: string; previousId: string | null }> {
   @Field(() => Delegate, { description: "The new head in its current state." })
   delegate(@Ctx() context: Context): Promise<Delegate> {
-    return this.load(context, delegateById, "delegateId");
+    return this.load(context, delegateById, this.payload.delegateId);
   }
 
   @Field(() => Delegate, {
@@ -88,19 +98,19 @@ export class HeadHandedOverEvent extends DelegationEvent {
     description: "The previous head, with their current function; null if there was none.",
   })
   previousHead(@Ctx() context: Context): Promise<Delegate | null> {
-    return this.loadIfSet(context, delegateById, "previousId");
+    return this.loadIfSet(context, delegateById, this.payload.previousId);
   }
 }
 
-@eventType(
-  delegations.CREDENTIALS_OFFICER_APPOINTED,
+@roundTableEvent(
+  "CREDENTIALS_OFFICER_APPOINTED",
   actorForStaff,
   "A person was appointed credentials officer of this conference.",
 )
 export class CredentialsOfficerAppointedEvent extends ParticipationEvent {}
 
-@eventType(
-  delegations.CREDENTIALS_OFFICER_DISMISSED,
+@roundTableEvent(
+  "CREDENTIALS_OFFICER_DISMISSED",
   actorForStaff,
   "A person is no longer credentials officer of this conference.",
 )

@@ -1,6 +1,13 @@
-import { type ClassType, Ctx, Field, Int, InterfaceType, ObjectType } from "type-graphql";
+import { Ctx, Field, Int, InterfaceType, ObjectType } from "type-graphql";
 import { encodeCursor } from "../../event-log/cursor.js";
-import type { LiveEvent } from "../../event-log/live-event.js";
+import {
+  type AuditTerms,
+  DeclaredEvent,
+  eventKind,
+  type NoPayload,
+  type Payload,
+  type WithFreeText,
+} from "../../event-log/declared-event.js";
 import type { Reader } from "../../platform/database/database.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
@@ -21,9 +28,7 @@ type RowsById<Row> = (reader: Reader, ids: readonly string[]) => Promise<(Row | 
   description:
     "Something that happened in a round table. The event's own fields show the values at the time of the event. Objects that it links to, for example `ballot`, are in their current state.",
 })
-export abstract class RoundTableEvent {
-  constructor(readonly event: LiveEvent) {}
-
+export abstract class RoundTableEvent<Own extends Payload = NoPayload> extends DeclaredEvent<Own> {
   @Field(() => Int, {
     description: "Number of the event in its round table: 1, 2, 3 … without gaps, and the same for all viewers.",
   })
@@ -49,54 +54,41 @@ export abstract class RoundTableEvent {
       "The person who caused the event; null if the server did it, for example at the scheduled close of a ballot, and if the viewer may not know the person, for example in a secret ballot.",
   })
   async actor(@Ctx() context: Context): Promise<Participation | null> {
-    const { by, kind } = this.event;
-    if (!by || !(await types.get(kind)!.actorPolicy(context, this.event))) return null;
+    const { by } = this.event;
+    if (!by || !(await actorPolicies.get(this.constructor)!(context, this))) return null;
     // An account takes part in one conference, and an administrator in none.
     const [participation] = await context.load(participationsOf, by);
     return participation ?? null;
   }
 
-  /** Returns a string from the payload, for example an id. */
-  protected text(name: string): string {
-    return this.event.payload[name] as string;
-  }
-
   /** Returns the current state of an object whose id is in the payload. */
-  protected async load<Row>(context: Context, rowsById: RowsById<Row>, idName: string): Promise<Row> {
-    return (await this.loadIfSet(context, rowsById, idName))!;
+  protected async load<Row>(context: Context, rowsById: RowsById<Row>, id: string): Promise<Row> {
+    return (await context.load(rowsById, id))!;
   }
 
   /** The same for an id that can be null. */
-  protected async loadIfSet<Row>(context: Context, rowsById: RowsById<Row>, idName: string): Promise<Row | null> {
-    const id = this.event.payload[idName] as string | null;
+  protected async loadIfSet<Row>(context: Context, rowsById: RowsById<Row>, id: string | null): Promise<Row | null> {
     return id === null ? null : context.load(rowsById, id);
   }
 }
 
-interface EventType {
-  readonly Class: new (event: LiveEvent) => RoundTableEvent;
-  readonly actorPolicy: ActorPolicy;
-}
+const actorPolicies = new WeakMap<object, ActorPolicy>();
 
-const types = new Map<string, EventType>();
-
-/** Declares the GraphQL type for a kind of event. `actorPolicy`: who may know the person who caused it. */
-export function eventType(kind: string, actorPolicy: ActorPolicy, description: string): ClassDecorator {
-  return (target) => {
-    ObjectType({ implements: RoundTableEvent, description })(target);
-    guard(inherited)(target);
-    shareable(target);
-    types.set(kind, { Class: target as unknown as EventType["Class"], actorPolicy });
+/**
+ * Declares a class as a kind of event and as its GraphQL type. `kind`: its stored name. `actorPolicy`: who may know the
+ * person who caused it.
+ */
+export function roundTableEvent<Needed, Key extends string = never>(
+  kind: string,
+  actorPolicy: ActorPolicy<Needed>,
+  description: string,
+  terms: AuditTerms<Key> = {},
+) {
+  return <Own extends Payload & Needed>(Class: WithFreeText<Own, Key>): void => {
+    eventKind(kind, terms)<Own>(Class);
+    ObjectType({ implements: RoundTableEvent, description })(Class);
+    guard(inherited)(Class);
+    shareable(Class);
+    actorPolicies.set(Class, actorPolicy as ActorPolicy);
   };
-}
-
-/** All event types. The schema must list them explicitly, because no field refers to them. */
-export function eventTypes(): ClassType<RoundTableEvent>[] {
-  return [...types.values()].map(({ Class }) => Class);
-}
-
-export function toRoundTableEvent(event: LiveEvent): RoundTableEvent {
-  const type = types.get(event.kind);
-  if (!type) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
-  return new type.Class(event);
 }

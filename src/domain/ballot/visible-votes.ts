@@ -1,19 +1,11 @@
 import { type Context, joinKey } from "../../platform/graphql/context.js";
-import { ballotById } from "../ballot/ballot.loaders.js";
-import { maySeeTally, maySeeWhoVoted } from "../ballot/ballot.policy.js";
-import { eligibilityOf } from "../ballot/eligible-delegation.loaders.js";
-import { EligibleDelegation } from "../ballot/eligible-delegation.types.js";
-import type { TallyObject } from "../ballot/ballot.types.js";
-import type { Comment } from "../recommendation/comments/comment.entity.js";
-import { commentById } from "../recommendation/comments/comment.loaders.js";
-import { mayReadComment } from "../recommendation/comments/comment.policy.js";
+import type { ActorPolicy } from "../round-table/actor.policy.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
-
-/** Returns the comment, or null if the viewer may not read it. */
-export async function visibleComment(context: Context, commentId: string): Promise<Comment | null> {
-  const comment = await context.load(commentById, commentId);
-  return comment && mayReadComment(await viewerRoleIn(context, comment.roundTableId), comment) ? comment : null;
-}
+import { ballotById } from "./ballot.loaders.js";
+import { maySeeTally, maySeeWhoVoted } from "./ballot.policy.js";
+import type { TallyObject } from "./ballot.types.js";
+import { eligibilityOf } from "./eligible-delegation.loaders.js";
+import { EligibleDelegation } from "./eligible-delegation.types.js";
 
 /** Returns the tally of an event, or null if the viewer may not see the tally of the ballot. */
 export async function visibleTally(
@@ -35,7 +27,7 @@ export async function visibleVoter(
 }
 
 /** Returns whether the viewer may see who has voted. */
-export async function maySeeVoters(context: Context, ballotId: string): Promise<boolean> {
+async function maySeeVoters(context: Context, ballotId: string): Promise<boolean> {
   const ballot = await context.load(ballotById, ballotId);
   return ballot !== null && maySeeWhoVoted(await viewerRoleIn(context, ballot.roundTableId), ballot);
 }
@@ -49,3 +41,7 @@ export async function eligibleDelegation(
   const row = await context.load(eligibilityOf, joinKey(ballotId, delegationId));
   return row && new EligibleDelegation(row);
 }
+
+/** For events about votes. Nobody may see who voted in a secret ballot. */
+export const actorForViewersOfVotes: ActorPolicy<{ ballotId: string }> = (context, { payload }) =>
+  maySeeVoters(context, payload.ballotId);

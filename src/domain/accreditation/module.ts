@@ -1,0 +1,24 @@
+import type { DomainModule } from "../domain-module.js";
+import { AccreditationMutations } from "./accreditation.mutations.js";
+import { CredentialsOfficerService } from "./credentials-officer.service.js";
+import { CredentialsService } from "./credentials.service.js";
+import { DelegateListResolver } from "./delegate-list/delegate-list.fields.js";
+import { DelegateListService } from "./delegate-list/delegate-list.service.js";
+import { DelegateService } from "./delegate.service.js";
+import { EnrolmentService } from "./enrolment.service.js";
+import * as accreditationEvents from "./accreditation.events.js";
+
+export const accreditationModule: DomainModule = {
+  events: [accreditationEvents],
+  create: ({ database, transactions }) => ({
+    resolvers: [
+      new AccreditationMutations(
+        new CredentialsService(transactions),
+        new CredentialsOfficerService(transactions),
+        new DelegateService(transactions),
+        new EnrolmentService(transactions),
+      ),
+      new DelegateListResolver(new DelegateListService(database)),
+    ],
+  }),
+};

@@ -1,0 +1,107 @@
+import type { DomainModule } from "../domain-module.js";
+import { BallotClosingService } from "./ballot-closing.service.js";
+import { BallotOpeningService } from "./ballot-opening.service.js";
+import { Ballot } from "./ballot.entity.js";
+import {
+  AmendmentBallotsResolver,
+  BallotResolver,
+  DecisionResolver,
+  RecommendationBallotsResolver,
+  VoteResolver,
+} from "./ballot.fields.js";
+import { ConferenceBallotsResolver, RoundTableBallotsResolver } from "./ballot-list.fields.js";
+import { BallotScheduleMutations } from "./ballot-schedule.mutations.js";
+import { BallotMutations } from "./ballot.mutations.js";
+import { ClockResolver } from "./clock.fields.js";
+import { Decision } from "./decision.entity.js";
+import { AnnulmentService } from "./procedure/annulment.service.js";
+import { ConsensusService } from "./procedure/consensus.service.js";
+import { Annulment, BallotCall, ConsensusObjection, ReadIn, VoteIntention } from "./procedure/procedure.entity.js";
+import {
+  AnnulmentResolver,
+  BallotProcedureResolver,
+  ConsensusObjectionResolver,
+  ReadInResolver,
+  VoteIntentionResolver,
+} from "./procedure/procedure.fields.js";
+import { ProcedureMutations } from "./procedure/procedure.mutations.js";
+import { ReadInVoteService } from "./procedure/read-in-vote.service.js";
+import { RollCallVoteService } from "./procedure/roll-call-vote.service.js";
+import { VoteIntentionService } from "./procedure/vote-intention.service.js";
+import { DecisionRecountResolver, RecountResolver } from "./recount.fields.js";
+import { EligibleDelegationsResolver } from "./eligible-delegation.fields.js";
+import { KeyCleanupService } from "./secret/key-cleanup.service.js";
+import { SealingService } from "./secret/sealing.service.js";
+import { SecretVotingService } from "./secret/secret-voting.service.js";
+import { BallotSeal, SealedPaper } from "./secret/secret.entity.js";
+import { SecretBallotResolver } from "./secret/secret.resolver.js";
+import { BallotEligibility, Vote, VoteRecord } from "./vote.entity.js";
+import { VotingService } from "./voting.service.js";
+import * as ballotEvents from "./ballot.events.js";
+import * as procedureEvents from "./procedure/procedure.events.js";
+import * as secretEvents from "./secret/secret.events.js";
+
+export const ballotModule: DomainModule = {
+  entities: [
+    Ballot,
+    BallotEligibility,
+    BallotSeal,
+    SealedPaper,
+    Vote,
+    VoteRecord,
+    Decision,
+    BallotCall,
+    ConsensusObjection,
+    ReadIn,
+    VoteIntention,
+    Annulment,
+  ],
+  events: [ballotEvents, procedureEvents, secretEvents],
+  create({ transactions, keys, keyStore, isDurable, log }) {
+    const sealing = new SealingService(transactions, keyStore, log, isDurable);
+    const closing = new BallotClosingService(transactions, sealing);
+    const voting = new VotingService(transactions);
+    const secretVoting = new SecretVotingService(transactions, keys, sealing);
+    const keyCleanup = new KeyCleanupService(transactions, keyStore, log);
+    return {
+      resolvers: [
+        new BallotMutations(new BallotOpeningService(transactions, sealing), voting, closing),
+        new BallotScheduleMutations(closing),
+        new BallotResolver(),
+        new EligibleDelegationsResolver(),
+        new VoteResolver(),
+        new DecisionResolver(),
+        new RecommendationBallotsResolver(),
+        new RoundTableBallotsResolver(),
+        new ConferenceBallotsResolver(),
+        new AmendmentBallotsResolver(),
+        new ClockResolver(),
+        new RecountResolver(),
+        new DecisionRecountResolver(),
+        new SecretBallotResolver(secretVoting, keys, sealing),
+        new ProcedureMutations(
+          new ConsensusService(transactions),
+          new RollCallVoteService(transactions),
+          new ReadInVoteService(transactions),
+          new VoteIntentionService(transactions),
+          new AnnulmentService(transactions),
+        ),
+        new BallotProcedureResolver(),
+        new AnnulmentResolver(),
+        new ConsensusObjectionResolver(),
+        new VoteIntentionResolver(),
+        new ReadInResolver(),
+      ],
+      jobs: [
+        { name: "closeDueBallots", interval: 1_000, run: () => closing.closeDue() },
+        { name: "deleteBallotKeys", interval: 60_000, run: () => keyCleanup.cleanUp() },
+      ],
+      async prepare() {
+        await keyCleanup.cleanUp(); // a crash can leave keys behind
+        const problem = await transactions.read((tx) => sealing.findProblem(tx));
+        if (problem) log(`secret ballots are not possible on this server: ${problem}`);
+      },
+      hasPriorityWork: () => voting.isBusy || secretVoting.isBusy,
+    };
+  },
+};

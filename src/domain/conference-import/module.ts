@@ -1,0 +1,16 @@
+import type { DomainModule } from "../domain-module.js";
+import { ConferenceImportResolver } from "./conference-import.fields.js";
+import { ConferenceImportMutations } from "./conference-import.mutations.js";
+import { ConferenceImportService } from "./conference-import.service.js";
+import { ConferenceLoader } from "./conference-loader.service.js";
+
+export const conferenceImportModule: DomainModule = {
+  create: ({ transactions, codes }) => ({
+    resolvers: [
+      new ConferenceImportResolver(transactions),
+      new ConferenceImportMutations(
+        new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes)),
+      ),
+    ],
+  }),
+};

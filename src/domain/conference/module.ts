@@ -1,0 +1,72 @@
+import type { DomainModule } from "../domain-module.js";
+import { ConferenceAccessCodeService } from "./access-codes.service.js";
+import { Conference } from "./conference.entity.js";
+import { ConferenceMutations } from "./conference.mutations.js";
+import { ConferenceResolver } from "./conference.fields.js";
+import { ConferenceService } from "./conference.service.js";
+import { CredentialDecision } from "./delegations/credential-decision.entity.js";
+import { Delegate } from "./delegations/delegate.entity.js";
+import { Delegation } from "./delegations/delegation.entity.js";
+import {
+  ConferenceDelegationsResolver,
+  CredentialDecisionResolver,
+  DelegateResolver,
+  DelegationResolver,
+  ParticipationDelegationResolver,
+  VotingRightRecordResolver,
+} from "./delegations/delegation.fields.js";
+import { VotingRightRecord } from "./delegations/voting-right-record.entity.js";
+import { Participation } from "./participation.entity.js";
+import { Region } from "./region.entity.js";
+import {
+  CountryResolver,
+  ParticipationResolver,
+  RegionResolver,
+  ViewerParticipationsResolver,
+} from "./region.fields.js";
+import { RuleSet } from "./rule-set.entity.js";
+import { RuleSetResolver } from "./rule-set.fields.js";
+import { ApiTokenResolver, ConferenceApiTokensResolver, ViewerApiTokenResolver } from "./api-tokens.fields.js";
+import { ApiTokenMutations } from "./api-tokens.mutations.js";
+import { ConferenceApiTokenService } from "./api-tokens.service.js";
+import * as conferenceEvents from "./conference.events.js";
+import { Series } from "./series.entity.js";
+
+export const conferenceModule: DomainModule = {
+  entities: [
+    Series,
+    RuleSet,
+    Conference,
+    Region,
+    Participation,
+    Delegation,
+    Delegate,
+    CredentialDecision,
+    VotingRightRecord,
+  ],
+  events: [conferenceEvents],
+  create: ({ transactions, codes, apiTokens }) => ({
+    resolvers: [
+      new ConferenceResolver(),
+      new ConferenceMutations(
+        new ConferenceService(transactions),
+        new ConferenceAccessCodeService(transactions, codes),
+      ),
+      new ApiTokenMutations(new ConferenceApiTokenService(transactions, apiTokens)),
+      new ConferenceApiTokensResolver(),
+      new ViewerApiTokenResolver(),
+      new ApiTokenResolver(),
+      new RegionResolver(),
+      new CountryResolver(),
+      new ParticipationResolver(),
+      new ViewerParticipationsResolver(),
+      new RuleSetResolver(),
+      new DelegationResolver(),
+      new DelegateResolver(),
+      new CredentialDecisionResolver(),
+      new VotingRightRecordResolver(),
+      new ParticipationDelegationResolver(),
+      new ConferenceDelegationsResolver(),
+    ],
+  }),
+};

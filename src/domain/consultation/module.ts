@@ -1,0 +1,40 @@
+import type { DomainModule } from "../domain-module.js";
+import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { BureauAnswerMutations } from "./bureau-answer.mutations.js";
+import { BureauAnswerService } from "./bureau-answer.service.js";
+import { Consultation, ConsultationQuestion } from "./consultation.entity.js";
+import {
+  BureauAnswerResolver,
+  ConferenceConsultationsResolver,
+  ConsultationQuestionResolver,
+  ConsultationResolver,
+  ThemeGroupResolver,
+  ThemeResolver,
+} from "./consultation.fields.js";
+import { ConsultationTotalsResolver, OptionTotalResolver } from "./consultation-totals.fields.js";
+import { ConsultationMutations } from "./consultation.mutations.js";
+import { ConsultationService } from "./consultation.service.js";
+import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
+import { ThemeMutations } from "./theme.mutations.js";
+import { ThemeService } from "./theme.service.js";
+import * as consultationEvents from "./consultation.events.js";
+
+export const consultationModule: DomainModule = {
+  entities: [Consultation, ConsultationQuestion, BureauAnswer, AnswerPart, Theme, ThemeMention, AgendaSource],
+  events: [consultationEvents],
+  create: ({ transactions }) => ({
+    resolvers: [
+      new ConsultationMutations(new ConsultationService(transactions)),
+      new BureauAnswerMutations(new BureauAnswerService(transactions)),
+      new ThemeMutations(new ThemeService(transactions)),
+      new ConferenceConsultationsResolver(),
+      new ConsultationResolver(),
+      new ConsultationQuestionResolver(),
+      new ConsultationTotalsResolver(),
+      new OptionTotalResolver(),
+      new BureauAnswerResolver(),
+      new ThemeResolver(),
+      new ThemeGroupResolver(),
+    ],
+  }),
+};

@@ -1,0 +1,95 @@
+import type { GraphQLSchema } from "graphql";
+import type { EventDeclaration } from "../event-log/declared-event.js";
+import type { Transactions } from "../event-log/transactions.js";
+import type { IdentityProvider } from "../platform/auth/identity-provider.js";
+import type { Keys } from "../platform/auth/keys.js";
+import type { Database } from "../platform/database/database.js";
+import type { Context, Principal } from "../platform/graphql/context.js";
+import type { HttpRoute } from "../platform/http/routes.js";
+import type { KeyStore } from "../platform/sealing/key-store.js";
+import type { AccessCodeService } from "./identity/access-code.service.js";
+import type { ApiTokenService } from "./identity/api-token.service.js";
+import type { SignInService } from "./identity/sign-in.service.js";
+import type { ProgrammeService } from "./programme/programme.service.js";
+import type { RehearsalRunner } from "./rehearsal/rehearsal.service.js";
+import type { AgendaItemHook } from "./round-table/agenda.service.js";
+import type { SittingEndHook } from "./round-table/sitting.service.js";
+import type { Destinations } from "./webhooks/destinations.js";
+
+/** What a folder of the domain adds to the server. Its `module.ts` exports it, and modules.ts lists it. */
+export interface DomainModule {
+  readonly entities?: readonly (new () => object)[];
+  /** Its `.events.ts` files, each imported as a whole. */
+  readonly events?: readonly object[];
+  readonly hooks?: Partial<Hooks>;
+  /** Must not use the dependencies yet, because the schema is also built without a database. */
+  create(dependencies: Dependencies): ModuleParts;
+}
+
+/** What later modules do in the transaction of an earlier one, which may not import them. The last module runs first. */
+export interface Hooks {
+  readonly onSittingEnd: SittingEndHook;
+  readonly onItemEnd: AgendaItemHook;
+  readonly onItemReopen: AgendaItemHook;
+  readonly onProgrammeChange: ConstructorParameters<typeof ProgrammeService>[1];
+}
+
+export interface ModuleParts {
+  /** One instance of each resolver class. */
+  readonly resolvers: readonly object[];
+  /** What resolvers and the server can get from `Context.services`. */
+  readonly services?: readonly object[];
+  /** Addresses outside of GraphQL. */
+  readonly routes?: (api: Api) => readonly HttpRoute[];
+  readonly jobs?: readonly Job[];
+  /** Runs once, before the server accepts requests. */
+  readonly prepare?: () => Promise<void>;
+  /** While this is true, expensive queries wait. */
+  readonly hasPriorityWork?: () => boolean;
+}
+
+/** With it, a route can run GraphQL operations as the viewer. */
+export interface Api {
+  readonly schema: GraphQLSchema;
+  readonly contextOf: (principal: Principal) => Context;
+}
+
+/** Work that each server repeats in the background. */
+export interface Job {
+  readonly name: string;
+  /** The pause between two runs in milliseconds, unless `Dependencies.intervals` has one under the job's name. */
+  readonly interval: number;
+  readonly run: () => Promise<unknown>;
+  /** Ends work that goes on between runs. */
+  readonly stop?: () => Promise<void>;
+}
+
+/** What the server and the commands open at their start. */
+export interface Resources {
+  readonly database: Database;
+  readonly transactions: Transactions;
+  readonly keys: Keys;
+  /** The keys of secret ballots; null if the key directory cannot store any. */
+  readonly keyStore: KeyStore | null;
+  /** Null while single sign-on is off. */
+  readonly identityProvider: IdentityProvider | null;
+  /** True: secret ballots are allowed only if the database never loses committed data. */
+  readonly isDurable: boolean;
+  /** Where webhooks may be sent; null if they are switched off. */
+  readonly webhookDestinations: Destinations | null;
+  readonly signIns: SignInService;
+  readonly codes: AccessCodeService;
+  readonly apiTokens: ApiTokenService;
+}
+
+export interface Dependencies extends Resources {
+  readonly log: (message: string, error?: unknown) => void;
+  /** Runs the hooks of all modules. */
+  readonly hooks: Hooks;
+  /** The events of all modules, by their stored name. */
+  readonly events: ReadonlyMap<string, EventDeclaration>;
+  /** Null on servers without demo data, which refuse simulated conferences. */
+  readonly rehearsals: RehearsalRunner | null;
+  /** Intervals and timeouts in milliseconds that replace those of the modules. Tests set shorter ones. */
+  readonly intervals: Readonly<Record<string, number>>;
+}

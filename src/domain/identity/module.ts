@@ -1,0 +1,15 @@
+import type { DomainModule } from "../domain-module.js";
+import { AccessCode } from "./access-code.entity.js";
+import { Account } from "./account.entity.js";
+import { ApiToken } from "./api-token.entity.js";
+import * as apiTokenEvents from "./api-token.events.js";
+import { ClientMutation } from "./client-mutation.entity.js";
+import { IdentityResolver } from "./identity.resolver.js";
+import { OneTimeCode } from "./one-time-code.entity.js";
+import { RefreshToken, SignInSession } from "./sign-in-session.entity.js";
+
+export const identityModule: DomainModule = {
+  entities: [Account, ApiToken, AccessCode, OneTimeCode, SignInSession, RefreshToken, ClientMutation],
+  events: [apiTokenEvents],
+  create: ({ signIns }) => ({ resolvers: [new IdentityResolver(signIns)] }),
+};

@@ -1,0 +1,51 @@
+import { declarationsIn } from "../event-log/declared-event.js";
+import { accreditationModule } from "./accreditation/module.js";
+import { auditTrailModule } from "./audit-trail/module.js";
+import { ballotModule } from "./ballot/module.js";
+import { bilateralsModule } from "./bilaterals/module.js";
+import { conferenceModule } from "./conference/module.js";
+import { conferenceImportModule } from "./conference-import/module.js";
+import { consultationModule } from "./consultation/module.js";
+import { documentsModule } from "./documents/module.js";
+import type { DomainModule } from "./domain-module.js";
+import { feedModule } from "./feed/module.js";
+import { followUpModule } from "./follow-up/module.js";
+import { identityModule } from "./identity/module.js";
+import { nodesModule } from "./nodes/module.js";
+import { presentationsModule } from "./presentations/module.js";
+import { programmeModule } from "./programme/module.js";
+import { recommendationModule } from "./recommendation/module.js";
+import { rehearsalModule } from "./rehearsal/module.js";
+import { roundTableModule } from "./round-table/module.js";
+import { singleSignOnModule } from "./single-sign-on/module.js";
+import { speakersListModule } from "./speakers-list/module.js";
+import { webhooksModule } from "./webhooks/module.js";
+
+/** Each module may import only those before it. .dependency-cruiser.cjs reads this list. */
+export const MODULES: readonly DomainModule[] = [
+  identityModule,
+  conferenceModule,
+  roundTableModule,
+  programmeModule,
+  presentationsModule,
+  consultationModule,
+  bilateralsModule,
+  accreditationModule,
+  singleSignOnModule,
+  recommendationModule,
+  followUpModule,
+  conferenceImportModule,
+  ballotModule,
+  speakersListModule,
+  documentsModule,
+  webhooksModule,
+  auditTrailModule,
+  rehearsalModule,
+  feedModule,
+  nodesModule,
+];
+
+/** The tables of the event log and of the audit trail are plain SQL and have no entities. */
+export const ENTITIES = MODULES.flatMap(({ entities = [] }) => entities);
+
+export const EVENTS = declarationsIn(MODULES.flatMap(({ events = [] }) => events));

@@ -1,0 +1,44 @@
+import type { DomainModule } from "../domain-module.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
+import { AgendaChangeService } from "./agenda-change.service.js";
+import { CalendarFeed } from "./calendar-feed.entity.js";
+import { CalendarResolver } from "./calendar.resolver.js";
+import { calendarRoute } from "./calendar.route.js";
+import { CalendarService } from "./calendar.service.js";
+import {
+  AgendaItemSittingResolver,
+  ConferenceProgrammeResolver,
+  RoundTableProgrammeResolver,
+  SittingResolver,
+} from "./programme.fields.js";
+import { ProgrammeMutations } from "./programme.mutations.js";
+import { cancelSittingsOf, ProgrammeService } from "./programme.service.js";
+import * as programmeEvents from "./programme.events.js";
+import { Sitting } from "./sitting.entity.js";
+
+export const programmeModule: DomainModule = {
+  entities: [Sitting, CalendarFeed],
+  events: [programmeEvents],
+  hooks: {
+    onSittingEnd: async (tx, roundTableId, state) => {
+      if (state === RoundTableState.CANCELLED) await cancelSittingsOf(tx, roundTableId);
+    },
+  },
+  create({ transactions, keys, hooks: { onProgrammeChange } }) {
+    const calendars = new CalendarService(transactions, keys);
+    return {
+      resolvers: [
+        new ProgrammeMutations(
+          new ProgrammeService(transactions, onProgrammeChange),
+          new AgendaChangeService(transactions),
+        ),
+        new ConferenceProgrammeResolver(),
+        new RoundTableProgrammeResolver(),
+        new SittingResolver(),
+        new AgendaItemSittingResolver(),
+        new CalendarResolver(calendars),
+      ],
+      routes: () => [calendarRoute(calendars)],
+    };
+  },
+};

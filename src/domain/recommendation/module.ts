@@ -1,0 +1,121 @@
+import type { DomainModule } from "../domain-module.js";
+import { AmendmentProposalService } from "./amendments/amendment-proposal.service.js";
+import { AmendmentText } from "./amendments/amendment-text.entity.js";
+import { AmendmentTranslationService } from "./amendments/amendment-translation.service.js";
+import { Amendment, AmendmentAcceptance } from "./amendments/amendment.entity.js";
+import {
+  AmendmentAcceptanceResolver,
+  AmendmentResolver,
+  RecommendationAmendmentsResolver,
+} from "./amendments/amendment.fields.js";
+import { AmendmentMutations } from "./amendments/amendment.mutations.js";
+import { AmendmentService } from "./amendments/amendment.service.js";
+import { Comment } from "./comments/comment.entity.js";
+import { CommentResolver, RecommendationCommentsResolver } from "./comments/comment.fields.js";
+import { CommentMutations } from "./comments/comment.mutations.js";
+import { CommentService } from "./comments/comment.service.js";
+import { ConclusionItem, ConclusionPreamble, Conclusions } from "./conclusions/conclusions.entity.js";
+import {
+  AgendaItemConclusionsResolver,
+  ConclusionResolver,
+  ConclusionsItemResolver,
+  ConclusionsResolver,
+  ConferenceConclusionsResolver,
+} from "./conclusions/conclusions.fields.js";
+import { ConclusionsMutations } from "./conclusions/conclusions.mutations.js";
+import { ConclusionsService } from "./conclusions/conclusions.service.js";
+import { ForwardingMutations } from "./forwarding/forwarding.mutations.js";
+import { ForwardingService } from "./forwarding/forwarding.service.js";
+import { ParagraphOrigin, RecommendationOrigin } from "./forwarding/lineage.entity.js";
+import { ParagraphLineageResolver, RecommendationLineageResolver } from "./forwarding/lineage.fields.js";
+import { MergeService } from "./forwarding/merge.service.js";
+import { ParagraphText, RecommendationParagraph } from "./paragraph.entity.js";
+import {
+  OutdatedTranslationResolver,
+  ParagraphResolver,
+  RecommendationSponsorsResolver,
+  SponsorshipResolver,
+  VersionLanguageResolver,
+  VersionParagraphsResolver,
+} from "./paragraph.fields.js";
+import { ProposalService } from "./proposal.service.js";
+import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
+import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
+import { Recommendation } from "./recommendation.entity.js";
+import {
+  AgendaItemRecommendationsResolver,
+  RecommendationResolver,
+  RecommendationVersionResolver,
+} from "./recommendation.fields.js";
+import { RecommendationMutations } from "./recommendation.mutations.js";
+import { RecommendationService } from "./recommendation.service.js";
+import { Sponsorship } from "./sponsorship.entity.js";
+import { SponsorshipService } from "./sponsorship.service.js";
+import { TranslationMutations } from "./translation.mutations.js";
+import { TranslationService } from "./translation.service.js";
+import * as amendmentEvents from "./amendments/amendment.events.js";
+import * as commentEvents from "./comments/comment.events.js";
+import * as conclusionsEvents from "./conclusions/conclusions.events.js";
+import * as forwardingEvents from "./forwarding/forwarding.events.js";
+import * as recommendationEvents from "./recommendation.events.js";
+
+export const recommendationModule: DomainModule = {
+  entities: [
+    Recommendation,
+    RecommendationVersion,
+    RecommendationText,
+    RecommendationParagraph,
+    ParagraphText,
+    Sponsorship,
+    Amendment,
+    AmendmentAcceptance,
+    AmendmentText,
+    RecommendationOrigin,
+    ParagraphOrigin,
+    Conclusions,
+    ConclusionPreamble,
+    ConclusionItem,
+    Comment,
+  ],
+  events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, recommendationEvents],
+  create: ({ transactions }) => ({
+    resolvers: [
+      new RecommendationMutations(
+        new ProposalService(transactions),
+        new RecommendationService(transactions),
+        new SponsorshipService(transactions),
+      ),
+      new TranslationMutations(new TranslationService(transactions)),
+      new RecommendationResolver(),
+      new RecommendationVersionResolver(),
+      new VersionParagraphsResolver(),
+      new VersionLanguageResolver(),
+      new OutdatedTranslationResolver(),
+      new ParagraphResolver(),
+      new ConferenceRecommendationsResolver(),
+      new RecommendationSponsorsResolver(),
+      new SponsorshipResolver(),
+      new AgendaItemRecommendationsResolver(),
+      new AmendmentMutations(
+        new AmendmentProposalService(transactions),
+        new AmendmentService(transactions),
+        new AmendmentTranslationService(transactions),
+      ),
+      new AmendmentResolver(),
+      new AmendmentAcceptanceResolver(),
+      new RecommendationAmendmentsResolver(),
+      new ForwardingMutations(new ForwardingService(transactions), new MergeService(transactions)),
+      new RecommendationLineageResolver(),
+      new ParagraphLineageResolver(),
+      new ConclusionsMutations(new ConclusionsService(transactions)),
+      new ConclusionResolver(),
+      new ConclusionsResolver(),
+      new ConclusionsItemResolver(),
+      new ConferenceConclusionsResolver(),
+      new AgendaItemConclusionsResolver(),
+      new CommentMutations(new CommentService(transactions)),
+      new CommentResolver(),
+      new RecommendationCommentsResolver(),
+    ],
+  }),
+};

@@ -1,0 +1,9 @@
+import type { DomainModule } from "../domain-module.js";
+import { RehearsalResolver } from "./rehearsal.resolver.js";
+import { RehearsalService } from "./rehearsal.service.js";
+
+export const rehearsalModule: DomainModule = {
+  create: ({ database, rehearsals }) => ({
+    resolvers: [new RehearsalResolver(new RehearsalService(database, rehearsals))],
+  }),
+};

@@ -1,0 +1,69 @@
+import type { DomainModule } from "../domain-module.js";
+import { AgendaItem } from "./agenda-item.entity.js";
+import { AgendaMutations } from "./agenda.mutations.js";
+import { AgendaService } from "./agenda.service.js";
+import { Appointment } from "./appointment.entity.js";
+import { AppointmentService } from "./appointment.service.js";
+import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
+import { ChairRecord } from "./chair-record.entity.js";
+import { ChairMutations } from "./chair.mutations.js";
+import { ChairService } from "./chair.service.js";
+import { HallScreen } from "./hall-screen.entity.js";
+import { HallScreenMutations } from "./hall-screen.mutations.js";
+import { HallScreenService } from "./hall-screen.service.js";
+import { ConferenceParticipantsResolver, ParticipationAppointmentsResolver } from "./participants.fields.js";
+import { PresenceRecord } from "./presence-record.entity.js";
+import { PresenceService } from "./presence.service.js";
+import { AttendanceCallResolver, AttendanceEntryResolver, RoundTableQuorumResolver } from "./attendance-call.fields.js";
+import { AttendanceCallService } from "./attendance-call.service.js";
+import { RoundTable } from "./round-table.entity.js";
+import { RoundTableResolver } from "./round-table.fields.js";
+import { RoundTableMutations } from "./round-table.mutations.js";
+import { Seat } from "./seat.entity.js";
+import {
+  AgendaItemResolver,
+  AppointmentResolver,
+  ConferenceRoundTablesResolver,
+  SeatResolver,
+  ViewerRoundTablesResolver,
+} from "./seat.fields.js";
+import { SittingService } from "./sitting.service.js";
+import * as roundTableEvents from "./round-table.events.js";
+
+export const roundTableModule: DomainModule = {
+  entities: [
+    RoundTable,
+    Seat,
+    Appointment,
+    HallScreen,
+    PresenceRecord,
+    ChairRecord,
+    AttendanceCall,
+    AttendanceEntry,
+    AgendaItem,
+  ],
+  events: [roundTableEvents],
+  create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen } }) => ({
+    resolvers: [
+      new RoundTableResolver(),
+      new RoundTableMutations(
+        new SittingService(transactions, onSittingEnd),
+        new PresenceService(transactions),
+        new AppointmentService(transactions, codes),
+      ),
+      new AgendaMutations(new AgendaService(transactions, onItemEnd, onItemReopen)),
+      new ChairMutations(new ChairService(transactions), new AttendanceCallService(transactions)),
+      new HallScreenMutations(new HallScreenService(transactions, codes)),
+      new RoundTableQuorumResolver(),
+      new AttendanceCallResolver(),
+      new AttendanceEntryResolver(),
+      new SeatResolver(),
+      new AgendaItemResolver(),
+      new AppointmentResolver(),
+      new ConferenceParticipantsResolver(),
+      new ParticipationAppointmentsResolver(),
+      new ConferenceRoundTablesResolver(),
+      new ViewerRoundTablesResolver(),
+    ],
+  }),
+};
