@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, release, totalmem } from "node:os";
 import { packageVersions } from "./packages.js";
 
-/** Returns the properties of this machine that affect the results. They are printed below each table. */
+/** Returns the properties of this machine that affect the results. */
 export function machineFacts() {
   return {
     cores: availableParallelism(),

@@ -25,9 +25,6 @@ export const SERVERS = {
   rotunda: { key: "rotunda", name: "Rotunda", file: "rotunda.js", path: "/graphql" },
 } as const satisfies Record<string, ServerDefinition>;
 
-/** A server that fails to start with this text is left out. This does not count as an error. */
-export const NOT_WIRED = "not wired yet";
-
 /** A running server and its client sockets, which belong to the sink process. */
 export class MeasuredServer {
   /** The number of events that every connected socket should have received. */

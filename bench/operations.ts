@@ -7,7 +7,6 @@ import type { GraphqlRequest } from "./messages.js";
 const folder = join(packageRoot(), "schema", "operations");
 const read = (...path: string[]): DocumentNode => parse(readFileSync(join(folder, ...path), "utf8"));
 const contract = separateOperations(read("contract.graphql"));
-const examples = separateOperations(concatAST(["presentations", "bilaterals"].map((name) => read(`${name}.graphql`))));
 const web = separateOperations(
   withTypenames(concatAST(readdirSync(join(folder, "web")).map((file) => read("web", file)))),
 );
@@ -15,11 +14,6 @@ const web = separateOperations(
 /** Returns a request with an operation of the contract and the fragments that it needs, as clients send it. */
 export function contractRequest(name: string, variables: object, token?: string): GraphqlRequest {
   return requestOf(contract, name, variables, token);
-}
-
-/** Returns the same with an operation for presentations, polls or bilateral meetings. */
-export function exampleRequest(name: string, variables: object, token: string): GraphqlRequest {
-  return requestOf(examples, name, variables, token);
 }
 
 /** Returns the same with an operation of the web app, which also selects `__typename` of each object. */

@@ -1,11 +1,8 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { format } from "prettier";
 import { packageRoot } from "../src/platform/package-root.js";
 import type { MachineFacts } from "./machine.js";
 import type { Outcome } from "./scenario.js";
-
-const folder = join(packageRoot(), "bench");
 
 /** When and where a scenario ran. */
 export interface RunConditions {
@@ -16,31 +13,18 @@ export interface RunConditions {
   readonly machine: MachineFacts;
 }
 
-/** Writes results/<scenario>.json and the pictures, and replaces the tables of the scenario in README.md. */
-export async function saveResults(scenario: string, outcome: Outcome, conditions: RunConditions): Promise<void> {
-  const results = join(folder, "results");
-  mkdirSync(results, { recursive: true });
-  const { data, markdown, pictures = {} } = outcome;
-  const json = JSON.stringify({ scenario, ...conditions, ...data }, null, 2);
-  writeFileSync(join(results, `${scenario}.json`), await format(json, { parser: "json", printWidth: 120 }));
-  for (const [name, svg] of Object.entries(pictures)) writeFileSync(join(results, name), svg);
-  const readme = join(folder, "README.md");
-  const section = `${markdown}\n\n${footnote(conditions)}`;
-  writeFileSync(readme, replaceSection(readFileSync(readme, "utf8"), scenario, section));
+export function printResults({ tables }: Outcome, { minutes, loadBefore, loadAfter, machine }: RunConditions): void {
+  for (const [title, rows] of Object.entries(tables)) {
+    console.log(`\n${title}`);
+    console.table(rows);
+  }
+  const hardware = `${machine.cores} cores (${machine.processor}), ${machine.memoryGiB} GiB, Node ${machine.node}`;
+  console.log(`${minutes} min, load average ${loadBefore} before and ${loadAfter} after; ${hardware}\n`);
 }
 
-function replaceSection(text: string, scenario: string, section: string): string {
-  const [begin, end] = [`<!-- ${scenario}: begin -->`, `<!-- ${scenario}: end -->`];
-  const [from, to] = [text.indexOf(begin), text.indexOf(end)];
-  if (from < 0 || to < from) throw new Error(`bench/README.md does not contain "${begin}" and "${end}".`);
-  return `${text.slice(0, from + begin.length)}\n\n${section}\n\n${text.slice(to)}`;
-}
-
-/** Returns the conditions as text, for the line below the tables. */
-export function footnote({ at, minutes, loadBefore, loadAfter, machine }: RunConditions): string {
-  const versions = Object.entries(machine.versions).map(([name, version]) => `${name} ${version}`);
-  return [
-    `${at.slice(0, 10)}, ${minutes} min, load average ${loadBefore} before and ${loadAfter} after; ${machine.cores} cores`,
-    `(${machine.processor}), ${machine.memoryGiB} GiB, Linux ${machine.kernel}, Node ${machine.node}; ${versions.join(", ")}.`,
-  ].join("\n");
+/** Writes results/<scenario>.json, with one line for each row. */
+export function saveResults(scenario: string, { plan, tables }: Outcome, conditions: RunConditions): void {
+  const json = JSON.stringify({ scenario, ...conditions, plan, tables }, null, 2);
+  const compact = json.replaceAll(/\{[^{}[\]]*\}/g, (object) => object.replaceAll(/\n */g, " "));
+  writeFileSync(join(packageRoot(), "bench/results", `${scenario}.json`), `${compact}\n`);
 }

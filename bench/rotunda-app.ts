@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import type { DocumentNode, GraphQLSchema } from "graphql";
 import { pino } from "pino";
 import { type App, createApp } from "../src/server/app.js";
@@ -21,8 +20,6 @@ export interface DataLocation {
 export interface RotundaOptions extends DataLocation {
   /** False: each request is executed separately. */
   readonly sharedReads?: boolean;
-  /** True: with metrics, and with the request log in a file. The servers that Rotunda is compared with have neither. */
-  readonly isMonitored?: boolean;
 }
 
 /** Rotunda's schema and services, without an HTTP server. */
@@ -38,9 +35,7 @@ export function openBenchInfrastructure(location: DataLocation): Promise<Infrast
 
 /** Returns the complete server. It does not listen yet. */
 export async function openRotundaApp(options: RotundaOptions): Promise<App> {
-  const log = options.isMonitored
-    ? pino(pino.destination(join(options.dataDir, "requests.log")))
-    : pino({ level: "fatal" }, pino.destination(2));
+  const log = pino({ level: "fatal" }, pino.destination(2));
   return createApp(configOf(options), await openBenchInfrastructure(options), log);
 }
 
@@ -65,13 +60,13 @@ export function prepareContext(context: Context, document: DocumentNode, operati
   if (wantsSnapshot(document, operation)) context.useSnapshot();
 }
 
-function configOf({ databaseUrl, dataDir, sharedReads = true, isMonitored }: RotundaOptions): Config {
+function configOf({ databaseUrl, dataDir, sharedReads = true }: RotundaOptions): Config {
   return readConfig({
     DATA_DIR: dataDir,
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
     PORT: "0",
     LOG_LEVEL: "fatal",
-    METRICS: isMonitored ? "on" : "off",
+    METRICS: "off", // the other servers have neither metrics nor a request log
     PLAYGROUND: "off",
     SHARED_READS: sharedReads ? "on" : "off",
   });

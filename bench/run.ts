@@ -3,16 +3,13 @@ import { parseArgs } from "node:util";
 import { listenForInterrupts } from "./interrupt.js";
 import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
-import { footnote, type RunConditions, saveResults } from "./results.js";
+import { printResults, type RunConditions, saveResults } from "./results.js";
 import type { Scenario } from "./scenario.js";
-import { arrangement } from "./scenarios/arrangement.js";
 import { arrivals } from "./scenarios/arrivals.js";
 import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
 import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
-import { monitoring } from "./scenarios/monitoring.js";
-import { polls } from "./scenarios/polls.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
 import { stalled } from "./scenarios/stalled.js";
@@ -28,12 +25,9 @@ const SCENARIOS: readonly Scenario[] = [
   stalled,
   growth,
   requests,
-  monitoring,
   arrivals,
   votes,
   secret,
-  polls,
-  arrangement,
   trail,
 ];
 
@@ -46,12 +40,12 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}
 
-  --short           checks that the scenarios work: small numbers, about two minutes for all, writes no files.
+  --short           checks that the scenarios work: small numbers, about 90 seconds for all, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)
   --servers A,B     measures only these: raw, corked, stock, mercurius, yoga, rotunda, apollo, separate, bare
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
-  --no-write        does not change bench/results and bench/README.md
+  --no-write        does not change bench/results
   --help            prints this text
 
 Set BENCH_POSTGRES_URL to a PostgreSQL server on which the benchmarks may create and drop databases. The default is
@@ -116,8 +110,9 @@ async function runScenario(scenario: Scenario, settings: Settings, write: boolea
     loadAfter: loadAverage(),
     machine: machineFacts(),
   };
-  console.log(`\n${outcome.markdown}\n\n${footnote(conditions)}\n`);
-  if (write) await saveResults(scenario.name, outcome, conditions);
+  printResults(outcome, conditions);
+  const plan = settings.rounds === null ? outcome.plan : { ...outcome.plan, rounds: settings.rounds };
+  if (write) saveResults(scenario.name, { ...outcome, plan }, conditions);
   for (const failure of outcome.failures) console.error(`FAILED ${scenario.name}: ${failure}`);
   return outcome.failures.length;
 }

@@ -1,11 +1,11 @@
 import type { Settings } from "./settings.js";
+import type { Row } from "./statistics.js";
 
-/** The result of a scenario: data for the JSON file, tables for the README, and pictures. */
 export interface Outcome {
-  readonly data: object;
-  readonly markdown: string;
-  /** SVG by file name. */
-  readonly pictures?: Readonly<Record<string, string>>;
+  /** The volumes of the run. */
+  readonly plan: object;
+  /** Medians of all rounds, by the title of their table. */
+  readonly tables: Readonly<Record<string, readonly Row[]>>;
   /** Errors of measured servers. If there are any, the program ends with code 1. */
   readonly failures: readonly string[];
 }

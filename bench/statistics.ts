@@ -1,20 +1,41 @@
+/** A row of a table of results. Null: not measured. */
+export type Row = Readonly<Record<string, string | number | boolean | null>>;
+
+/**
+ * Returns one row for all samples with the same labels: the labels, and the median of each value. Values that are missing or
+ * NaN are left out. A ratio should compare two samples of one round, because other activity on the machine affects both.
+ */
+export function medianRows<Sample>(
+  samples: readonly Sample[],
+  labelsOf: (sample: Sample) => Row,
+  valuesOf: (sample: Sample) => Readonly<Record<string, number | null | undefined>>,
+): Row[] {
+  return [...groupBy(samples, (sample) => JSON.stringify(labelsOf(sample))).values()].map((group) => {
+    const values = group.map(valuesOf);
+    const medians = Object.keys(values[0]!).map((name): [string, number | null] => {
+      const measured = values.map((one) => one[name] ?? Number.NaN).filter(Number.isFinite);
+      return [name, measured.length === 0 ? null : roundTo(median(measured), 2)];
+    });
+    return { ...labelsOf(group[0]!), ...Object.fromEntries(medians) };
+  });
+}
+
 /** Returns NaN for an empty list. */
 export function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = sorted.length / 2;
-  if (sorted.length === 0) return Number.NaN;
-  return Number.isInteger(middle) ? (sorted[middle - 1]! + sorted[middle]!) / 2 : sorted[Math.floor(middle)]!;
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return (sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2;
+}
+
+/** Returns NaN if one of the two was not measured. */
+export function ratio(value: number | null | undefined, reference: number | null | undefined): number {
+  return (value ?? Number.NaN) / (reference ?? Number.NaN);
 }
 
 /** Returns the smallest value that is not exceeded by `percent` per cent of all values; NaN for an empty list. */
 export function percentile(values: readonly number[], percent: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? Number.NaN;
-}
-
-/** Returns the median of the ratios of all rounds. Other activity on the machine affects both values of a round. */
-export function medianRatio(rounds: readonly (readonly [number, number])[]): number {
-  return median(rounds.map(([value, reference]) => value / reference));
 }
 
 /** Reverses the order in every second round, so that no item always comes first. */
@@ -27,7 +48,7 @@ export function roundTo(value: number, digits = 1): number {
 }
 
 /** Groups items by key. Groups and items keep their order. */
-export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
   return groups;

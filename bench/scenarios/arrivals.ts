@@ -14,11 +14,9 @@ import { alternateOrder } from "../statistics.js";
 import {
   type Arrival,
   type ArrivalSample,
-  arrivalsReport,
+  arrivalsTables,
   describeGrowth,
   type Plan,
-  SEPARATE,
-  SHARED,
   situationsOf,
   type VotesSample,
 } from "./arrivals-report.js";
@@ -61,8 +59,8 @@ interface ArrivalServer {
 }
 const BARE: ArrivalServer = { key: "bare", name: "bare http", file: "bare-http.js" };
 const SERVERS: readonly ArrivalServer[] = [
-  { key: "separate", name: SEPARATE, file: "rotunda.js", options: { sharedReads: false } },
-  { key: "rotunda", name: SHARED, file: "rotunda.js" },
+  { key: "separate", name: "Rotunda, separate reads", file: "rotunda.js", options: { sharedReads: false } },
+  { key: "rotunda", name: "Rotunda", file: "rotunda.js" },
   BARE,
   { ...BARE, name: "bare http, compressed", options: { compress: true } },
 ];
@@ -94,7 +92,7 @@ async function run(settings: Settings): Promise<Outcome> {
       });
     }),
   );
-  return { ...arrivalsReport(plan, samples.arrivals, samples.votes), failures: failures.errors };
+  return { plan, tables: arrivalsTables(samples.arrivals, samples.votes), failures: failures.errors };
 }
 
 async function measureServer(

@@ -3,9 +3,8 @@ import { Child } from "../processes.js";
 import { MeasuredServer, measureRotundaFrameBytes, type ServerDefinition, SERVERS } from "../measured-server.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
-import { alternateOrder, roundTo } from "../statistics.js";
+import { alternateOrder, medianRows, ratio, roundTo } from "../statistics.js";
 import { Failures } from "../failures.js";
-import { fanOutReport, type Sample } from "./fan-out-report.js";
 
 interface Plan {
   readonly rounds: number;
@@ -15,6 +14,21 @@ interface Plan {
   readonly bursts: readonly number[];
   /** Deliveries per sample. */
   readonly deliveries: number;
+}
+
+/** The results of one server in one round, for one number of sockets and one number of events per tick (burst). */
+interface Sample {
+  readonly server: string;
+  readonly sockets: number;
+  readonly burst: number;
+  readonly round: number;
+  /** CPU microseconds of the server per delivery, without the cost of the runner's commands. */
+  readonly user: number;
+  readonly system: number;
+  readonly perSecond: number;
+  readonly bytes: number;
+  /** CPU microseconds of the sink per delivery. Must be lower than that of the server. */
+  readonly sink: number;
 }
 
 const FULL: Plan = { rounds: 5, sizes: [100, 1_000, 5_000], bursts: [1, 4, 16], deliveries: 30_000 };
@@ -49,7 +63,7 @@ async function run(settings: Settings): Promise<Outcome> {
   } finally {
     await sink.stop();
   }
-  return { ...fanOutReport(samples, failures.skipped), failures: failures.errors };
+  return { plan, tables: tablesOf(samples), failures: failures.errors };
 }
 
 async function measure(server: MeasuredServer, sockets: number, round: number, plan: Plan): Promise<Sample[]> {
@@ -91,7 +105,6 @@ async function measureSample(
     sockets,
     burst,
     round,
-    deliveries,
     user: perDelivery(usage.user - before.usage.user - commandOverhead.user * ticks),
     system: perDelivery(usage.system - before.usage.system - commandOverhead.system * ticks),
     perSecond: Math.round(deliveries / seconds),
@@ -103,6 +116,27 @@ async function measureSample(
     `${sample.server}, ${sockets} sockets, ${burst} per tick: ${cpu} µs per delivery, ${sample.perSecond} deliveries/s`,
   );
   return sample;
+}
+
+function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
+  const cpuOf = (sample?: Sample): number | undefined => sample && sample.user + sample.system;
+  const rawOf = ({ sockets, burst, round }: Sample): Sample | undefined =>
+    samples.find(
+      (one) => one.server === raw.name && one.sockets === sockets && one.burst === burst && one.round === round,
+    );
+  const rows = medianRows(
+    samples.toSorted((a, b) => a.sockets - b.sockets || a.burst - b.burst),
+    ({ sockets, burst, server }) => ({ sockets, eventsPerTick: burst, server }),
+    (sample) => ({
+      cpu: cpuOf(sample),
+      system: sample.system,
+      ratioToRaw: ratio(cpuOf(sample), cpuOf(rawOf(sample))),
+      sinkCpu: sample.sink,
+      perSecond: sample.perSecond,
+      bytes: sample.bytes,
+    }),
+  );
+  return { "Deliveries; CPU time in µs for each": rows };
 }
 
 export const fanOut: Scenario = {

@@ -10,7 +10,7 @@ import { MeasuredServer, SERVERS } from "../measured-server.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, roundTo } from "../statistics.js";
-import { type Growth, growthReport, type IdleSample, type Plan, type Sample } from "./growth-report.js";
+import { type Growth, growthTables, type IdleSample, type Plan, type Sample } from "./growth-report.js";
 
 const FULL: Plan = {
   rounds: 5,
@@ -46,7 +46,7 @@ const WARM_UP_TICKS = 20;
 
 async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
-  const growths = growthsOf(plan);
+  const growths = growthsOf(plan).slice(settings.short ? -1 : 0);
   const samples: Sample[] = [];
   const idleSamples: IdleSample[] = [];
   const databases: BenchDatabase[] = [];
@@ -77,7 +77,7 @@ async function run(settings: Settings): Promise<Outcome> {
     cancelCleanup();
     await dropDatabases();
   }
-  return { ...growthReport(plan, growths, samples, idleSamples), failures: [] };
+  return { plan, tables: growthTables(samples, idleSamples), failures: [] };
 }
 
 function growthsOf({ base, histories }: Plan): Growth[] {
@@ -165,7 +165,7 @@ async function finishMeasurement(side: Side, burst: number, ticks: number, plan:
   const cpu = roundTo((side.cpu - side.commandOverhead * ticks) / deliveries, 3);
   logProgress(`${side.name}, ${burst} per tick: ${cpu} µs per delivery`);
   const postgres = side.postgres === null ? null : roundTo(side.postgres / (ticks * burst), 1);
-  return { side: side.name, burst, deliveries, cpu, postgres };
+  return { side: side.name, burst, cpu, postgres };
 }
 
 /** Measures a server without events. The number of sockets stays the same unless there are more topics than sockets. */

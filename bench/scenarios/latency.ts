@@ -5,8 +5,7 @@ import { Child } from "../processes.js";
 import { MeasuredServer, measureRotundaFrameBytes, SERVERS } from "../measured-server.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
-import { alternateOrder, groupBy, medianRatio, percentile, roundTo } from "../statistics.js";
-import { table, verdict } from "../tables.js";
+import { alternateOrder, medianRows, percentile, roundTo } from "../statistics.js";
 
 interface Plan {
   readonly rounds: number;
@@ -31,7 +30,6 @@ interface Delay {
 }
 interface Round {
   readonly server: string;
-  readonly round: number;
   readonly delays: readonly Delay[];
 }
 
@@ -48,7 +46,7 @@ async function run(settings: Settings): Promise<Outcome> {
           const server = await MeasuredServer.open(definition, sink, { frameBytes });
           try {
             const delays = await measure(server, plan);
-            rounds.push({ server: definition.name, round, delays });
+            rounds.push({ server: definition.name, delays });
             const p99 = roundTo(percentileOf(delays, "last", 99));
             logProgress(`${definition.name}: p99 of the last of ${plan.sockets} sockets ${p99} ms`);
           } finally {
@@ -58,7 +56,7 @@ async function run(settings: Settings): Promise<Outcome> {
   } finally {
     await sink.stop();
   }
-  return { ...report(rounds, plan, failures.skipped), failures: failures.errors };
+  return { plan, tables: tablesOf(rounds), failures: failures.errors };
 }
 
 async function measure(server: MeasuredServer, plan: Plan): Promise<Delay[]> {
@@ -96,37 +94,20 @@ const percentileOf = (delays: readonly Delay[], key: keyof Delay, percent: numbe
     percent,
   );
 
-function report(rounds: readonly Round[], plan: Plan, skipped: readonly string[]): Omit<Outcome, "failures"> {
-  const rows = [...groupBy(rounds, ({ server }) => server)].map(([server, group]) => {
-    const delays = group.flatMap((round) => round.delays);
-    const p50AndP99 = (key: keyof Delay): number[] => [percentileOf(delays, key, 50), percentileOf(delays, key, 99)];
-    const values = [...p50AndP99("first"), ...p50AndP99("last"), ...p50AndP99("fromPlanned")];
-    return [server, delays.length, ...values.map((value) => roundTo(value, 1))] as const;
-  });
-  const p99OfLast = (name: string): number[] =>
-    rounds.filter(({ server }) => server === name).map(({ delays }) => percentileOf(delays, "last", 99));
-  const [rotundaP99, rawP99] = [p99OfLast(rotunda.name), p99OfLast(raw.name)];
-  const ratio = medianRatio(rotundaP99.map((value, index) => [value, 1.25 * (rawP99[index] ?? Number.NaN) + 5]));
-  const target = {
-    name: "Rotunda's p99 of the last socket / (1.25 × raw ws + 5 ms)",
-    target: 1,
-    measured: roundTo(ratio, 2),
-  };
-  const head = ["ms", "events", "first p50", "p99", "last p50", "p99", "last, from planned time p50", "p99"];
-  const measured = Number.isNaN(ratio) ? "" : `${target.measured}, `;
-  const parts = [
-    `${plan.sockets} sockets, an event every ${plan.interval} ms.`,
-    table(head, rows),
-    `${target.name}: ${measured}${verdict(ratio, target.target, "at most")}.`,
-    ...(skipped.length > 0 ? [`Left out: ${skipped.join("; ")}.`] : []),
-  ];
-  const data = rounds.map((round) => ({ ...round, delays: round.delays.map(toNumbers) }));
-  return { data: { plan, target, skipped, rounds: data }, markdown: parts.join("\n\n") };
-}
-
-/** Returns the delays as a list, which keeps the JSON file small. */
-function toNumbers({ first, last, fromPlanned }: Delay): readonly number[] {
-  return [first, last, fromPlanned].map((value) => roundTo(value, 2));
+function tablesOf(rounds: readonly Round[]): Outcome["tables"] {
+  const rows = medianRows(
+    rounds,
+    ({ server }) => ({ server }),
+    ({ delays }) => ({
+      firstP50: percentileOf(delays, "first", 50),
+      firstP99: percentileOf(delays, "first", 99),
+      lastP50: percentileOf(delays, "last", 50),
+      lastP99: percentileOf(delays, "last", 99),
+      fromPlannedP50: percentileOf(delays, "fromPlanned", 50),
+      fromPlannedP99: percentileOf(delays, "fromPlanned", 99),
+    }),
+  );
+  return { "Milliseconds until the first and the last socket has an event": rows };
 }
 
 export const latency: Scenario = {

@@ -3,8 +3,7 @@ import { Child } from "../processes.js";
 import { MeasuredServer, SERVERS } from "../measured-server.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
-import { alternateOrder, groupBy, median, roundTo } from "../statistics.js";
-import { table, verdict } from "../tables.js";
+import { alternateOrder, medianRows, roundTo } from "../statistics.js";
 
 interface Plan {
   readonly rounds: number;
@@ -43,7 +42,7 @@ async function run(settings: Settings): Promise<Outcome> {
   } finally {
     await sink.stop();
   }
-  return { ...report(samples, idle, failures.skipped), failures: failures.errors };
+  return { plan: { rounds, idle }, tables: tablesOf(samples), failures: failures.errors };
 }
 
 async function measure(server: MeasuredServer, count: number): Promise<Sample> {
@@ -57,21 +56,13 @@ async function measure(server: MeasuredServer, count: number): Promise<Sample> {
   return { server: name, bytes };
 }
 
-function report(samples: readonly Sample[], count: number, skipped: readonly string[]): Omit<Outcome, "failures"> {
-  const byServer = groupBy(samples, ({ server }) => server);
-  const bytesOf = (server: string): number => median((byServer.get(server) ?? []).map(({ bytes }) => bytes));
-  const ratio = bytesOf(rotunda.name) / bytesOf(raw.name);
-  const rows = [...byServer.keys()].map((server) => [
-    server,
-    roundTo(bytesOf(server) / 1024).toFixed(1),
-    (bytesOf(server) / bytesOf(raw.name)).toFixed(2),
-  ]);
-  const parts = [
-    table([`idle, ${count} subscribers`, "KiB each", "ratio to raw ws"], rows),
-    `Rotunda / raw ws (target: at most 2.2): ${verdict(ratio, 2.2, "at most")}.`,
-    ...(skipped.length > 0 ? [`Left out: ${skipped.join("; ")}.`] : []),
-  ];
-  return { data: { plan: { idle: count }, skipped, samples }, markdown: parts.join("\n\n") };
+function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
+  const rows = medianRows(
+    samples,
+    ({ server }) => ({ server }),
+    ({ bytes }) => ({ kibibytes: bytes / 1024 }),
+  );
+  return { "Resident memory for each idle subscriber": rows };
 }
 
 export const memory: Scenario = {

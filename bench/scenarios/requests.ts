@@ -6,8 +6,7 @@ import { Child, withChild } from "../processes.js";
 import { withDemoDatabase } from "../demo-database.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
-import { alternateOrder, roundTo } from "../statistics.js";
-import { requestsReport, type Sample } from "./requests-report.js";
+import { alternateOrder, medianRows, ratio, roundTo } from "../statistics.js";
 
 interface Plan {
   readonly rounds: number;
@@ -15,6 +14,19 @@ interface Plan {
   readonly queries: { readonly Room: number; readonly Conferences: number };
   /** The number of ballots. All delegations of the round table vote once in each. */
   readonly ballots: number;
+}
+
+/** The results of one server for one operation in one round. */
+interface Sample {
+  readonly server: string;
+  readonly operation: string;
+  readonly round: number;
+  /** CPU milliseconds of the server per request, user and system. */
+  readonly cpu: number;
+  readonly perSecond: number;
+  /** Milliseconds. */
+  readonly p50: number;
+  readonly p99: number;
 }
 
 const FULL: Plan = { rounds: 5, queries: { Room: 400, Conferences: 800 }, ballots: 6 };
@@ -49,7 +61,7 @@ async function run(settings: Settings): Promise<Outcome> {
       await loadGenerator.stop();
     }
   });
-  return { ...requestsReport(samples, CONCURRENCY), failures: failures.errors };
+  return { plan, tables: tablesOf(samples), failures: failures.errors };
 }
 
 type Measurement = Omit<Sample, "server" | "round">;
@@ -129,12 +141,23 @@ function measurementOf(operation: string, cpu: number, results: readonly LoadRes
   const requests = sum((result) => result.requests);
   return {
     operation,
-    requests,
     cpu: roundTo(cpu / 1_000 / requests, 3),
     perSecond: roundTo(requests / sum(({ seconds }) => seconds)),
     p50: roundTo(sum(({ p50 }) => p50) / results.length, 2),
     p99: roundTo(Math.max(...results.map(({ p99 }) => p99)), 2),
   };
+}
+
+function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
+  const rows = medianRows(
+    samples.toSorted((a, b) => a.operation.localeCompare(b.operation)),
+    ({ operation, server }) => ({ operation, server }),
+    ({ operation, round, cpu, perSecond, p50, p99 }) => {
+      const own = samples.find((one) => one.server === "Rotunda" && one.round === round && one.operation === operation);
+      return { cpu, ratioToRotunda: ratio(cpu, own?.cpu), perSecond, p50, p99 };
+    },
+  );
+  return { [`Requests, ${CONCURRENCY} at a time; times in ms for each`]: rows };
 }
 
 export const requests: Scenario = {

@@ -16,8 +16,7 @@ import { withDemoDatabase } from "../demo-database.js";
 import { openBenchInfrastructure } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
-import { alternateOrder, median, medianRatio, roundTo } from "../statistics.js";
-import { table } from "../tables.js";
+import { alternateOrder, medianRows, roundTo } from "../statistics.js";
 
 type Mode = BallotMode.RECORDED | BallotMode.SECRET;
 const MODES: readonly Mode[] = [BallotMode.RECORDED, BallotMode.SECRET];
@@ -26,7 +25,6 @@ const CHOICES = [VoteChoice.FOR, VoteChoice.AGAINST, VoteChoice.ABSTAIN];
 /** The result of one ballot, in which all delegations of the plenary vote. */
 interface BallotResult {
   readonly mode: Mode;
-  readonly round: number;
   /** When all vote at once, so that votes share transactions. */
   readonly votesPerSecond: number;
   /** The duration of one vote when the delegations vote one after the other. */
@@ -78,7 +76,7 @@ async function run(settings: Settings): Promise<Outcome> {
       // Round 0 is not counted, because its code is not compiled yet.
       for (let round = settings.short ? 1 : 0; round <= rounds; round += 1)
         for (const mode of alternateOrder(MODES, round)) {
-          const result = await measure(environment, mode, round);
+          const result = await measure(environment, mode);
           if (round > 0) results.push(result);
           const { votesPerSecond, voteMilliseconds, closeMilliseconds } = result;
           logProgress(
@@ -90,11 +88,11 @@ async function run(settings: Settings): Promise<Outcome> {
       await infrastructure.close();
     }
   });
-  return { ...report(results, await measureSealing()), failures: [] };
+  return { plan: { rounds }, tables: tablesOf(results, await measureSealing()), failures: [] };
 }
 
 /** A quarter of the delegations vote one after the other, the others all at once. Then the ballot is closed. */
-async function measure(environment: VotingEnvironment, mode: Mode, round: number): Promise<BallotResult> {
+async function measure(environment: VotingEnvironment, mode: Mode): Promise<BallotResult> {
   const { roundTable, client, opening, closing, cast } = environment;
   const { recommendationId } = roundTable;
   const chair = viewerOf(roundTable.chairId);
@@ -118,7 +116,6 @@ async function measure(environment: VotingEnvironment, mode: Mode, round: number
   await closing.declare(chair, ballot.id);
   return {
     mode,
-    round,
     votesPerSecond: (voters.length - quarter) / ((allVotedAt - quarterVotedAt) / 1_000),
     voteMilliseconds: (quarterVotedAt - startedAt) / quarter,
     closeMilliseconds: closedAt - allVotedAt,
@@ -147,29 +144,14 @@ async function measureSealing(): Promise<{ seals: number; opens: number }> {
   }
 }
 
-function report(results: readonly BallotResult[], limit: { seals: number; opens: number }): Omit<Outcome, "failures"> {
-  const resultsOf = (mode: Mode): BallotResult[] => results.filter((result) => result.mode === mode);
-  const ratio = (value: (result: BallotResult) => number): number =>
-    medianRatio(
-      resultsOf(BallotMode.SECRET).map((secret) => [
-        value(secret),
-        value(resultsOf(BallotMode.RECORDED).find(({ round }) => round === secret.round)!),
-      ]),
-    );
-  const row = (name: string, value: (result: BallotResult) => number, digits: number): string[] => [
-    name,
-    ...MODES.map((mode) => String(roundTo(median(resultsOf(mode).map(value)), digits))),
-    ratio(value).toFixed(2),
-  ];
-  const rows = [
-    row("votes/s, all at once", ({ votesPerSecond }) => votesPerSecond, 0),
-    row("ms per vote, one after the other", ({ voteMilliseconds }) => voteMilliseconds, 2),
-    row("ms to close, count and decide", ({ closeMilliseconds }) => closeMilliseconds, 1),
-  ];
-  const text = `One ballot of all delegations of the plenary, service layer. A thread that does nothing else seals ${roundTo(limit.seals, 0)} papers per second and opens ${roundTo(limit.opens, 0)}.`;
+function tablesOf(results: readonly BallotResult[], limit: { seals: number; opens: number }): Outcome["tables"] {
   return {
-    data: { results, limit },
-    markdown: `${text}\n\n${table(["one ballot", "RECORDED", "SECRET", "secret / recorded"], rows)}`,
+    "One ballot of the plenary, in the service layer": medianRows(
+      results,
+      ({ mode }) => ({ mode }),
+      ({ mode: _mode, ...values }) => values,
+    ),
+    "Papers per second in one thread": [{ sealed: Math.round(limit.seals), opened: Math.round(limit.opens) }],
   };
 }
 

@@ -4,7 +4,7 @@ import { Child } from "../processes.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
 import { alternateOrder, roundTo } from "../statistics.js";
-import { type Plan, type Run, stalledReport } from "./stalled-report.js";
+import { type Plan, type Run, stalledTables } from "./stalled-report.js";
 import { measureStalledClient, type Schedule, type StalledResult } from "./stalled-run.js";
 
 /**
@@ -25,7 +25,7 @@ const SHORT: Plan = {
   rounds: 1,
   readers: 10,
   megabytesPerSecond: 2.5,
-  megabytes: 5,
+  megabytes: 2.5,
   fewerMegabytes: 2.5,
   warmUpSeconds: 1,
   catchUpSeconds: 1,
@@ -58,7 +58,7 @@ async function run(settings: Settings): Promise<Outcome> {
       ({ server, round, stalledClient }) =>
         `${server}, round ${round}: the stalled client did not receive every event once: ${JSON.stringify(stalledClient)}`,
     );
-  return { ...stalledReport(plan, runs, failures.skipped), failures: [...failures.errors, ...incomplete] };
+  return { plan, tables: stalledTables(runs), failures: [...failures.errors, ...incomplete] };
 }
 
 interface Case {
@@ -69,8 +69,9 @@ interface Case {
 }
 
 function casesOf(settings: Settings, { megabytes, fewerMegabytes }: Plan, round: number): Case[] {
-  const cases: Case[] = [{ definition: rotunda, megabytes, variants: [false, true] }];
-  if (round === 0)
+  const cases: Case[] = [{ definition: rotunda, megabytes, variants: settings.short ? [true] : [false, true] }];
+  if (settings.short) cases.push({ definition: raw, megabytes: fewerMegabytes, variants: [false] });
+  else if (round === 0)
     cases.push(
       { definition: rotunda, megabytes: fewerMegabytes, variants: [false, true] },
       { definition: raw, megabytes: fewerMegabytes, variants: [false, true] },

@@ -14,8 +14,7 @@ import { withDemoDatabase } from "../demo-database.js";
 import { openBenchInfrastructure } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
-import { alternateOrder, median, medianRatio, roundTo } from "../statistics.js";
-import { table } from "../tables.js";
+import { alternateOrder, medianRows, ratio, roundTo, type Row } from "../statistics.js";
 
 const FULL = { rounds: 7, seats: 24 };
 const SHORT = { rounds: 1, seats: 3 };
@@ -48,7 +47,7 @@ async function run(settings: Settings): Promise<Outcome> {
       await new Sequencer(infrastructure.database, trailTerms(infrastructure.keys, "bench")).run();
       const rounds = settings.rounds ?? plan.rounds;
       // Round 0 is not counted, because its code is not compiled yet.
-      for (let round = 0; round <= rounds; round += 1)
+      for (let round = settings.short ? 1 : 0; round <= rounds; round += 1)
         for (const mode of alternateOrder<Mode>(["sequencer off", "sequencer on"], round)) {
           const result = await measureVotes(infrastructure, roundTables, mode);
           if (round > 0) results.push({ ...result, round });
@@ -61,7 +60,7 @@ async function run(settings: Settings): Promise<Outcome> {
     }
   });
   const failures = verified.findings > 0 ? [`the audit trail has ${verified.findings} findings`] : [];
-  return { ...report(results, verified), failures };
+  return { plan, tables: tablesOf(results, verified), failures };
 }
 
 /** All delegations vote at once in new ballots. Then the remaining entries are added to the audit trail. */
@@ -122,31 +121,21 @@ async function verifyAll(
   return { entries, findings, perSecond: roundTo(entries / seconds) };
 }
 
-function report(
-  results: readonly VotingResult[],
-  verified: { readonly entries: number; readonly perSecond: number },
-): Omit<Outcome, "failures"> {
-  const off = results.filter(({ mode }) => mode === "sequencer off");
-  const on = results.filter(({ mode }) => mode === "sequencer on");
-  const ratio = medianRatio(on.map(({ perSecond }, index) => [perSecond, off[index]!.perSecond] as const));
-  const ratioUntilAudited = medianRatio(
-    on.map(({ perSecondUntilAudited }, index) => [perSecondUntilAudited, off[index]!.perSecond] as const),
+function tablesOf(results: readonly VotingResult[], verified: Row): Outcome["tables"] {
+  const rows = medianRows(
+    results,
+    ({ mode }) => ({ mode }),
+    ({ mode, round, perSecond, perSecondUntilAudited, entriesPerSecond }) => {
+      const off = results.find((one) => one.mode === "sequencer off" && one.round === round);
+      return {
+        perSecond,
+        ratioToOff: ratio(perSecond, off?.perSecond),
+        ratioUntilAudited: mode === "sequencer on" ? ratio(perSecondUntilAudited, off?.perSecond) : null,
+        entriesPerSecond: mode === "sequencer off" ? entriesPerSecond : null,
+      };
+    },
   );
-  const rows = [
-    ["votes per second, sequencer off", roundTo(median(off.map(({ perSecond }) => perSecond)), 0)],
-    ["votes per second, sequencer on", roundTo(median(on.map(({ perSecond }) => perSecond)), 0)],
-    ["on / off, in the same round", ratio.toFixed(2)],
-    ["on / off, until the last vote is in the audit trail", ratioUntilAudited.toFixed(2)],
-    [
-      "entries added per second, by one sequencer",
-      roundTo(median(off.map(({ entriesPerSecond }) => entriesPerSecond)), 0),
-    ],
-    [`entries verified per second, with log and tables (${verified.entries})`, roundTo(verified.perSecond, 0)],
-  ];
-  return {
-    data: { results, verified, ratio, ratioUntilAudited },
-    markdown: table(["service layer, 64 ballots at once", "measured"], rows),
-  };
+  return { "Votes on 64 ballots, in the service layer": rows, "Verified entries, with log and tables": [verified] };
 }
 
 export const trail: Scenario = {

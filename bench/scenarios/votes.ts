@@ -17,7 +17,7 @@ import { type DataLocation, openBenchInfrastructure } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, roundTo } from "../statistics.js";
-import { type Method, type Rate, votesReport } from "./votes-report.js";
+import { type Method, type Rate, votesTables } from "./votes-report.js";
 
 interface Plan {
   readonly rounds: number;
@@ -55,12 +55,11 @@ async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
   const rounds = settings.rounds ?? plan.rounds;
   const rates: Rate[] = [];
-  const skipped: string[] = [];
   await withDemoDatabase(async (location) => {
     let setups: BallotSetup[] = [];
     for (const flush of ["normal", "1 ms longer"] as const) {
       if (flush === "1 ms longer" && !(await delayCommits(location))) {
-        skipped.push("flush: 1 ms longer (only a superuser may set commit_delay)");
+        logProgress("flush: 1 ms longer: left out, because only a superuser may set commit_delay");
         continue;
       }
       await withEnvironment(location, async (environment) => {
@@ -69,15 +68,14 @@ async function run(settings: Settings): Promise<Outcome> {
           for (const { name, roundTables, methods } of setups)
             for (const method of alternateOrder(methods, round)) {
               const rate = await measure(environment, roundTables, method);
-              if (!rate) skipped.push(`${method} (pgbench is not installed)`);
-              else if (round > 0) rates.push({ flush, ballots: name, method, round, ...rate });
-              const result = rate ? `${roundTo(rate.perSecond)} votes/s` : "left out";
+              if (rate && round > 0) rates.push({ flush, ballots: name, method, round, ...rate });
+              const result = rate ? `${roundTo(rate.perSecond)} votes/s` : "left out, because pgbench is not installed";
               logProgress(`flush: ${flush}, ${name}, ${method}: ${result}`);
             }
       });
     }
   });
-  return { ...votesReport(plan.seats, rates, [...new Set(skipped)]), failures: [] };
+  return { plan, tables: votesTables(rates), failures: [] };
 }
 
 async function createBallotSetups(
