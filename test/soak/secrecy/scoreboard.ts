@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { SeededRandom } from "../random/seeded-random.js";
+import { type Attempt, chanceOf } from "./chance.js";
 import { type Choice, CHOICES, shuffled, tallyOf, type TestBallot } from "./test-ballot.js";
 
 /** The choices that an attack assigns to voters, by their id. Voters without a guess are missing. */
@@ -7,13 +8,14 @@ export type Guess = ReadonlyMap<string, Choice>;
 
 export interface Score {
   readonly voters: number;
-  /** Voters for whom the attack made a guess. The others get a random choice. */
-  readonly guessed: number;
+  /** Right choices, if the voters without a guess get a random one. */
   readonly hits: number;
-  /** The expected hits of an attacker who has only the tally, and their variance. */
-  readonly expected: number;
-  readonly variance: number;
+  /** The guesses that the attack made, for each ballot. */
+  readonly attempts: readonly Attempt[];
 }
+
+/** The probability, at most, that `betterThanChance()` names any attack although none has more than the tallies. */
+const FALSE_ALARM = 1e-9;
 
 const SEED = process.env["SECRET_SEED"] ?? "1";
 
@@ -28,25 +30,16 @@ export function completeGuess(ballot: TestBallot, guess: Guess, seedText: string
   return new Map([...guess, ...open.map(({ id }, place) => [id, choices[place] ?? "FOR"] as const)]);
 }
 
-/** Returns the mean and the variance of the hits if the tally is assigned at random. */
-export function expectation(choices: readonly Choice[]): { expected: number; variance: number } {
-  const n = choices.length;
-  const tally = tallyOf(choices);
-  const counts = CHOICES.map((choice) => tally[choice]);
-  const expected = counts.reduce((sum, count) => sum + (count * count) / n, 0);
-  if (n < 2) return { expected, variance: 0 };
-  let squares = 0;
-  for (const [row, a] of counts.entries())
-    for (const [column, b] of counts.entries())
-      squares += a * b * ((row === column ? 1 : 0) - a / n - b / n + expected / n) ** 2;
-  return { expected, variance: squares / (n - 1) };
-}
-
 export function score(ballot: TestBallot, guess: Guess, seedText: string): Score {
-  const complete = completeGuess(ballot, guess, seedText);
-  const hits = ballot.voters.filter(({ id, choice }) => complete.get(id) === choice).length;
-  const guessed = ballot.voters.filter(({ id }) => guess.has(id)).length;
-  return { voters: ballot.voters.length, guessed, hits, ...expectation(ballot.voters.map(({ choice }) => choice)) };
+  const { voters } = ballot;
+  const hitsOf = (some: Guess): number => voters.filter(({ id, choice }) => some.get(id) === choice).length;
+  const [cast, guessed] = [voters.map(({ choice }) => choice), voters.flatMap(({ id }) => guess.get(id) ?? [])];
+  const attempt = {
+    cast: Object.values(tallyOf(cast)),
+    guessed: Object.values(tallyOf(guessed)),
+    right: hitsOf(guess),
+  };
+  return { voters: voters.length, hits: hitsOf(completeGuess(ballot, guess, seedText)), attempts: [attempt] };
 }
 
 /** The total scores of all attacks in all phases. */
@@ -56,14 +49,11 @@ export class Scoreboard {
   record(attack: string, phase: string, ballot: TestBallot, guess: Guess): void {
     const one = score(ballot, guess, `${attack} ${phase} ${ballot.name}`);
     const cell = `${attack}\t${phase}`;
-    const sum = this.scores.get(cell);
-    const added = sum ?? { voters: 0, guessed: 0, hits: 0, expected: 0, variance: 0 };
+    const sum = this.scores.get(cell) ?? { voters: 0, hits: 0, attempts: [] };
     this.scores.set(cell, {
-      voters: added.voters + one.voters,
-      guessed: added.guessed + one.guessed,
-      hits: added.hits + one.hits,
-      expected: added.expected + one.expected,
-      variance: added.variance + one.variance,
+      voters: sum.voters + one.voters,
+      hits: sum.hits + one.hits,
+      attempts: [...sum.attempts, ...one.attempts],
     });
   }
 
@@ -76,10 +66,10 @@ export class Scoreboard {
     return [...this.scores.keys()];
   }
 
-  /** Returns the attacks that are better than chance by more than three standard deviations. */
+  /** Returns the attacks whose right guesses chance cannot explain. All attacks share the probability of a false alarm. */
   betterThanChance(): string[] {
     return [...this.scores]
-      .filter(([, one]) => one.hits > boundOf(one))
+      .filter(([, one]) => chanceOf(one.attempts) < FALSE_ALARM / this.scores.size)
       .map(([cell, one]) => `${cell}: ${describeScore(one)}`);
   }
 
@@ -95,12 +85,8 @@ export class Scoreboard {
   }
 }
 
-/** Adds half a hit, because hits are whole numbers. */
-function boundOf({ expected, variance }: Score): number {
-  return expected + 3 * Math.sqrt(variance) + 0.5;
-}
-
-function describeScore(one: Score): string {
-  const share = Math.round((100 * one.hits) / one.voters);
-  return `${one.hits} of ${one.voters} (${share} %), expected ${one.expected.toFixed(1)}, limit ${boundOf(one).toFixed(1)}, guessed ${one.guessed}`;
+function describeScore({ voters, hits, attempts }: Score): string {
+  const guessed = attempts.flatMap((attempt) => attempt.guessed).reduce((sum, count) => sum + count, 0);
+  const share = Math.round((100 * hits) / voters);
+  return `${hits} of ${voters} (${share} %), guessed ${guessed}, by chance at most ${chanceOf(attempts).toPrecision(2)}`;
 }

@@ -106,6 +106,8 @@ it(`${BALLOTS} secret ballots: the database, its WAL, backups and all logs revea
   console.info(withKey.table("The same with the key, for votes cast one after the other: protected only by the key"));
   expect(scoreboard.betterThanChance()).toEqual([]);
   // With the key these attacks must succeed. Otherwise they would not read the tables correctly.
-  for (const attack of ["xmin, equal", "WAL, same transaction", "dead tuples, made together"])
+  for (const attack of ["xmin, equal", "WAL, same transaction", "dead tuples, made together"]) {
     expect([attack, withKey.rate(attack, "open") > 0.95]).toEqual([attack, true]);
+    expect(withKey.betterThanChance()).toContainEqual(expect.stringContaining(`${attack}\topen:`));
+  }
 }, 2_400_000);

@@ -10,6 +10,7 @@ import { CHOICES, type Choice } from "./test-ballot.js";
 import { compareDistributions, quantileOf } from "./statistics.js";
 
 const SEATS = 190;
+/** The ranks in `certainDifference()` belong to this number. */
 const CASTS_PER_CHOICE = 500;
 const MAX_DIFFERENCE_MS = 1;
 const QUERY = `mutation Cast($input: CastSecretVoteInput!) { castSecretVote(input: $input) {
@@ -163,28 +164,30 @@ async function timedCasts(): Promise<Record<Choice, number[]>> {
   return times;
 }
 
-/** Returns how much the fastest votes of one choice differ by chance: those with even and with odd places. */
-function differenceOfHalves(times: readonly number[]): number {
-  const [even, odd] = [0, 1].map((rest) =>
-    quantileOf(
-      times.filter((_, place) => place % 2 === rest),
-      0.1,
-    ),
-  );
-  return Math.abs(even! - odd!);
+/**
+ * Returns by how many milliseconds the fastest tenth of one choice is slower than that of another, beyond chance. Other work
+ * on the machine delays single votes, so only the fastest tell how long the server needs. Of 500 independent times, the 13th
+ * is above the true tenth with a probability of 2.7e-11, and the 100th is below it with 1.8e-11 (binomial distribution).
+ */
+function certainDifference(times: Record<Choice, number[]>): number {
+  const sorted = CHOICES.map((choice) => times[choice].slice(0, CASTS_PER_CHOICE).toSorted((a, b) => a - b));
+  return Math.max(...sorted.map((some) => some[12]!)) - Math.min(...sorted.map((some) => some[99]!));
 }
 
 describe("a secret vote", () => {
   it(`takes the same time whatever its choice: the fastest tenth of ${CASTS_PER_CHOICE} votes each differs by less than ${MAX_DIFFERENCE_MS} ms, apart from noise`, async () => {
     const times = await timedCasts();
-    // Other work on the machine delays single votes, so only the fastest of them tell how long the server needs.
-    const fastest = CHOICES.map((choice) => quantileOf(times[choice], 0.1));
-    const noise = Math.max(...CHOICES.map((choice) => differenceOfHalves(times[choice])));
     const { distance, p } = compareDistributions(times.FOR, times.AGAINST);
     console.info(
-      `${CHOICES.map((choice, place) => `${choice} ${fastest[place]!.toFixed(2)} ms`).join(", ")};`,
+      `${CHOICES.map((choice) => `${choice} ${quantileOf(times[choice], 0.1).toFixed(2)} ms`).join(", ")};`,
       `Kolmogorov-Smirnov for/against D ${distance.toFixed(3)} p ${p.toFixed(2)}`,
     );
-    expect(Math.max(...fastest) - Math.min(...fastest)).toBeLessThan(MAX_DIFFERENCE_MS + 2 * noise);
+    expect(certainDifference(times)).toBeLessThan(MAX_DIFFERENCE_MS);
+  });
+
+  it("and this test detects a choice that takes 2 ms longer", () => {
+    const spread = (from: number): number[] => Array.from({ length: CASTS_PER_CHOICE }, (_, n) => from + n / 100);
+    const times = { FOR: spread(8), AGAINST: spread(10), ABSTAIN: spread(8) };
+    expect(certainDifference(times)).toBeGreaterThan(MAX_DIFFERENCE_MS);
   });
 });
