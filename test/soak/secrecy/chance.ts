@@ -50,7 +50,7 @@ function falling(n: number, k: number): number {
 
 function convolve(a: readonly number[], b: readonly number[]): number[] {
   return Array.from({ length: a.length + b.length - 1 }, (_, k) =>
-    logOfSum(a.map((value, place) => value + (b[k - place] ?? -Infinity))),
+    logOfSum(a.map((value, place) => value + (b[k - place] ?? Number.NEGATIVE_INFINITY))),
   );
 }
 
