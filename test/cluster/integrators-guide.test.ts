@@ -1,14 +1,11 @@
-import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
-import { beforeAll, describe, expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { buildSchema, type GraphQLUnionType, parse, validate } from "graphql";
 import { problemOf, recoveryFor } from "../../clients/sdk/error-handling.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CLOSE, CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
-import { useServer } from "../support/server.js";
 import { EVENTS, ROUND_TABLE, ROUND_TABLES, VOTE } from "../integrators/examples/rotunda.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
@@ -20,22 +17,12 @@ const section = (title: string): string => {
 };
 
 describe("docs/integrators.md", () => {
-  const blocks = [...GUIDE.matchAll(/(?:^<!-- (\S+) -->\n\n)?^```(\w+)\n([\s\S]*?)^```$/gm)];
-  const programs = blocks.flatMap(([, path, language, code]) => (language === "ts" ? [[path, code!] as const] : []));
-
-  it("contains only TypeScript that the tests run", () => {
-    expect(programs.map(([path]) => path)).toEqual(
-      ["rotunda", "watch", "graphql-ws", "apollo", "urql", "websocket"].map(
-        (name) => `test/integrators/examples/${name}.ts`,
-      ),
-    );
+  it("links to each example program, which integrators-programs.test.ts runs", () => {
+    const files = readdirSync(join(packageRoot(), "test/integrators/examples"));
+    expect(files.filter((file) => !GUIDE.includes(`(../test/integrators/examples/${file})`))).toEqual([]);
   });
 
-  it.each(programs)("quotes %s exactly", (path, code) => {
-    expect(code).toBe(read(path!).replace(/"(\.\.\/)+clients\/sdk\/([\w-]+)\.js"/g, '"rotunda-sdk/$2"'));
-  });
-
-  it("contains only valid GraphQL documents", () => {
+  it("has only valid GraphQL documents in these programs", () => {
     for (const document of [ROUND_TABLES, ROUND_TABLE, VOTE, EVENTS])
       expect([document, validate(schema, parse(document))]).toEqual([document, []]);
   });
@@ -92,55 +79,6 @@ describe("docs/integrators.md", () => {
     );
     expect(GUIDE).toContain(`within ${CONNECTION_INTERVALS.initWait / 1_000} seconds`);
     expect(GUIDE).toContain(`up to ${subscriptionsPerSocket} at a time`);
-  });
-
-  describe("its bash commands, run in order on a new server with demo data", () => {
-    const server = useServer({ DEMO: "on" });
-    let output: string[];
-    beforeAll(async () => {
-      const lines = blocks.filter(([, , language]) => language === "sh").map(([, , , code]) => code!);
-      const script = lines.join("\n").replace(/127\.0\.0\.1:4000/, new URL(server.url).host);
-      const print = 'printf "%s\\n" "round_table $round_table" "cursors $before $after" "$first" "$second"';
-      const { stdout, stderr } = await promisify(execFile)("bash", ["-c", `${script}\n${print}`], { timeout: 60_000 });
-      expect(stderr).toBe("");
-      output = stdout.split("\n").filter((line) => line !== "");
-    }, 90_000);
-
-    it("print what the guide shows, and no errors", () => {
-      const shown = blocks.find(([, , language, code]) => language === "text" && code!.startsWith("{"))![3]!;
-      expect(output[0]).toBe(shown.trim());
-      const types = output.flatMap((line) => [...line.matchAll(/"__typename":"(\w+)"/g)].map(([, type]) => type!));
-      expect(types).toEqual([
-        ...["CheckInSuccess", "CheckInSuccess", "OpenRoundTableSuccess", "TakeUpAgendaItemSuccess"],
-        ...["OpenBallotSuccess", "CastVoteSuccess", "CastVoteSuccess"],
-      ]);
-      expect(output.join("\n")).not.toMatch(/"errors"|"code"/);
-    });
-
-    it("record one vote although it is sent twice, and get the same result twice", async () => {
-      const [once, again] = output.filter((line) => line.includes("castAt"));
-      expect(once).toBe(again);
-      const chair = await server.signIn("demo-rehearsal-facilitator-africa");
-      const roundTableId = output.find((line) => line.startsWith("round_table "))!.slice(12);
-      const { data } = await chair.run("Room", { roundTableId });
-      const [ballot] = data.roundTable.agendaItems[0].recommendations[0].ballots;
-      expect(ballot).toMatchObject({ mode: "RECORDED", state: "OPEN", turnout: { voted: 1 } });
-    });
-
-    it("detect a new event, renew the token and sign out", () => {
-      expect(output).toContain("There are new events.");
-      const [, before, after] = output.find((line) => line.startsWith("cursors "))!.split(" ");
-      expect(after).not.toBe(before);
-      expect(output).toContain('{"data":{"signOut":{"signedOut":true}}}');
-    });
-
-    it("load a second page", () => {
-      const names = output.slice(-2).map((line) => {
-        const [{ conference }] = JSON.parse(line).data.viewer.participations;
-        return conference.participants.edges[0].node.displayName as string;
-      });
-      expect(names).toEqual([expect.any(String), expect.not.stringContaining(names[0]!)]);
-    });
   });
 });
 

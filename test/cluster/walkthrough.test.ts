@@ -1,8 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { execFile, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { promisify } from "node:util";
+import { spawn } from "node:child_process";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -101,30 +98,5 @@ describe("npm run walkthrough", () => {
     expect(code).toBe(1);
     expect(err).toMatch(/^The server at \S+ has no demo data .*\n$/);
     expect(err).toContain(`: DATA_DIR=.data/demo PORT=${new URL(empty.url).port} npm start\n`);
-  });
-});
-
-describe("docs/first-steps.md", () => {
-  const server = useServer({ DEMO: "on" });
-
-  it("has commands that work after the walkthrough", async () => {
-    await walkthrough(["--url", server.url]);
-    const blocks = readFileSync(join(packageRoot(), "docs/first-steps.md"), "utf8").matchAll(
-      /^```sh\n([\s\S]*?)^```$/gm,
-    );
-    const script = [...blocks]
-      .map(([, text]) => text)
-      .join("")
-      .replace("127.0.0.1:4000", new URL(server.url).host);
-    const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
-    try {
-      const { stdout } = await promisify(execFile)("bash", ["-ec", script], { cwd });
-      expect(stdout).not.toContain('"message"');
-      expect(stdout).toMatch(/Regional round table: Africa.*"choice":"AGAINST".*"symbol".*Zambia can host/s);
-      expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,.*,FOR,/gm)).toHaveLength(3);
-      expect(readFileSync(join(cwd, "record.pdf"), "latin1")).toMatch(/^%PDF/);
-    } finally {
-      rmSync(cwd, { recursive: true });
-    }
   });
 });

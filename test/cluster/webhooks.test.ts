@@ -272,8 +272,8 @@ describe("the delivery of webhooks", () => {
   });
 });
 
-it("the program in docs/integrators.md has at most 30 lines and posts each decision to a chat once", async () => {
-  const [, program] = /^## Post each decision to a chat$.*?^```js\n(.*?)\n```$/ms.exec(read("docs/integrators.md"))!;
+it("the program in docs/webhooks.md has at most 30 lines and posts each decision to a chat once", async () => {
+  const [, program] = /^## Post each decision to a chat$.*?^```js\n(.*?)\n```$/ms.exec(read("docs/webhooks.md"))!;
   expect(program!.split("\n").length).toBeLessThanOrEqual(30);
   const chat = receiver;
   const roundTable = await openRoundTable(conference);

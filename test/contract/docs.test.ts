@@ -1,13 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import { spawn } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { readConfig } from "../../src/config.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { startupBanner } from "../../src/server/startup-banner.js";
-import { eventually } from "../support/eventually.js";
-import { useServer } from "../support/server.js";
 import { exampleOperations } from "../support/operations.js";
 
 const root = packageRoot();
@@ -42,6 +39,13 @@ const blocksOf = (doc: string): Block[] =>
 const proseOf = (doc: string): string => read(doc).replace(/^```\w*\n[\s\S]*?^```$/gm, "");
 const spansOf = (doc: string): string[] => [...proseOf(doc).matchAll(/`([^`\n]+)`/g)].map(([, span]) => span!);
 const codeOf = (doc: string): string => [...spansOf(doc), ...blocksOf(doc).map(({ text }) => text)].join("\n");
+const anchorsOf = (doc: string): string[] =>
+  [...proseOf(doc).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replace(/[^\w -]/g, "")
+      .replaceAll(" ", "-"),
+  );
 const isInTree = (path: string): boolean => FILES.some((file) => file === path || file.endsWith(`/${path}`));
 
 describe.each(DOCS)("%s", (doc) => {
@@ -56,6 +60,14 @@ describe.each(DOCS)("%s", (doc) => {
   it("has no broken links", () => {
     const links = [...proseOf(doc).matchAll(/\]\((?!https?:|#)([^)#\s]+)[^)]*\)/g)].map(([, target]) => target!);
     expect(links.filter((target) => !existsSync(join(root, dirname(doc), target)))).toEqual([]);
+  });
+
+  it("links only to existing headings", () => {
+    const links = [...proseOf(doc).matchAll(/\]\((?!https?:)([^)#\s]*)#([^)\s]+)\)/g)];
+    const broken = links.filter(
+      ([, file, anchor]) => !anchorsOf(file ? join(dirname(doc), file) : doc).includes(anchor!),
+    );
+    expect(broken.map(([link]) => link)).toEqual([]);
   });
 
   it("mentions only existing files and folders", () => {
@@ -93,45 +105,24 @@ it("docs/testing.md quotes test/api/example.test.ts exactly", () => {
   expect(example!.text).toBe(read("test/api/example.test.ts"));
 });
 
-/** Returns the GraphQL documents that the README sends with curl. */
-function operationsOfReadme(): string[] {
-  return blocksOf("README.md")
-    .filter(({ language }) => language === "sh")
-    .flatMap(({ text }) => [...text.matchAll(/-d '(\{.*\})'/g)])
-    .map(([, body]) => (JSON.parse(body!) as { query: string }).query);
-}
-
 describe("README.md", () => {
-  const server = useServer({ DEMO: "on" });
-
-  it("shows the response that its query gets", async () => {
-    const [signIn, query] = operationsOfReadme();
-    const { data } = await server.client().send(signIn!);
-    const response = await server.client(data.signIn.accessToken as string).send(query!);
-    const [shown] = blocksOf("README.md").filter(({ language }) => language === "json");
-    expect({ data: response.data }).toEqual(JSON.parse(shown!.text));
+  it("links to every page in docs/", () => {
+    const pages = FILES.filter((path) => /^docs\/[^/]+\.md$/.test(path));
+    expect(pages.filter((path) => !read("README.md").includes(`(${path})`))).toEqual([]);
   });
 
-  it("has a program that prints live events", async () => {
-    const [program] = blocksOf("README.md").filter(({ language }) => language === "js");
-    const text = program!.text.replace("127.0.0.1:4000", new URL(server.url).host);
-    const child = spawn(process.execPath, ["--input-type=module", "-e", text], { cwd: root });
-    try {
-      let output = "";
-      for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += String(chunk)));
-      await eventually(() => output.includes("Regional round table: Africa"));
-      const { data } = await server.client().send(operationsOfReadme()[0]!);
-      const delegate = server.client(data.signIn.accessToken as string);
-      const { roundTables } = (await delegate.send(ROUND_TABLES)).data.conferences.edges[0].node;
-      // The subscription may start only after the first event, so the delegation checks in and out until one arrives.
-      await eventually(async () => {
-        for (const name of ["checkIn", "checkOut"])
-          await delegate.send(`mutation { ${name}(input: { roundTableId: "${roundTables[0].id}" }) { __typename } }`);
-        return output.includes("DelegateCheckedInEvent");
-      });
-    } finally {
-      child.kill();
-    }
+  it("names the addresses and access codes that npm start prints", async () => {
+    const signIns = { signIn: async () => ({ accessToken: "eyJhbGciOi…" }) };
+    const banner = await startupBanner({
+      config: readConfig({}),
+      infrastructure: { signIns } as unknown as Infrastructure,
+      address: "http://127.0.0.1:4000",
+      demo: true,
+      milliseconds: 1_900,
+    });
+    const named = read("README.md").match(/demo-[\w-]+|http:\/\/127[^>]+/g)!;
+    expect(named.length).toBeGreaterThan(4);
+    expect(named.filter((name) => !banner.includes(name))).toEqual([]);
   });
 
   it("has at most 120 lines", () => {
@@ -139,26 +130,12 @@ describe("README.md", () => {
   });
 });
 
-const ROUND_TABLES = "{ conferences(first: 1) { edges { node { roundTables { id } } } } }";
-
 describe("docs/playground.md", () => {
   it("mentions only existing examples", () => {
     const named = [...read("docs/playground.md").matchAll(/`([A-Z][A-Za-z]+)`/g)].map(([, name]) => name!);
     const known = new Set(exampleOperations.map(({ name }) => name));
     expect(named.length).toBeGreaterThan(20);
     expect(named.filter((name) => !known.has(name))).toEqual([]);
-  });
-
-  it("shows what npm start prints", async () => {
-    const signIns = { signIn: async () => ({ accessToken: "eyJhbGciOi…" }) };
-    const text = await startupBanner({
-      config: { ...readConfig({}), dataDir: "/home/you/rotunda/.data" },
-      infrastructure: { signIns } as unknown as Infrastructure,
-      address: "http://127.0.0.1:4000",
-      demo: true,
-      milliseconds: 1_900,
-    });
-    expect(read("docs/playground.md")).toContain(text.trim());
   });
 });
 

@@ -1,0 +1,68 @@
+import { execFile, spawn } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { packageRoot } from "../../src/platform/package-root.js";
+import { eventually } from "../support/eventually.js";
+import { useServer } from "../support/server.js";
+
+const TUTORIAL = readFileSync(join(packageRoot(), "docs/first-steps.md"), "utf8");
+
+describe("docs/first-steps.md, run in order on a new server with demo data", () => {
+  const server = useServer({ DEMO: "on" });
+  const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
+  const code = (language: string): string =>
+    [...TUTORIAL.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)]
+      .flatMap(([, name, text]) => (name === language ? [text] : []))
+      .join("")
+      .replace("127.0.0.1:4000", new URL(server.url).host);
+  let responses: string[];
+  let events = "";
+
+  beforeAll(async () => {
+    const watcher = spawn(process.execPath, ["--input-type=module", "-e", code("js")], { cwd: packageRoot() });
+    try {
+      for (const stream of [watcher.stdout, watcher.stderr]) stream.on("data", (chunk) => (events += String(chunk)));
+      await eventually(() => events.includes("Events of"));
+      const { stdout, stderr } = await promisify(execFile)("bash", ["-ec", code("sh")], { cwd });
+      expect(stderr).toBe("");
+      responses = stdout.trim().split("\n");
+      await eventually(() => events.includes("DecisionDeclaredEvent"));
+    } finally {
+      watcher.kill();
+    }
+  }, 120_000);
+  afterAll(() => rmSync(cwd, { recursive: true }));
+
+  it("gets the response that it shows, and no errors", () => {
+    expect(responses[0]).toBe(code("json").trim());
+    expect(responses.join("\n")).not.toMatch(/"errors"|"code"/);
+  });
+
+  it("prints the live events, and each vote with the tally", () => {
+    expect(events).toMatch(/DelegateCheckedInEvent.*RecommendationProposedEvent.*CommentPostedEvent/s);
+    expect(events).toMatch(/"Zambia".*"choice":"FOR".*"for":1,.*\n.*"Kenya".*"for":2,/);
+  });
+
+  it("records each vote once although it is sent twice", () => {
+    expect(responses.filter((line) => line.includes("CastVoteSuccess"))).toHaveLength(4);
+    expect(events.match(/VoteCastEvent/g)).toHaveLength(2);
+  });
+
+  it("shows and saves the result", () => {
+    expect(responses.join("\n")).toMatch(/Joint training.*"outcome":"ADOPTED".*"Zambia"\}\},"choice":"FOR"/);
+    expect(readFileSync(join(cwd, "votes.csv"), "utf8").match(/^VOTE,.*,FOR,/gm)).toHaveLength(2);
+    expect(readFileSync(join(cwd, "record.pdf"), "latin1")).toMatch(/^%PDF/);
+  });
+
+  it("loads a second page", () => {
+    const pages = responses.filter((line) => line.includes("participants"));
+    expect(new Set(pages.join().match(/"displayName":"[^"]+"/g)).size).toBe(4);
+  });
+
+  it("renews the token and signs out with the new one", () => {
+    expect(responses.at(-1)).toBe('{"data":{"signOut":{"signedOut":true}}}');
+  });
+});
