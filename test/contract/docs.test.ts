@@ -83,7 +83,7 @@ describe.each(DOCS)("%s", (doc) => {
       ([, name]) => name!,
     );
     const scripts = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
-    const ofScripts = [...scripts.join("\n").matchAll(/process\.env\["?(\w+)"?\]/g)].map(([, name]) => name!);
+    const ofScripts = [...scripts.join("\n").matchAll(/process\.env(?:\.|\["?)(\w+)/g)].map(([, name]) => name!);
     const known = new Set([...config, ...ofScripts, ...SHELL_VARIABLES]);
     const assigned = [...codeOf(doc).matchAll(/(?<![\w.-])([A-Z][A-Z_]{2,})=/g)].map(([, name]) => name!);
     expect(assigned.filter((name) => !known.has(name))).toEqual([]);
@@ -123,6 +123,11 @@ describe("README.md", () => {
     const named = read("README.md").match(/demo-[\w-]+|http:\/\/127[^>]+/g)!;
     expect(named.length).toBeGreaterThan(4);
     expect(named.filter((name) => !banner.includes(name))).toEqual([]);
+  });
+
+  it("quotes the headline figures of docs/performance.md", () => {
+    const figuresOf = (doc: string): string[] => read(doc).match(/\*\*\d[^*]*\*\*/g)!;
+    expect(figuresOf("README.md")).toEqual(figuresOf("docs/performance.md"));
   });
 
   it("has at most 120 lines", () => {
