@@ -1,7 +1,7 @@
 import { registerEnumType } from "type-graphql";
 
 /** Why a mutation is refused, with the text that the schema shows. `objects` of the error lists what stands in the way. */
-const REASONS = {
+export const REASONS = {
   // Who may do it
   ADMINISTRATOR_ONLY: "Only an administrator of the server may do this.",
   AUTHOR_ONLY: "Only the author, the facilitator, a vice-chair or the secretariat may do this.",

@@ -1,13 +1,6 @@
 import { Field, ID, InputType, Int, Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  successType,
-} from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, resultOf, RetryableInput } from "../../platform/graphql/mutation.js";
+import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Credentials, Delegation } from "../conference/delegations/delegation.entity.js";
@@ -45,7 +38,7 @@ class DelegateRowInput {
 }
 
 @InputType({ description: "Input for deciding on the credentials of a delegation." })
-class DecideCredentialsInput {
+export class DecideCredentialsInput {
   @Field(() => ID, { description: "The delegation." })
   delegationId!: string;
 
@@ -130,7 +123,7 @@ const DismissCredentialsOfficer = mutationResult(
 @InputType({
   description: "Input for adding a person to a delegation. Give either `participationId` or `name`.",
 })
-class AddDelegateInput extends RetryableInput {
+export class AddDelegateInput extends RetryableInput {
   @Field(() => ID, { description: "The delegation." })
   delegationId!: string;
 
@@ -160,7 +153,7 @@ const AddDelegate = mutationResult(
 );
 
 @InputType({ description: "Input for enrolling delegates from a list." })
-class EnrolDelegatesInput {
+export class EnrolDelegatesInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 
@@ -173,26 +166,15 @@ class EnrolDelegatesInput {
   dryRun!: boolean;
 }
 
-@successType("The list was checked and, unless this was a dry run, applied.")
-class EnrolDelegatesSuccess {
-  @Field(() => [EnrolmentRow], {
-    description: "What each line changed, or would change in a dry run, in the order of the list.",
-  })
-  rows: EnrolmentRow[];
-  @Field(() => Boolean, { description: "Whether this was a dry run, which changes nothing." })
-  dryRun: boolean;
-  constructor(rows: EnrolmentRow[], dryRun: boolean) {
-    this.rows = rows;
-    this.dryRun = dryRun;
-  }
-}
-
-const EnrolDelegates = resultOf("enrolDelegates", EnrolDelegatesSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-  EnrolmentHasProblems,
-]);
+const EnrolDelegates = mutationResult(
+  "enrolDelegates",
+  "The list was checked and, unless this was a dry run, applied.",
+  {
+    rows: [[EnrolmentRow], "What each line changed, or would change in a dry run, in the order of the list."],
+    dryRun: [Boolean, "Whether this was a dry run, which changes nothing."],
+  },
+  [InvalidInput, EnrolmentHasProblems],
+);
 
 @InputType({ description: "Input for changing the function of a delegate." })
 class ChangeDelegateFunctionInput {
@@ -298,7 +280,7 @@ export class AccreditationMutations {
     "Enrols delegates from a list. People who are not in the delegation yet are added, and current delegates get the function given in the list. Nobody is removed. If one line has a problem, nothing is changed. Sending the same list again changes nothing. Only the secretariat may do this.",
   )
   async enrolDelegates(@input(EnrolDelegatesInput) input: EnrolDelegatesInput, @currentViewer viewer: Viewer) {
-    return new EnrolDelegatesSuccess(await this.enrolments.enrol(viewer, input), input.dryRun);
+    return EnrolDelegates.success({ rows: await this.enrolments.enrol(viewer, input), dryRun: input.dryRun });
   }
 
   @mutation(ChangeDelegateFunction, "Changes the function of a delegate. Only the secretariat may do this.")

@@ -1,13 +1,13 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { CredentialsOfficerAppointedEvent, CredentialsOfficerDismissedEvent } from "./accreditation.events.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Lets the secretariat appoint and dismiss the officers who decide on credentials. The secretariat itself does not decide. */
 export class CredentialsOfficerService {
@@ -30,12 +30,7 @@ export class CredentialsOfficerService {
         seen && (await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: seen.conferenceId }));
       if (!actor) return refuse(new NotFound());
       if (!mayManage(actor))
-        return refuse(
-          new NotEntitled(
-            ErrorReason.SECRETARIAT_ONLY,
-            "Only the secretariat can appoint and dismiss credentials officers.",
-          ),
-        );
+        return refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can appoint and dismiss credentials officers.");
       if (isCredentialsOfficer) await requirePerson(tx, id);
       const person = await tx.findOneOrFail(Participation, { where: { id }, lock: { mode: "pessimistic_write" } });
       if (person.isCredentialsOfficer === isCredentialsOfficer) return person;

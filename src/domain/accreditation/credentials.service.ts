@@ -1,6 +1,5 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -9,6 +8,7 @@ import { CredentialDecision, CredentialsRuling } from "../conference/delegations
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { Credentials, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { HeadMissing } from "./accreditation.errors.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -18,6 +18,7 @@ import {
   VotingRightsRestoredEvent,
   VotingRightsSuspendedEvent,
 } from "./accreditation.events.js";
+import type { DecideCredentialsInput } from "./accreditation.mutations.js";
 import { mayDecideCredentials } from "./accreditation.policy.js";
 import { rulingsAfter } from "./credentials.rules.js";
 import {
@@ -26,13 +27,6 @@ import {
   type Permission,
   publishQuorumChangesSince,
 } from "./delegation-access.js";
-
-export interface CredentialsDecisionRequest {
-  readonly delegationId: string;
-  readonly decision: CredentialsRuling;
-  readonly reason: string;
-  readonly expectedCredentials?: Credentials | null;
-}
 
 const DECIDE_CREDENTIALS: Permission = {
   may: mayDecideCredentials,
@@ -50,7 +44,7 @@ export class CredentialsService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Records a decision of a credentials officer. The same decision again changes nothing. */
-  async decide(viewer: Viewer, input: CredentialsDecisionRequest): Promise<Delegation> {
+  async decide(viewer: Viewer, input: DecideCredentialsInput): Promise<Delegation> {
     const id = requireId(input.delegationId);
     const reason = requireText("reason", input.reason, 1_000);
     const { decision } = input;
@@ -58,11 +52,9 @@ export class CredentialsService {
       const access = await lockDelegation(tx, viewer, id, DECIDE_CREDENTIALS);
       const { delegation, own, roundTableIds } = access;
       if (own)
-        refuse(
-          new NotEntitled(
-            ErrorReason.OWN_CREDENTIALS,
-            "You cannot decide on the credentials of your own delegation. Ask another credentials officer.",
-          ),
+        refuseViewer(
+          "OWN_CREDENTIALS",
+          "You cannot decide on the credentials of your own delegation. Ask another credentials officer.",
           [delegation],
         );
       const before = delegation.credentials;
@@ -100,10 +92,7 @@ export class CredentialsService {
     return this.transactions.run(viewer, async (tx) => {
       const { delegation, actor, roundTableIds } = await lockDelegation(tx, viewer, id, CHANGE_VOTING_RIGHTS);
       if (delegation.kind !== DelegationKind.MEMBER)
-        refuse(
-          new InvalidState(ErrorReason.OBSERVERS_CANNOT_VOTE, delegation.kind, "Observers have no voting rights."),
-          [delegation],
-        );
+        refuseState("OBSERVERS_CANNOT_VOTE", delegation.kind, "Observers have no voting rights.", [delegation]);
       if (delegation.votingSuspended === votingSuspended) return delegation;
       await tx.update(Delegation, { id }, { votingSuspended });
       const recordId = uuidv7();
@@ -123,12 +112,10 @@ export class CredentialsService {
 function requireExpected(delegation: Delegation, expected: Credentials): void {
   const { credentials: current } = delegation;
   if (current === expected) return;
-  refuse(
-    new InvalidState(
-      ErrorReason.CREDENTIALS_CHANGED,
-      current,
-      `The credentials have changed from ${expected} to ${current}. Check them, then decide again.`,
-    ),
+  refuseState(
+    "CREDENTIALS_CHANGED",
+    current,
+    `The credentials have changed from ${expected} to ${current}. Check them, then decide again.`,
     [delegation],
   );
 }
@@ -138,9 +125,7 @@ function requireNext(delegation: Delegation, decision: CredentialsRuling): void 
   const next = rulingsAfter(before);
   if (next.includes(decision)) return;
   const allowed = next.length > 0 ? `They can only become ${next.join(" or ")}.` : "This decision is final.";
-  refuse(new InvalidState(ErrorReason.CREDENTIALS_STATE, before, `The credentials are ${before}. ${allowed}`), [
-    delegation,
-  ]);
+  refuseState("CREDENTIALS_STATE", before, `The credentials are ${before}. ${allowed}`, [delegation]);
 }
 
 async function requireHead(tx: EntityManager, delegation: Delegation): Promise<void> {

@@ -1,7 +1,7 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireOneOf, requireText } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
@@ -10,8 +10,10 @@ import { Delegate, DelegateFunction } from "../conference/delegations/delegate.e
 import { Account } from "../identity/account.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
+import type { AddDelegateInput } from "./accreditation.mutations.js";
 import { mayChangePeople } from "./accreditation.policy.js";
 import { MOST_DELEGATES } from "./enrolment.rules.js";
 import { type DelegationAccess, lockDelegation, type Permission } from "./delegation-access.js";
@@ -38,20 +40,12 @@ const HAND_OVER_HEAD: Permission = {
   message: "Only the head of the delegation or the secretariat can choose another head.",
 };
 
-export interface NewDelegate {
-  readonly delegationId: string;
-  readonly participationId?: string | null;
-  readonly name?: string | null;
-  readonly function: DelegateFunction;
-  readonly idempotencyKey?: string | null;
-}
-
 /** Adds delegates and changes their functions. `AppointmentService.withdrawDelegate` removes them. */
 export class DelegateService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Adds a participant of the conference, or a new person by name, who can sign in after the secretariat issues a code. */
-  async add(viewer: Viewer, input: NewDelegate): Promise<Delegate> {
+  async add(viewer: Viewer, input: AddDelegateInput): Promise<Delegate> {
     const delegationId = requireId(input.delegationId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const person = readPerson(input);
@@ -62,7 +56,7 @@ export class DelegateService {
       const earlier = await claimIdempotencyKey(tx, viewer, "addDelegate", key, keyedInput, id);
       if (earlier) return tx.findOneByOrFail(Delegate, { id: earlier });
       if (!mayChangePeople(access.actor, access.own))
-        refuse(new NotEntitled(ADD_DELEGATES.reason, ADD_DELEGATES.message), [access.delegation]);
+        refuseViewer(ADD_DELEGATES.reason, ADD_DELEGATES.message, [access.delegation]);
       requireOneOf(person);
       await requireVacancy(tx, delegationId, input.function);
       const { id: participationId, accountId, conferenceId } = await participationFor(tx, access, person);
@@ -85,24 +79,17 @@ export class DelegateService {
         const before = delegate.function;
         if (before === to) return;
         if (before === DelegateFunction.HEAD)
-          refuse(
-            new InvalidState(
-              ErrorReason.DELEGATE_IS_HEAD,
-              before,
-              "This delegate is the head of the delegation. Use handOverHead instead.",
-            ),
+          refuseState(
+            "DELEGATE_IS_HEAD",
+            before,
+            "This delegate is the head of the delegation. Use handOverHead instead.",
             [delegate],
           );
         const head = to === DelegateFunction.HEAD && (await headOf(tx, delegation.id));
         if (head)
-          refuse(
-            new InvalidState(
-              ErrorReason.DELEGATION_HAS_HEAD,
-              before,
-              "The delegation already has a head. Use handOverHead instead.",
-            ),
-            [head],
-          );
+          refuseState("DELEGATION_HAS_HEAD", before, "The delegation already has a head. Use handOverHead instead.", [
+            head,
+          ]);
         await tx.update(Delegate, { id }, { function: to });
         const payload = { delegationId: delegation.id, delegateId: id, before, function: to };
         tx.publish(DelegateFunctionChangedEvent, [delegation.conferenceId, ...roundTableIds], payload);
@@ -119,8 +106,7 @@ export class DelegateService {
       HAND_OVER_HEAD,
       async (tx, { actor, own, delegation, roundTableIds }, delegate) => {
         if (delegate.function === DelegateFunction.HEAD) return;
-        if (!mayChangePeople(actor, own))
-          refuse(new NotEntitled(HAND_OVER_HEAD.reason, HAND_OVER_HEAD.message), [delegation]);
+        if (!mayChangePeople(actor, own)) refuseViewer(HAND_OVER_HEAD.reason, HAND_OVER_HEAD.message, [delegation]);
         const head = await headOf(tx, delegation.id);
         if (head) await tx.update(Delegate, { id: head.id }, { function: DelegateFunction.ALTERNATE });
         await tx.update(Delegate, { id }, { function: DelegateFunction.HEAD });
@@ -150,7 +136,7 @@ export class DelegateService {
 
 type Person = { readonly participationId: string | null; readonly name: string | null };
 
-function readPerson({ participationId, name }: NewDelegate): Person {
+function readPerson({ participationId, name }: AddDelegateInput): Person {
   return {
     name: name == null ? null : requireText("name", name, 200),
     participationId: participationId == null ? null : requireId(participationId),
@@ -160,20 +146,17 @@ function readPerson({ participationId, name }: NewDelegate): Person {
 async function requireVacancy(tx: EntityManager, delegationId: string, to: DelegateFunction): Promise<void> {
   const head = to === DelegateFunction.HEAD && (await headOf(tx, delegationId));
   if (head)
-    refuse(
-      new InvalidState(
-        ErrorReason.DELEGATION_HAS_HEAD,
-        to,
-        "The delegation already has a head. Add the person with another function, then use handOverHead.",
-      ),
+    refuseState(
+      "DELEGATION_HAS_HEAD",
+      to,
+      "The delegation already has a head. Add the person with another function, then use handOverHead.",
       [head],
     );
   const count = await tx.countBy(Delegate, { delegationId, withdrawnAt: IsNull() });
   if (count >= MOST_DELEGATES)
-    refuse(
-      new InvalidState(ErrorReason.DELEGATION_FULL, to, `The delegation has ${count} delegates. This is the maximum.`),
-      [{ id: delegationId }],
-    );
+    refuseState("DELEGATION_FULL", to, `The delegation has ${count} delegates. This is the maximum.`, [
+      { id: delegationId },
+    ]);
 }
 
 function headOf(tx: EntityManager, delegationId: string): Promise<Delegate | null> {
@@ -199,12 +182,10 @@ async function participationFor(
   await requirePerson(tx, participationId);
   const existing = await tx.findOneBy(Delegate, { participationId, withdrawnAt: IsNull() });
   if (existing)
-    refuse(
-      new InvalidState(
-        ErrorReason.PERSON_HAS_DELEGATION,
-        existing.function,
-        "This person is already in a delegation. Withdraw the person there first.",
-      ),
+    refuseState(
+      "PERSON_HAS_DELEGATION",
+      existing.function,
+      "This person is already in a delegation. Withdraw the person there first.",
       [existing],
     );
   return person;

@@ -1,15 +1,16 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { lockRoundTablesOf } from "../round-table/access.js";
 import { type QuorumStatus, quorumStatusesOf } from "../round-table/quorum-status.js";
-import { ErrorReason } from "../error-reason.enums.js";
+import type { ErrorReason } from "../error-reason.enums.js";
 import { publishQuorumChange } from "../round-table/round-table.events.js";
 
 /** A locked delegation, the locked round tables where it has a seat, and the person who sent the mutation. */
@@ -71,8 +72,7 @@ export async function requireSecretariat(
     ? await lockViewerParticipation(tx, viewer, conferenceId)
     : await tx.findOneBy(Participation, where);
   if (!actor) return refuse(new NotFound());
-  if (!mayManage(actor))
-    refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can enrol lists of delegates."));
+  if (!mayManage(actor)) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can enrol lists of delegates.");
 }
 
 function ownDelegate(tx: EntityManager, { id }: Participation, delegationId: string): Promise<Delegate | null> {
@@ -80,7 +80,7 @@ function ownDelegate(tx: EntityManager, { id }: Participation, delegationId: str
 }
 
 function requirePermission({ may, reason, message }: Permission, actor: Participation, own: Delegate | null): void {
-  if (!may(actor, own)) refuse(new NotEntitled(reason, message));
+  if (!may(actor, own)) refuseViewer(reason, message);
 }
 
 /** A shared lock, so that a credentials officer cannot be dismissed while a decision of this officer is being written. */

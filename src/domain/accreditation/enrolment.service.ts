@@ -2,32 +2,19 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
+import type { EnrolDelegatesInput } from "./accreditation.mutations.js";
 import { requireSecretariat } from "./delegation-access.js";
-import {
-  type DelegationRoster,
-  HEAD,
-  type ListedRow,
-  MOST_ROWS,
-  planEnrolment,
-  type PlannedRow,
-} from "./enrolment.rules.js";
+import { type DelegationRoster, HEAD, MOST_ROWS, planEnrolment, type PlannedRow } from "./enrolment.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
 import { rostersOf, roundTablesOf } from "./delegation-rosters.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface EnrolmentRequest {
-  readonly conferenceId: string;
-  readonly rows: readonly ListedRow[];
-  readonly dryRun: boolean;
-}
 
 /** Enrols delegates from a list: adds new people and changes functions, but removes nobody. */
 export class EnrolmentService {
@@ -38,7 +25,7 @@ export class EnrolmentService {
    * nothing. A dry run applies all lines without problems, rolls back, and returns the same. Until then, votes at the round
    * tables of the delegations wait, as they do for the real enrolment: about a tenth of a second for 500 lines.
    */
-  async enrol(viewer: Viewer, list: EnrolmentRequest): Promise<EnrolmentRow[]> {
+  async enrol(viewer: Viewer, list: EnrolDelegatesInput): Promise<EnrolmentRow[]> {
     const id = requireId(list.conferenceId);
     if (list.dryRun) return this.transactions.dryRun(viewer, (tx) => this.enrolIn(tx, viewer, id, list));
     return this.transactions.run(viewer, (tx) => this.enrolIn(tx, viewer, id, list));
@@ -48,11 +35,11 @@ export class EnrolmentService {
     tx: Transaction,
     viewer: Viewer,
     id: string,
-    { rows, dryRun }: EnrolmentRequest,
+    { rows, dryRun }: EnrolDelegatesInput,
   ): Promise<EnrolmentRow[]> {
     await requireSecretariat(tx, viewer, id);
     if (rows.length < 1 || rows.length > MOST_ROWS)
-      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "rows", `Send 1 to ${MOST_ROWS} lines.`));
+      refuseInput("VALUE_OUT_OF_RANGE", "rows", `Send 1 to ${MOST_ROWS} lines.`);
     const delegationIds = rostersIn(planEnrolment(rows, await rostersOf(tx, id))).map((roster) => roster.id);
     const roundTables = await this.lock(tx, viewer, id, delegationIds);
     const planned = planEnrolment(rows, await rostersOf(tx, id));

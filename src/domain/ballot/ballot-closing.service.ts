@@ -1,10 +1,10 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
+import type { ExtendBallotInput } from "./ballot-schedule.mutations.js";
 import type { Ballot } from "./ballot.entity.js";
 import {
   BallotCancelledEvent,
@@ -27,19 +27,12 @@ import { closeBallot } from "./close-ballot.js";
 import { Decision } from "./decision.entity.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { releaseSubject, settleSubject } from "./ballot-subject.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Allowed length of a countdown. */
 const COUNTDOWN_SECONDS = { minimum: 3, maximum: 600 };
 
 /** The maximum number of seconds that one request can add to a ballot. */
 const MOST_SECONDS_ADDED = 3_600;
-
-export interface BallotExtension {
-  readonly ballotId: string;
-  readonly seconds: number;
-  readonly idempotencyKey?: string | null;
-}
 
 /** Ends ballots: schedules the close, closes and counts, cancels, and declares decisions. */
 export class BallotClosingService {
@@ -54,32 +47,18 @@ export class BallotClosingService {
       requireAcceptingVotes(ballot);
       await requireBeforeClose(tx, ballot);
       if (ballot.state === BallotState.LOCKING)
-        refuse(
-          new InvalidState(
-            ErrorReason.COUNTDOWN_RUNNING,
-            ballot.state,
-            "The countdown of this ballot is already running.",
-          ),
-          [ballot],
-        );
+        refuseState("COUNTDOWN_RUNNING", ballot.state, "The countdown of this ballot is already running.", [ballot]);
       if (ballot.mode === BallotMode.CONSENSUS)
-        refuse(
-          new InvalidState(
-            ErrorReason.BALLOT_MODE,
-            ballot.mode,
-            "A consensus has no countdown. Close the ballot if nobody objects.",
-          ),
-          [ballot],
-        );
+        refuseState("BALLOT_MODE", ballot.mode, "A consensus has no countdown. Close the ballot if nobody objects.", [
+          ballot,
+        ]);
       const { rules } = await tx.findOneByOrFail(RuleSet, { id: ballot.ruleSetId });
       const length = seconds ?? rules.lockSeconds;
       if (length < COUNTDOWN_SECONDS.minimum || length > COUNTDOWN_SECONDS.maximum)
-        refuse(
-          new InvalidInput(
-            ErrorReason.VALUE_OUT_OF_RANGE,
-            "seconds",
-            `seconds must be between ${COUNTDOWN_SECONDS.minimum} and ${COUNTDOWN_SECONDS.maximum}.`,
-          ),
+        refuseInput(
+          "VALUE_OUT_OF_RANGE",
+          "seconds",
+          `seconds must be between ${COUNTDOWN_SECONDS.minimum} and ${COUNTDOWN_SECONDS.maximum}.`,
         );
       const [row]: { closes_at: Date }[] = await tx
         .query(
@@ -91,12 +70,10 @@ export class BallotClosingService {
         )
         .then((result: [{ closes_at: Date }[], number]) => result[0]);
       if (!row)
-        refuse(
-          new InvalidState(
-            ErrorReason.BALLOT_CLOSES_EARLIER,
-            ballot.state,
-            "The ballot is scheduled to close before this countdown would end. Choose a shorter countdown.",
-          ),
+        refuseState(
+          "BALLOT_CLOSES_EARLIER",
+          ballot.state,
+          "The ballot is scheduled to close before this countdown would end. Choose a shorter countdown.",
           [ballot],
         );
       const details = { seconds: length, closesAt: row!.closes_at.toISOString() };
@@ -121,7 +98,7 @@ export class BallotClosingService {
   }
 
   /** Schedules the close of a ballot later by some seconds or, if no close is scheduled, that many seconds from now. */
-  async extend(viewer: Viewer, input: BallotExtension): Promise<Ballot> {
+  async extend(viewer: Viewer, input: ExtendBallotInput): Promise<Ballot> {
     const { seconds } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
     const action = "Extending a ballot";
@@ -129,22 +106,14 @@ export class BallotClosingService {
       const { id } = ballot;
       if (await claimIdempotencyKey(tx, viewer, "extendBallot", key, { ballotId: id, seconds }, id)) return;
       if (seconds < 1 || seconds > MOST_SECONDS_ADDED)
-        refuse(
-          new InvalidInput(
-            ErrorReason.VALUE_OUT_OF_RANGE,
-            "seconds",
-            `seconds must be between 1 and ${MOST_SECONDS_ADDED}.`,
-          ),
-        );
+        refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be between 1 and ${MOST_SECONDS_ADDED}.`);
       requireAcceptingVotes(ballot);
       await requireBeforeClose(tx, ballot);
       if (ballot.state === BallotState.LOCKING)
-        refuse(
-          new InvalidState(
-            ErrorReason.COUNTDOWN_RUNNING,
-            ballot.state,
-            "The countdown of this ballot is running. Use stopCountdown first.",
-          ),
+        refuseState(
+          "COUNTDOWN_RUNNING",
+          ballot.state,
+          "The countdown of this ballot is running. Use stopCountdown first.",
           [ballot],
         );
       const [[row]]: [[{ closes_at: Date }], number] = await tx.query(
@@ -208,12 +177,10 @@ export class BallotClosingService {
       "Declaring a decision",
       async (tx, { ballot }) => {
         if (ballot.state !== BallotState.CLOSED)
-          refuse(
-            new InvalidState(
-              ErrorReason.BALLOT_STATE,
-              ballot.state,
-              `The ballot is ${ballot.state}. Only the decision of a CLOSED ballot can be declared.`,
-            ),
+          refuseState(
+            "BALLOT_STATE",
+            ballot.state,
+            `The ballot is ${ballot.state}. Only the decision of a CLOSED ballot can be declared.`,
             [ballot],
           );
         await tx.query("UPDATE ballot SET state = 'DECLARED', declared_at = clock_timestamp() WHERE id = $1", [

@@ -1,8 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import type { Locale } from "../../platform/graphql/locale.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Json } from "../../platform/kernel/json.js";
@@ -14,6 +12,7 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { requireFuture } from "../round-table/future-time.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
@@ -27,23 +26,13 @@ import { BallotOpenedEvent, topicsOf } from "./ballot.events.js";
 import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { BALLOT_ROWS } from "./ballot.audit.js";
+import type { OpenBallotInput } from "./ballot.mutations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { amendmentAsSubject, textAsSubject } from "./ballot-subject.js";
-import { type RequestedTerms, resolveTerms } from "./ballot-terms.js";
+import { resolveTerms } from "./ballot-terms.js";
 import type { Question } from "./question.rules.js";
 import { allowsAnotherRound, previousRound } from "./rounds.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface OpenBallotRequest extends RequestedTerms {
-  readonly recommendationId: string;
-  /** An amendment to the recommendation, to vote on it instead of the whole text. */
-  readonly amendmentId?: string | null;
-  readonly closesAt?: Date | null;
-  readonly question?: string | null;
-  readonly questionTranslations?: readonly { readonly locale: Locale; readonly text: string }[] | null;
-  readonly idempotencyKey?: string | null;
-}
 
 export interface OpenedBallot {
   readonly ballot: Ballot;
@@ -52,7 +41,7 @@ export interface OpenedBallot {
 }
 
 /** A request whose ids and text are checked. */
-interface ValidatedRequest extends Omit<OpenBallotRequest, "question" | "questionTranslations"> {
+interface ValidatedRequest extends Omit<OpenBallotInput, "question" | "questionTranslations"> {
   readonly id: string;
   /** Null for the default question. */
   readonly question: Question | null;
@@ -67,7 +56,7 @@ export class BallotOpeningService {
     private readonly secrecy: SealingService,
   ) {}
 
-  async open(viewer: Viewer, input: OpenBallotRequest): Promise<OpenedBallot> {
+  async open(viewer: Viewer, input: OpenBallotInput): Promise<OpenedBallot> {
     const recommendationId = requireId(input.recommendationId);
     const amendmentId = input.amendmentId == null ? null : requireId(input.amendmentId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -116,15 +105,17 @@ export class BallotOpeningService {
     const counts = await this.countMembers(tx, roundTable.id, ruleSet);
     const { warnings: subjectWarnings, ...subjectColumns } = subject;
     await tx.insert(Ballot, {
-      ...{
-        id,
-        roundTableId: roundTable.id,
-        recommendationId,
-        amendmentId,
-        ruleSetId: ruleSet.id,
-        state: BallotState.OPEN,
-      },
-      ...{ ...subjectColumns, ...input.question, ...terms, ...counts, closesAt },
+      id,
+      roundTableId: roundTable.id,
+      recommendationId,
+      amendmentId,
+      ruleSetId: ruleSet.id,
+      state: BallotState.OPEN,
+      ...subjectColumns,
+      ...input.question,
+      ...terms,
+      ...counts,
+      closesAt,
       // Rounds and annulments depend on the order of the ballots on a text. It must hold even if the clock was set back.
       openedAt: () =>
         `(SELECT greatest(clock_timestamp(), max(opened_at) + interval '1 millisecond') FROM ballot WHERE recommendation_id = '${recommendationId}')`,
@@ -166,22 +157,18 @@ export class BallotOpeningService {
     );
     if (unsettled[0]?.isOpen) refuse(new BallotAlreadyOpen(), [unsettled[0]]);
     if (unsettled.length > 0) {
-      refuse(
-        new InvalidState(
-          ErrorReason.DECISION_NOT_DECLARED,
-          state,
-          "A ballot on this text is closed and decided. Declare its decision first.",
-        ),
+      refuseState(
+        "DECISION_NOT_DECLARED",
+        state,
+        "A ballot on this text is closed and decided. Declare its decision first.",
         unsettled,
       );
     }
     if (!isVotable(state) && !isAnotherRound) {
-      refuse(
-        new InvalidState(
-          ErrorReason.RECOMMENDATION_STATE,
-          state,
-          `The recommendation is ${state}; only a recommendation that is PROPOSED or UNDER_CONSIDERATION can be put to the vote.`,
-        ),
+      refuseState(
+        "RECOMMENDATION_STATE",
+        state,
+        `The recommendation is ${state}; only a recommendation that is PROPOSED or UNDER_CONSIDERATION can be put to the vote.`,
         [recommendation],
       );
     }
@@ -225,18 +212,18 @@ async function annulledBefore(
 }
 
 /** Returns the question in the request with its translations, or null if the request has none. */
-function requireQuestion({ question, questionTranslations }: OpenBallotRequest): Question | null {
+function requireQuestion({ question, questionTranslations }: OpenBallotInput): Question | null {
   const translations = requireTranslations("questionTranslations", questionTranslations, 500);
   if (question == null) {
     if (Object.keys(translations).length > 0)
-      refuse(new InvalidInput(ErrorReason.VALUE_MISSING, "question", "Send the question together with translations."));
+      refuseInput("VALUE_MISSING", "question", "Send the question together with translations.");
     return null;
   }
   return { question: requireText("question", question, 500), questionTranslations: translations };
 }
 
 /** Returns the input that is stored with the idempotency key and compared with the input of a retry. */
-function idempotentInput(input: OpenBallotRequest, recommendationId: string, asked: Question | null): Json {
+function idempotentInput(input: OpenBallotInput, recommendationId: string, asked: Question | null): Json {
   const { mode = null, majority = null, tallyVisibility = null, closesAt } = input;
   const { firstCalledId, amendmentId, majorityName } = input;
   const common = {

@@ -39,7 +39,7 @@ const StopCountdown = mutationResult(
 );
 
 @InputType({ description: "The input of extendBallot." })
-class ExtendBallotInput extends RetryableInput {
+export class ExtendBallotInput extends RetryableInput {
   @Field(() => ID, { description: "The ballot. It must be OPEN." })
   ballotId!: string;
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Locale } from "../../platform/graphql/locale.js";
-import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { unsettledAmendments } from "../recommendation/amendments/settle-amendments.js";
@@ -17,6 +17,7 @@ import {
   RecommendationVersion,
 } from "../recommendation/recommendation-version.entity.js";
 import { requireSponsors } from "../recommendation/sponsorship.service.js";
+import { refuseState } from "../refusals.js";
 import { returnToAgenda } from "../round-table/agenda.service.js";
 import { requireNotOver } from "../round-table/access.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -24,7 +25,6 @@ import type { Ballot } from "./ballot.entity.js";
 import { LanguageGateClosed } from "./ballot.errors.js";
 import { BallotMode, Outcome } from "./ballot.enums.js";
 import { Decision } from "./decision.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { type Question, questionOnAmendment, questionOnText } from "./question.rules.js";
 
 /** What a ballot is about: the text or amendment as it was at the opening, with its hashes and the default question. */
@@ -49,12 +49,10 @@ export async function textAsSubject(
   const pending = await unsettledAmendments(tx, recommendation.id);
   if (pending.length > 0) {
     const symbols = pending.map(({ number }) => amendmentSymbol(recommendation.symbol, number)).join(", ");
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENTS_PENDING,
-        recommendation.state,
-        `Amendments are decided first. Not settled yet: ${symbols}.`,
-      ),
+    refuseState(
+      "AMENDMENTS_PENDING",
+      recommendation.state,
+      `Amendments are decided first. Not settled yet: ${symbols}.`,
       pending,
     );
   }
@@ -65,8 +63,11 @@ export async function textAsSubject(
   const missing = requiredLanguages.filter((language) => !ready.some(({ locale }) => locale === language));
   if (missing.length > 0) refuse(new LanguageGateClosed(missing));
   return {
-    ...{ versionNumber: version.number, versionHash: version.hash, warnings: [] },
-    ...{ subjectHash: textsHash(ready), subject: languagesOf(ready) },
+    versionNumber: version.number,
+    versionHash: version.hash,
+    warnings: [],
+    subjectHash: textsHash(ready),
+    subject: languagesOf(ready),
     ...questionOnText(recommendation.symbol, version.title, recommendation.titleTranslations),
   };
 }
@@ -89,8 +90,11 @@ export async function amendmentAsSubject(
   const symbol = amendmentSymbol(recommendation.symbol, amendment.number);
   const subject = changeOf(amendment);
   return {
-    ...{ versionNumber: version.number, versionHash: version.hash, warnings },
-    ...{ subjectHash: sha256(subject), subject },
+    versionNumber: version.number,
+    versionHash: version.hash,
+    warnings,
+    subjectHash: sha256(subject),
+    subject,
     ...questionOnAmendment(symbol, version.title, recommendation.titleTranslations),
   };
 }
@@ -128,14 +132,7 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
   );
   const open = later.filter(({ isOpen }) => isOpen);
   if (open.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.BALLOT_OPEN,
-        ballot.state,
-        "A ballot on this text is open. Close or cancel it first.",
-      ),
-      open,
-    );
+    refuseState("BALLOT_OPEN", ballot.state, "A ballot on this text is open. Close or cancel it first.", open);
   // A later ballot on the same question decides, so this annulment changes nothing.
   if (later.length > 0) return;
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
@@ -146,12 +143,10 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
   if (!isSettled(ballot, outcome)) return;
   if (text.state === UNDER_CONSIDERATION) return returnToAgenda(tx, text.agendaItemId);
   if (text.state !== ADOPTED && text.state !== NOT_ADOPTED)
-    refuse(
-      new InvalidState(
-        ErrorReason.RECOMMENDATION_STATE,
-        text.state,
-        `The recommendation is ${text.state}. The ballot cannot be annulled, because later steps depend on its decision.`,
-      ),
+    refuseState(
+      "RECOMMENDATION_STATE",
+      text.state,
+      `The recommendation is ${text.state}. The ballot cannot be annulled, because later steps depend on its decision.`,
       [text],
     );
   await requireUnpublished(tx, text);
@@ -166,12 +161,10 @@ async function requireUnpublished(tx: EntityManager, { id, state, symbol }: Reco
     [id],
   );
   if (published.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.CONCLUSIONS_PUBLISHED,
-        state,
-        `${symbol} is part of the published conclusions, so the ballot cannot be annulled.`,
-      ),
+    refuseState(
+      "CONCLUSIONS_PUBLISHED",
+      state,
+      `${symbol} is part of the published conclusions, so the ballot cannot be annulled.`,
       [{ id }],
     );
 }

@@ -1,6 +1,6 @@
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { type BodyRules, majorityFor, type QuestionKind } from "../conference/rule-set.rules.js";
+import { refuseInput } from "../refusals.js";
 import type { Ballot } from "./ballot.entity.js";
 import { RuleSetForbids } from "./ballot.errors.js";
 import { BallotMode, Majority, type TallyVisibility } from "./ballot.enums.js";
@@ -66,16 +66,11 @@ export function resolveTerms(
       ),
     );
   if (input.firstCalledId != null && mode !== BallotMode.ROLL_CALL)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUES_CONFLICT,
-        "firstCalledId",
-        "firstCalledId is allowed only in mode ROLL_CALL.",
-      ),
-    );
+    refuseInput("VALUES_CONFLICT", "firstCalledId", "firstCalledId is allowed only in mode ROLL_CALL.");
   const isStandard = majority in Majority && majority !== OTHER;
   return {
-    ...{ mode, tallyVisibility },
+    mode,
+    tallyVisibility,
     majority: isStandard ? (majority as Majority) : Majority.OTHER,
     majorityName: isStandard ? null : majority,
   };
@@ -90,22 +85,18 @@ function requestedMajority(input: RequestedTerms): string | null {
   const majority: string | null = input.majority ?? null;
   const majorityName = input.majorityName ?? null;
   if (majority === OTHER && majorityName === null)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_MISSING,
-        "majorityName",
-        "The majority OTHER needs majorityName, the name of a majority of the rule set.",
-      ),
+    refuseInput(
+      "VALUE_MISSING",
+      "majorityName",
+      "The majority OTHER needs majorityName, the name of a majority of the rule set.",
     );
   if (majorityName === null) return majority;
   const agrees = majority === null || majority === majorityName || (majority === OTHER && !(majorityName in Majority));
   if (!agrees)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUES_CONFLICT,
-        "majorityName",
-        `majority and majorityName name different majorities: ${majority} and ${majorityName}. Omit one of them.`,
-      ),
+    refuseInput(
+      "VALUES_CONFLICT",
+      "majorityName",
+      `majority and majorityName name different majorities: ${majority} and ${majorityName}. Omit one of them.`,
     );
   return majorityName;
 }

@@ -40,7 +40,13 @@ export function voteAuditRow(
   { number, moment }: VoteNumber,
 ): AuditRow {
   return {
-    ...{ ballot_id: ballotId, delegation_id: delegationId, number, choice, at: moment, source },
-    ...{ participation_id: participationId, delegate_id: delegateId },
+    ballot_id: ballotId,
+    delegation_id: delegationId,
+    number,
+    choice,
+    at: moment,
+    source,
+    participation_id: participationId,
+    delegate_id: delegateId,
   };
 }

@@ -1,14 +1,7 @@
 import { Field, ID, InputType, Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  successType,
-} from "../../platform/graphql/domain-errors.js";
+import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, resultOf, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { TooFewSponsors } from "../recommendation/recommendation.errors.js";
 import {
@@ -18,7 +11,7 @@ import {
   RoundTableNotOpen,
 } from "../round-table/round-table.errors.js";
 import type { BallotClosingService } from "./ballot-closing.service.js";
-import type { BallotOpeningService, OpenedBallot } from "./ballot-opening.service.js";
+import type { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotMode, Majority, TallyVisibility, VoteChoice } from "./ballot.enums.js";
 import * as errors from "./ballot.errors.js";
@@ -38,7 +31,7 @@ class TranslatedQuestionInput {
 @InputType({
   description: "The input of openBallot. The rule set of the conference supplies the values that are omitted.",
 })
-class OpenBallotInput extends RetryableInput {
+export class OpenBallotInput extends RetryableInput {
   @Field(() => ID, {
     description:
       "The recommendation. It must be PROPOSED or UNDER_CONSIDERATION, and its agenda item must be under discussion. It may be NOT_ADOPTED if `Ballot.allowsAnotherRound` is true for the last ballot on it.",
@@ -97,39 +90,33 @@ class OpenBallotInput extends RetryableInput {
   questionTranslations?: TranslatedQuestionInput[] | null;
 }
 
-@successType("The ballot is open and accepts votes.")
-class OpenBallotSuccess {
-  @Field(() => Ballot, { description: "The ballot." })
-  ballot: Ballot;
-  @Field(() => [String], {
-    description:
+const OpenBallot = mutationResult(
+  "openBallot",
+  "The ballot is open and accepts votes.",
+  {
+    ballot: [Ballot, "The ballot."],
+    warnings: [
+      [String],
       "Warnings for the chair (English), for example that another amendment comes first in the voting order.",
-  })
-  warnings: readonly string[];
-  constructor({ ballot, warnings }: OpenedBallot) {
-    this.ballot = ballot;
-    this.warnings = warnings;
-  }
-}
-
-const OpenBallot = resultOf("openBallot", OpenBallotSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-  InvalidState,
-  RoundTableNotOpen,
-  AgendaItemNotUnderDiscussion,
-  errors.BallotAlreadyOpen,
-  QuorumNotMet,
-  errors.LanguageGateClosed,
-  errors.RuleSetForbids,
-  errors.ModeNotAvailable,
-  TooFewSponsors,
-  IdempotencyConflict,
-]);
+    ],
+  },
+  [
+    InvalidInput,
+    InvalidState,
+    RoundTableNotOpen,
+    AgendaItemNotUnderDiscussion,
+    errors.BallotAlreadyOpen,
+    QuorumNotMet,
+    errors.LanguageGateClosed,
+    errors.RuleSetForbids,
+    errors.ModeNotAvailable,
+    TooFewSponsors,
+    IdempotencyConflict,
+  ],
+);
 
 @InputType()
-abstract class VoteInput extends RetryableInput {
+export abstract class VoteInput extends RetryableInput {
   @Field(() => ID, { description: "The ballot." })
   ballotId!: string;
 
@@ -146,60 +133,48 @@ abstract class VoteInput extends RetryableInput {
 @InputType({ description: "The input of castVote." })
 class CastVoteInput extends VoteInput {}
 
-@successType("The vote is recorded and counted.")
-class CastVoteSuccess {
-  @Field(() => Date, { nullable: true, description: "When the vote was recorded, by the database clock." })
-  castAt: Date | null;
-  @Field(() => Ballot, { description: "The ballot. Its turnout and tally include this vote." })
-  ballot: Ballot;
-  constructor(cast: VoteReceipt) {
-    this.castAt = cast.castAt;
-    this.ballot = withCounts(cast.ballot, cast.counts);
-  }
-}
-
-const CastVote = resultOf("castVote", CastVoteSuccess, [
-  NotFound,
-  NotEntitled,
-  NotPresent,
-  InvalidInput,
-  RoundTableNotOpen,
-  errors.BallotClosed,
-  errors.AlreadyVoted,
-  errors.ModeMismatch,
-  errors.VotesNotTaken,
-  errors.NotCalled,
-  IdempotencyConflict,
-]);
+const CastVote = mutationResult(
+  "castVote",
+  "The vote is recorded and counted.",
+  {
+    castAt: [Date, "When the vote was recorded, by the database clock.", "nullable"],
+    ballot: [Ballot, "The ballot. Its turnout and tally include this vote."],
+  },
+  [
+    NotPresent,
+    InvalidInput,
+    RoundTableNotOpen,
+    errors.BallotClosed,
+    errors.AlreadyVoted,
+    errors.ModeMismatch,
+    errors.VotesNotTaken,
+    errors.NotCalled,
+    IdempotencyConflict,
+  ],
+);
 
 @InputType({ description: "The input of changeVote." })
 class ChangeVoteInput extends VoteInput {}
 
-@successType("The new vote is recorded and counted instead of the earlier one.")
-class ChangeVoteSuccess {
-  @Field(() => Date, { nullable: true, description: "When the vote was recorded, by the database clock." })
-  castAt: Date | null;
-  @Field(() => Ballot, { description: "The ballot. Its turnout and tally include this vote." })
-  ballot: Ballot;
-  constructor(cast: VoteReceipt) {
-    this.castAt = cast.castAt;
-    this.ballot = withCounts(cast.ballot, cast.counts);
-  }
-}
-
-const ChangeVote = resultOf("changeVote", ChangeVoteSuccess, [
-  NotFound,
-  NotEntitled,
-  NotPresent,
-  InvalidInput,
-  InvalidState,
-  errors.VotesNotTaken,
-  RoundTableNotOpen,
-  errors.BallotClosed,
-  errors.ModeMismatch,
-  errors.NotCalled,
-  IdempotencyConflict,
-]);
+const ChangeVote = mutationResult(
+  "changeVote",
+  "The new vote is recorded and counted instead of the earlier one.",
+  {
+    castAt: [Date, "When the vote was recorded, by the database clock.", "nullable"],
+    ballot: [Ballot, "The ballot. Its turnout and tally include this vote."],
+  },
+  [
+    NotPresent,
+    InvalidInput,
+    InvalidState,
+    errors.VotesNotTaken,
+    RoundTableNotOpen,
+    errors.BallotClosed,
+    errors.ModeMismatch,
+    errors.NotCalled,
+    IdempotencyConflict,
+  ],
+);
 
 @InputType({ description: "The input of closeBallot." })
 class CloseBallotInput {
@@ -256,7 +231,7 @@ export class BallotMutations {
     "Opens a ballot on a recommendation, or on an amendment to it, and freezes the list of delegations that may vote. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openBallot(@input(OpenBallotInput) input: OpenBallotInput, @currentViewer viewer: Viewer) {
-    return new OpenBallotSuccess(await this.opening.open(viewer, input));
+    return OpenBallot.success(await this.opening.open(viewer, input));
   }
 
   @mutation(
@@ -264,7 +239,7 @@ export class BallotMutations {
     "Casts the vote of the viewer's delegation. It never replaces an earlier vote. A retry with the same idempotencyKey is safe. In a roll-call vote, a delegation can vote only while it is being called; otherwise the result is NotCalled.",
   )
   async castVote(@input(CastVoteInput) input: CastVoteInput, @currentViewer viewer: Viewer) {
-    return new CastVoteSuccess(await this.voting.cast(viewer, input));
+    return CastVote.success(voteResult(await this.voting.cast(viewer, input)));
   }
 
   @mutation(
@@ -272,7 +247,7 @@ export class BallotMutations {
     "Replaces the vote of the viewer's delegation while the ballot is open, if the rule set allows it. The earlier votes stay on record. In a roll-call vote, a delegation can change its vote only until the chair calls the next one; otherwise the result is NotCalled.",
   )
   async changeVote(@input(ChangeVoteInput) input: ChangeVoteInput, @currentViewer viewer: Viewer) {
-    return new ChangeVoteSuccess(await this.voting.change(viewer, input));
+    return ChangeVote.success(voteResult(await this.voting.change(viewer, input)));
   }
 
   @mutation(
@@ -301,4 +276,8 @@ export class BallotMutations {
   ) {
     return DeclareDecision.success({ ballot: await this.closing.declare(viewer, ballotId) });
   }
+}
+
+function voteResult({ castAt, ballot, counts }: VoteReceipt): { castAt: Date | null; ballot: Ballot } {
+  return { castAt, ballot: withCounts(ballot, counts) };
 }

@@ -59,7 +59,8 @@ export function countedForQuorum({ quorum, tally, objections, presentAtClose }: 
 }
 
 const countsOf = ({ tally, members, eligiblePresent }: DecisionInput): VoteCounts => ({
-  ...{ tally, members },
+  tally,
+  members,
   present: eligiblePresent,
 });
 

@@ -1,13 +1,11 @@
 import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { ENTITLED_DELEGATION } from "../conference/delegations/delegation.policy.js";
+import { refuseInput } from "../refusals.js";
 import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import type { Ballot } from "./ballot.entity.js";
 import { BallotMode } from "./ballot.enums.js";
 import { callingOrder } from "./calling-order.rules.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 interface SeatedDelegation {
   id: string;
@@ -29,13 +27,7 @@ export async function freezeEligibleDelegations(
     [ballot.roundTableId],
   );
   if (first !== null && !entitled.some(({ id }) => id === first))
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_UNKNOWN,
-        "firstCalledId",
-        "This delegation is not entitled to vote at this round table.",
-      ),
-    );
+    refuseInput("VALUE_UNKNOWN", "firstCalledId", "This delegation is not entitled to vote at this round table.");
   const ids = entitled.map(({ id }) => id);
   const drawn = first ?? (ids.length > 0 ? ids[randomInt(ids.length)]! : null);
   const callingIds = ballot.mode === BallotMode.ROLL_CALL ? callingOrder(ids, drawn) : null;

@@ -1,15 +1,15 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { refuseState } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable, requireChair, type RoundTableAccess } from "../round-table/access.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotClosed } from "./ballot.errors.js";
 import { BallotState } from "./ballot.enums.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** A locked ballot, its round table and the viewer's admission to it. */
 export interface LockedBallot extends RoundTableAccess {
@@ -73,7 +73,7 @@ async function lockBallotRow(tx: EntityManager, { id, recommendationId }: Ballot
 
 export function requireAcceptingVotes(ballot: Ballot): void {
   if (ballot.state === BallotState.CANCELLED)
-    refuse(new InvalidState(ErrorReason.BALLOT_STATE, ballot.state, "The ballot was cancelled."), [ballot]);
+    refuseState("BALLOT_STATE", ballot.state, "The ballot was cancelled.", [ballot]);
   if (ballot.closedAt) refuse(new BallotClosed(ballot.closedAt), [ballot]);
 }
 

@@ -1,5 +1,5 @@
-import { NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { refuseViewer } from "../refusals.js";
 import { requireOpenState } from "../round-table/access.js";
 import { NotPresent } from "../round-table/round-table.errors.js";
 import type { Ballot } from "./ballot.entity.js";
@@ -7,16 +7,13 @@ import { mayCast } from "./ballot.policy.js";
 import { BallotClosed, NotCalled, VotesNotTaken } from "./ballot.errors.js";
 import { BallotMode } from "./ballot.enums.js";
 import type { BallotForVoting, VoterStatus } from "./voter-status.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Throws `NotEntitled` unless the person may vote for a delegation at this round table. */
 export function requireMayVote({ admission }: VoterStatus, rules: BallotForVoting["rules"]): void {
   if (mayCast(admission, rules)) return;
-  refuse(
-    new NotEntitled(
-      ErrorReason.MAY_NOT_VOTE,
-      "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",
-    ),
+  refuseViewer(
+    "MAY_NOT_VOTE",
+    "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",
   );
 }
 
@@ -29,11 +26,9 @@ export function requireMayVoteNow(voter: VoterStatus, ballot: Ballot): void {
   requireOpenState(ballot.roundTableId, voter.roundTableState);
   if (ballot.mode === BallotMode.CONSENSUS) refuse(new VotesNotTaken());
   if (!voter.isEligible)
-    refuse(
-      new NotEntitled(
-        ErrorReason.NOT_ON_BALLOT_LIST,
-        "Your delegation is not on the list of this ballot, which was frozen at the opening. The chair may be able to admit it.",
-      ),
+    refuseViewer(
+      "NOT_ON_BALLOT_LIST",
+      "Your delegation is not on the list of this ballot, which was frozen at the opening. The chair may be able to admit it.",
       [ballot],
     );
   if (!voter.isCheckedIn) refuse(new NotPresent());

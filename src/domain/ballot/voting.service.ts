@@ -1,26 +1,20 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import { isTemporary } from "../../platform/database/errors.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
-import { IdempotencyConflict, InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
+import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import type { Admission } from "../round-table/admission.policy.js";
 import type { Ballot } from "./ballot.entity.js";
 import { AlreadyVoted, ModeMismatch } from "./ballot.errors.js";
 import { BallotMode, type VoteChoice } from "./ballot.enums.js";
+import type { VoteInput } from "./ballot.mutations.js";
 import type { BallotForVoting, DatedChoice, VoterStatus } from "./voter-status.js";
 import { recordVotes, type VoteReceipt, type VoteRequest } from "./record-votes.js";
 import { requireMayVote, requireMayVoteNow } from "./voting-checks.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface CastVoteRequest {
-  readonly ballotId: string;
-  readonly choice: VoteChoice;
-  readonly expectedMode?: BallotMode | null;
-  readonly idempotencyKey?: string | null;
-}
 
 /** The maximum number of votes in one transaction. */
 const MAX_BATCH = 200;
@@ -43,16 +37,16 @@ export class VotingService {
   }
 
   /** Casts the delegation's vote. Never replaces one. A retry with the same key and choice returns the first result. */
-  cast(viewer: Viewer, input: CastVoteRequest): Promise<VoteReceipt> {
+  cast(viewer: Viewer, input: VoteInput): Promise<VoteReceipt> {
     return this.submit(viewer, input, checkCast);
   }
 
   /** Replaces the delegation's vote, if the rule set allows it. `vote_record` keeps every earlier vote. */
-  change(viewer: Viewer, input: CastVoteRequest): Promise<VoteReceipt> {
+  change(viewer: Viewer, input: VoteInput): Promise<VoteReceipt> {
     return this.submit(viewer, input, checkChange);
   }
 
-  private async submit(viewer: Viewer, input: CastVoteRequest, check: VoteRequest["check"]): Promise<VoteReceipt> {
+  private async submit(viewer: Viewer, input: VoteInput, check: VoteRequest["check"]): Promise<VoteReceipt> {
     const ballotId = requireId(input.ballotId);
     const { choice, expectedMode = null } = input;
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -94,9 +88,7 @@ function checkChange(voter: VoterStatus, request: VoteRequest, locked: BallotFor
   requireShownMode(locked.ballot, request.expectedMode);
   requireMayVoteNow(voter, locked.ballot);
   if (!voter.vote)
-    return refuse(
-      new NotEntitled(ErrorReason.NOT_VOTED_YET, "Your delegation has not voted on this ballot yet. Use castVote."),
-    );
+    return refuseViewer("NOT_VOTED_YET", "Your delegation has not voted on this ballot yet. Use castVote.");
   requireChangeable(voter.vote, voter.admission, locked);
   return null;
 }
@@ -116,26 +108,14 @@ function requireChangeable(
   const isLocked = ballot.lockingAt !== null;
   if (isHead && vote.delegateId !== seat.delegateId && rules.headMayOverride && !isLocked) return;
   if (vote.byHead && !isHead)
-    refuse(
-      new NotEntitled(
-        ErrorReason.HEAD_VOTED,
-        "The head of your delegation cast this vote. Only the head can change it.",
-      ),
-    );
+    refuseViewer("HEAD_VOTED", "The head of your delegation cast this vote. Only the head can change it.");
   if (!rules.allowVoteChange)
-    refuse(
-      new NotEntitled(
-        ErrorReason.VOTE_CHANGE_NOT_ALLOWED,
-        "The rules of this conference do not allow delegations to change a vote.",
-      ),
-    );
+    refuseViewer("VOTE_CHANGE_NOT_ALLOWED", "The rules of this conference do not allow delegations to change a vote.");
   if (isLocked && rules.changeUntil === "LOCK")
-    refuse(
-      new InvalidState(
-        ErrorReason.VOTE_CHANGE_NOT_ALLOWED,
-        ballot.state,
-        "The rules of this conference do not allow changes after the countdown has started.",
-      ),
+    refuseState(
+      "VOTE_CHANGE_NOT_ALLOWED",
+      ballot.state,
+      "The rules of this conference do not allow changes after the countdown has started.",
       [ballot],
     );
 }

@@ -7,6 +7,7 @@ import type { Conference } from "../conference/conference.entity.js";
 import { lockConference } from "../conference/lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState } from "../refusals.js";
 import type { ArrangementProblem } from "./arrangement.rules.js";
 import { readProblem } from "./availability.js";
 import { BilateralArrangement } from "./bilateral-arrangement.entity.js";
@@ -75,7 +76,7 @@ async function begin(tx: EntityManager, conferenceId: string): Promise<Date> {
   );
   if (row) return row.started_at;
   const message = "The meetings are being arranged. This takes up to a minute.";
-  return refuse(new InvalidState(ErrorReason.ARRANGEMENT_RUNNING, "RUNNING", message));
+  return refuseState("ARRANGEMENT_RUNNING", "RUNNING", message);
 }
 
 function changedMeanwhile(): InvalidState {

@@ -1,6 +1,6 @@
 import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -11,6 +11,7 @@ import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js"
 import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import {
   BilateralAttendee,
   BilateralPriority,
@@ -108,16 +109,15 @@ async function lockPair(tx: EntityManager, { accountId }: Viewer, otherId: strin
     (await tx.findOneBy(Delegate, { participationId: participation.id, ...isRepresentative }));
   if (!own) {
     const message = "Only heads of delegation and alternates can arrange bilateral meetings.";
-    return refuse(new NotEntitled(ErrorReason.DELEGATION_OFFICE, message));
+    return refuseViewer("DELEGATION_OFFICE", message);
   }
   const { delegationId: ownId, conferenceId } = own;
-  if (ownId === otherId)
-    refuse(new InvalidInput(ErrorReason.VALUE_INVALID, "delegationId", "A delegation cannot meet itself."));
+  if (ownId === otherId) refuseInput("VALUE_INVALID", "delegationId", "A delegation cannot meet itself.");
   // A shared lock: requests can change at the same time, but not while an arrangement or the programme is being saved.
   const lock = { mode: "pessimistic_read" } as const;
   const conference = await tx.findOneOrFail(Conference, { where: { id: conferenceId }, lock });
   if (conference.state === ConferenceState.CLOSED)
-    refuse(new InvalidState(ErrorReason.CONFERENCE_STATE, conference.state, "The conference is CLOSED."));
+    refuseState("CONFERENCE_STATE", conference.state, "The conference is CLOSED.");
   await tx.query("SELECT FROM delegation WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE", [[ownId, otherId]]);
   const request = await tx.findOneBy(BilateralRequest, toColumns(ownId, otherId));
   return { conference, ownId, otherId, request };
@@ -149,20 +149,16 @@ async function requireWithinLimits(
 ): Promise<void> {
   const others = (await tx.findBy(BilateralRequest, { requesterId: ownId })).filter(({ id }) => id !== request?.id);
   if (others.length >= MAXIMUM_REQUESTS)
-    refuse(
-      new InvalidState(
-        ErrorReason.TOO_MANY_BILATERAL_REQUESTS,
-        "FULL",
-        `Your delegation has asked ${MAXIMUM_REQUESTS} others, which is the limit. Withdraw a request to ask another one.`,
-      ),
+    refuseState(
+      "TOO_MANY_BILATERAL_REQUESTS",
+      "FULL",
+      `Your delegation has asked ${MAXIMUM_REQUESTS} others, which is the limit. Withdraw a request to ask another one.`,
     );
   const isMust = (one: Pick<BilateralRequest, "priority">): boolean => one.priority === BilateralPriority.MUST;
   if (isMust({ priority }) && others.filter(isMust).length >= MAXIMUM_MUSTS)
-    refuse(
-      new InvalidState(
-        ErrorReason.TOO_MANY_BILATERAL_MUSTS,
-        "FULL",
-        `Your delegation has ${MAXIMUM_MUSTS} requests with the priority MUST, which is the limit. Ask with the priority WISH.`,
-      ),
+    refuseState(
+      "TOO_MANY_BILATERAL_MUSTS",
+      "FULL",
+      `Your delegation has ${MAXIMUM_MUSTS} requests with the priority MUST, which is the limit. Ask with the priority WISH.`,
     );
 }

@@ -1,6 +1,6 @@
 import { Field, ID, InputType, ObjectType, Resolver } from "type-graphql";
-import { IdempotencyConflict, InvalidInput, NotEntitled, successType } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, resultOf, RetryableInput } from "../../platform/graphql/mutation.js";
+import { IdempotencyConflict, InvalidInput, NotEntitled } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -45,7 +45,7 @@ export class IssuedAccessObject {
 }
 
 @InputType({ description: "Input for importing a conference file." })
-class ImportConferenceInput extends RetryableInput {
+export class ImportConferenceInput extends RetryableInput {
   @Field(() => String, { description: "The text of a conference file: JSON in the format rotunda-conference/1." })
   file!: string;
 
@@ -56,34 +56,23 @@ class ImportConferenceInput extends RetryableInput {
   dryRun!: boolean;
 }
 
-@successType("The conference was imported or, in a dry run, could be imported.")
-class ImportConferenceSuccess {
-  @Field(() => Conference, { nullable: true, description: "The new conference; null in a dry run." })
-  conference: Conference | null;
-  @Field(() => [IssuedAccessObject], {
-    description:
+const ImportConference = mutationResult(
+  "importConference",
+  "The conference was imported or, in a dry run, could be imported.",
+  {
+    conference: [Conference, "The new conference; null in a dry run.", "nullable"],
+    access: [
+      [IssuedAccessObject],
       "The first member of the secretariat in the file, with an access code. Only the secretariat can issue all other codes, with `issueAccessCodes`. The list is empty in a dry run, if the file names no secretariat, or if the request is repeated with the same `idempotencyKey`.",
-  })
-  access: IssuedAccessObject[];
-  @Field(() => ConferencePreview, {
-    nullable: true,
-    description: "A summary of the conference that an import would create; null unless this was a dry run.",
-  })
-  preview: ConferencePreview | null;
-  constructor(conference: Conference | null, access: readonly IssuedAccess[], preview: ConferencePreview | null) {
-    this.conference = conference;
-    this.access = access.map((one) => new IssuedAccessObject(one));
-    this.preview = preview;
-  }
-}
-
-const ImportConference = resultOf("importConference", ImportConferenceSuccess, [
-  NotEntitled,
-  ConferenceFileRejected,
-  EditionExists,
-  InvalidInput,
-  IdempotencyConflict,
-]);
+    ],
+    preview: [
+      ConferencePreview,
+      "A summary of the conference that an import would create; null unless this was a dry run.",
+      "nullable",
+    ],
+  },
+  { only: [NotEntitled, ConferenceFileRejected, EditionExists, InvalidInput, IdempotencyConflict] },
+);
 
 @Resolver()
 export class ConferenceImportMutations {
@@ -94,8 +83,15 @@ export class ConferenceImportMutations {
     "Creates a conference from a conference file and returns the access code of its secretariat, which issues the codes of all others. The code can be read only in this response. It expires 14 days after the last day of the conference, but not earlier than 14 days from now. Only administrators of the server may do this.",
   )
   async importConference(@input(ImportConferenceInput) input: ImportConferenceInput, @currentViewer viewer: Viewer) {
-    if (input.dryRun) return new ImportConferenceSuccess(null, [], await this.imports.preview(viewer, input.file));
+    if (input.dryRun) {
+      const preview = await this.imports.preview(viewer, input.file);
+      return ImportConference.success({ conference: null, access: [], preview });
+    }
     const { conference, access } = await this.imports.import(viewer, input);
-    return new ImportConferenceSuccess(conference, access, null);
+    return ImportConference.success({
+      conference,
+      access: access.map((one) => new IssuedAccessObject(one)),
+      preview: null,
+    });
   }
 }

@@ -1,25 +1,20 @@
 import type { Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
-import { NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { Series } from "../conference/series.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { type ConferenceFile, readConferenceFile } from "./conference-file.rules.js";
 import { ConferenceFileRejected, EditionExists } from "./conference-import.errors.js";
+import type { ImportConferenceInput } from "./conference-import.mutations.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
 import { accessCodeExpiry } from "./import-warnings.rules.js";
 import { pointerTo } from "./problem.rules.js";
-
-export interface ImportRequest {
-  readonly file: string;
-  readonly idempotencyKey?: string | null;
-}
 
 /** The imported conference. `access` is empty if an earlier request with the same idempotency key imported it. */
 export interface ImportResult {
@@ -47,7 +42,7 @@ export class ConferenceImportService {
   }
 
   /** Imports a file in one transaction. */
-  async import(viewer: Viewer, input: ImportRequest): Promise<ImportResult> {
+  async import(viewer: Viewer, input: ImportConferenceInput): Promise<ImportResult> {
     requireAdmin(viewer);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const file = readValid(input.file);
@@ -77,9 +72,7 @@ export class ConferenceImportService {
 function requireAdmin(viewer: Viewer): void {
   // Commands on the server do not need this permission.
   if (!viewer.isAdmin)
-    refuse(
-      new NotEntitled(ErrorReason.ADMINISTRATOR_ONLY, "Only an administrator of the server may import conferences."),
-    );
+    refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may import conferences.");
 }
 
 function readValid(text: string): ConferenceFile {

@@ -24,9 +24,15 @@ export function amendmentRows(
     const change = { id, number, kind: AmendmentKind.REPLACE, paragraphId, edits, parentId: null };
     changes.push({ ...change, text: amended, place: null, paragraphKind: null, alternatives: [] });
     return {
-      ...{ ...change, recommendationId: recommendation.id, roundTableId: recommendation.roundTableId, baseVersion: 1 },
-      ...{ text, amendedText: amended === text ? null : amended, state: AmendmentState.PROPOSED },
-      ...{ proposedById: delegations.get(proposedBy)!, submittedById: null },
+      ...change,
+      recommendationId: recommendation.id,
+      roundTableId: recommendation.roundTableId,
+      baseVersion: 1,
+      text,
+      amendedText: amended === text ? null : amended,
+      state: AmendmentState.PROPOSED,
+      proposedById: delegations.get(proposedBy)!,
+      submittedById: null,
     };
   });
 }

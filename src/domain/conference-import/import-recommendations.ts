@@ -99,20 +99,31 @@ function rowsOf({ file }: ImportedConference, delegations: ReadonlyMap<string, s
       createdById: null,
     },
     sponsorships: by.map((delegationId, index) => ({
-      ...{ id: uuidv7(), recommendationId: id, delegationId, number: index + 1, sponsoredById: null },
+      id: uuidv7(),
+      recommendationId: id,
+      delegationId,
+      number: index + 1,
+      sponsoredById: null,
     })),
     texts: all.map(({ locale, parts }) => ({
-      ...{ versionId, locale, text: joinText(parts), filedById: null },
+      versionId,
+      locale,
+      text: joinText(parts),
+      filedById: null,
       conformity: locale === original.locale ? Conformity.ORIGINAL : Conformity.CONFORMED,
     })),
-    ...{ paragraphs, paragraphTexts },
+    paragraphs,
+    paragraphTexts,
     amendments: amendmentRows(amendments, { id, roundTableId }, amendable, delegations),
   };
 }
 
 function paragraphRows(versionId: string, all: readonly LanguageVersion[], preambular: number) {
   const paragraphs = all[0]!.parts.map((_, index) => ({
-    ...{ versionId, paragraphId: uuidv4(), position: index + 1, place: [index + 1] },
+    versionId,
+    paragraphId: uuidv4(),
+    position: index + 1,
+    place: [index + 1],
     kind: index < preambular ? ParagraphKind.PREAMBULAR : ParagraphKind.OPERATIVE,
   }));
   const paragraphTexts = all.flatMap(({ locale, parts }) =>

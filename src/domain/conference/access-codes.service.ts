@@ -2,19 +2,20 @@ import { type EntityManager, In } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
-import { InvalidInput, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseViewer } from "../refusals.js";
 import {
   AccessCodeIssuedEvent,
   AccessCodesReissuedEvent,
   AccessCodesRevokedEvent,
   type AccountPayload,
 } from "./conference.events.js";
+import type { IssueAccessCodesInput } from "./conference.mutations.js";
 import { mayManage } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 const DAY = 86_400_000;
 const DEFAULT_DAYS = 14;
@@ -22,12 +23,6 @@ const MAXIMUM_DAYS = 366;
 
 /** Maximum number of codes that one mutation issues. */
 const MAXIMUM_CODES = 200;
-
-export interface IssueCodesRequest {
-  readonly participationIds: readonly string[];
-  readonly replace: boolean;
-  readonly expiresAt?: Date | null;
-}
 
 /** A new code and its owner. */
 export interface BadgeCode extends IssuedCode {
@@ -61,13 +56,12 @@ export class ConferenceAccessCodeService {
    * Issues a code to each of several participants in one transaction. With `replace` the new codes replace the
    * existing ones, as in `reissue`.
    */
-  async issueMany(viewer: Viewer, request: IssueCodesRequest): Promise<BadgeCode[]> {
+  async issueMany(viewer: Viewer, request: IssueAccessCodesInput): Promise<BadgeCode[]> {
     const ids = request.participationIds.map(requireId);
     if (ids.length === 0) refuse(new NotFound());
     const field = "participationIds";
     requireDistinct(field, ids, "Name each person only once.");
-    if (ids.length > MAXIMUM_CODES)
-      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, field, `Name at most ${MAXIMUM_CODES} people.`));
+    if (ids.length > MAXIMUM_CODES) refuseInput("VALUE_OUT_OF_RANGE", field, `Name at most ${MAXIMUM_CODES} people.`);
     const expiresAt = expiryOrDefault(request.expiresAt);
     const kind = request.replace ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;
     return this.transactions.run(viewer, async (tx) => {
@@ -118,11 +112,9 @@ export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonl
   const owners = await tx.findBy(Participation, { id: In([...ids]), conferenceId: actor.conferenceId });
   if (owners.length < ids.length || owners.some(({ apiTokenId }) => apiTokenId)) refuse(new NotFound());
   if (!mayManage(actor))
-    refuse(
-      new NotEntitled(
-        ErrorReason.SECRETARIAT_ONLY,
-        "Only the secretariat of the conference may issue and revoke access codes and identity links.",
-      ),
+    refuseViewer(
+      "SECRETARIAT_ONLY",
+      "Only the secretariat of the conference may issue and revoke access codes and identity links.",
     );
   // In ascending order, so that two requests for the same people cannot deadlock.
   const accountIds = owners.map(({ accountId }) => accountId);
@@ -136,12 +128,10 @@ export function expiryOrDefault(requested: Date | null | undefined, defaultDays 
   const now = Date.now();
   if (!requested) return new Date(now + defaultDays * DAY);
   if (requested.getTime() <= now || requested.getTime() > now + MAXIMUM_DAYS * DAY) {
-    return refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_OUT_OF_RANGE,
-        "expiresAt",
-        `expiresAt must be in the future, at most ${MAXIMUM_DAYS} days from now.`,
-      ),
+    return refuseInput(
+      "VALUE_OUT_OF_RANGE",
+      "expiresAt",
+      `expiresAt must be in the future, at most ${MAXIMUM_DAYS} days from now.`,
     );
   }
   return requested;

@@ -7,7 +7,7 @@ import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ConferenceApiTokenService } from "./api-tokens.service.js";
 
 @InputType({ description: "Input for creating an API token." })
-class CreateApiTokenInput {
+export class CreateApiTokenInput {
   @Field(() => ID, { description: "The conference that the token opens." })
   conferenceId!: string;
 

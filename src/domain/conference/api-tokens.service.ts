@@ -1,28 +1,21 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { VALID_API_TOKEN } from "../identity/api-token-viewers.js";
 import { ApiToken } from "../identity/api-token.entity.js";
-import type { ApiTokenScope } from "../identity/api-token.enums.js";
 import type { ApiTokenService, CreatedApiToken } from "../identity/api-token.service.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { expiryOrDefault } from "./access-codes.service.js";
+import type { CreateApiTokenInput } from "./api-tokens.mutations.js";
 import { mayManage } from "./conference.policy.js";
 import { lockConference } from "./lock-conference.js";
 import { Participation } from "./participation.entity.js";
 
 /** Each token has the limits of one person, so their number limits the load that programs can cause. */
 const MAXIMUM_VALID_TOKENS = 20;
-
-interface CreateRequest {
-  readonly conferenceId: string;
-  readonly name: string;
-  readonly scopes: ApiTokenScope[];
-  readonly expiresAt?: Date | null;
-}
 
 /** The secretariat creates and revokes the API tokens of its conference. */
 export class ConferenceApiTokenService {
@@ -31,7 +24,7 @@ export class ConferenceApiTokenService {
     private readonly apiTokens: ApiTokenService,
   ) {}
 
-  async create(viewer: Viewer, request: CreateRequest): Promise<CreatedApiToken> {
+  async create(viewer: Viewer, request: CreateApiTokenInput): Promise<CreatedApiToken> {
     const name = requireText("name", request.name, 100);
     const expiresAt = expiryOrDefault(request.expiresAt);
     requireDistinct("scopes", request.scopes, "Name each scope only once.");
@@ -51,7 +44,7 @@ export class ConferenceApiTokenService {
         refuse(new NotFound());
       if (await tx.existsBy(ApiToken, { id, isForAllConferences: true })) {
         const message = "This token opens all conferences. Ask the operator of the server to revoke it.";
-        refuse(new NotEntitled(ErrorReason.OPERATOR_ONLY, message));
+        refuseViewer("OPERATOR_ONLY", message);
       }
       await this.apiTokens.revoke(tx, "id", id);
       return tx.findOneByOrFail(ApiToken, { id });
@@ -67,5 +60,5 @@ async function requireFewTokens(tx: Transaction, conferenceId: string): Promise<
   );
   if (valid.length < MAXIMUM_VALID_TOKENS) return;
   const message = `A conference can have ${MAXIMUM_VALID_TOKENS} valid API tokens. Revoke one first.`;
-  refuse(new InvalidState(ErrorReason.TOO_MANY_API_TOKENS, "FULL", message));
+  refuseState("TOO_MANY_API_TOKENS", "FULL", message);
 }

@@ -1,12 +1,6 @@
 import { Field, ID, InputType, Int, ObjectType, Resolver } from "type-graphql";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  successType,
-} from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import type { IssuedCode } from "../identity/access-code.service.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -74,25 +68,21 @@ class IssueAccessCodeInput {
   expiresAt?: Date | null;
 }
 
-@successType("A new access code was issued. It can be read only in this response.")
-class IssueAccessCodeSuccess {
-  @Field(() => ID, { description: "Identifier of the code. It is not secret." })
-  accessCodeId: string;
-  @Field(() => String, { description: "The access code. It is secret: give it only to its owner." })
-  accessCode: string;
-  @Field(() => Date, { description: "When the code expires." })
-  expiresAt: Date;
-  constructor(issued: IssuedCode) {
-    this.accessCodeId = issued.id;
-    this.accessCode = issued.code;
-    this.expiresAt = issued.expiresAt;
-  }
-}
+const ISSUED_CODE = {
+  accessCodeId: [ID, "Identifier of the code. It is not secret."],
+  accessCode: [String, "The access code. It is secret: give it only to its owner."],
+  expiresAt: [Date, "When the code expires."],
+} as const;
 
-const IssueAccessCode = resultOf("issueAccessCode", IssueAccessCodeSuccess, [NotFound, NotEntitled, InvalidInput]);
+const IssueAccessCode = mutationResult(
+  "issueAccessCode",
+  "A new access code was issued. It can be read only in this response.",
+  ISSUED_CODE,
+  [InvalidInput],
+);
 
 @InputType({ description: "Input for issuing access codes to several people, for example to print their badges." })
-class IssueAccessCodesInput {
+export class IssueAccessCodesInput {
   @Field(() => [ID], { description: "The participations of 1 to 200 people. Each may occur once." })
   participationIds!: string[];
 
@@ -110,16 +100,12 @@ class IssueAccessCodesInput {
   expiresAt?: Date | null;
 }
 
-@successType("Each person received a new access code. The codes can be read only in this response.")
-class IssueAccessCodesSuccess {
-  @Field(() => [IssuedAccessCode], { description: "The codes, in the order of `participationIds`." })
-  codes: IssuedAccessCode[];
-  constructor(codes: readonly BadgeCode[]) {
-    this.codes = codes.map((code) => new IssuedAccessCode(code));
-  }
-}
-
-const IssueAccessCodes = resultOf("issueAccessCodes", IssueAccessCodesSuccess, [NotFound, NotEntitled, InvalidInput]);
+const IssueAccessCodes = mutationResult(
+  "issueAccessCodes",
+  "Each person received a new access code. The codes can be read only in this response.",
+  { codes: [[IssuedAccessCode], "The codes, in the order of `participationIds`."] },
+  [InvalidInput],
+);
 
 @InputType({ description: "Input for replacing all access codes of a person." })
 class ReissueAccessCodeInput {
@@ -133,14 +119,12 @@ class ReissueAccessCodeInput {
   expiresAt?: Date | null;
 }
 
-@successType("A new access code replaced all earlier ones. It can be read only in this response.")
-class ReissueAccessCodeSuccess extends IssueAccessCodeSuccess {}
-
-const ReissueAccessCode = resultOf("reissueAccessCode", ReissueAccessCodeSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-]);
+const ReissueAccessCode = mutationResult(
+  "reissueAccessCode",
+  "A new access code replaced all earlier ones. It can be read only in this response.",
+  ISSUED_CODE,
+  [InvalidInput],
+);
 
 @InputType({ description: "Input for revoking all access codes of a person." })
 class RevokeAccessCodesInput {
@@ -148,16 +132,11 @@ class RevokeAccessCodesInput {
   participationId!: string;
 }
 
-@successType("The access codes of the person were revoked and the sign-ins made with them ended.")
-class RevokeAccessCodesSuccess {
-  @Field(() => Int, { description: "Number of codes that were revoked." })
-  revokedCount: number;
-  constructor(revokedCount: number) {
-    this.revokedCount = revokedCount;
-  }
-}
-
-const RevokeAccessCodes = resultOf("revokeAccessCodes", RevokeAccessCodesSuccess, [NotFound, NotEntitled]);
+const RevokeAccessCodes = mutationResult(
+  "revokeAccessCodes",
+  "The access codes of the person were revoked and the sign-ins made with them ended.",
+  { revokedCount: [Int, "Number of codes that were revoked."] },
+);
 
 /** Opening and closing a conference, and the access codes of its participants. */
 @Resolver()
@@ -188,7 +167,7 @@ export class ConferenceMutations {
     @input(IssueAccessCodeInput) { participationId, expiresAt }: IssueAccessCodeInput,
     @currentViewer viewer: Viewer,
   ) {
-    return new IssueAccessCodeSuccess(await this.access.issue(viewer, participationId, expiresAt));
+    return IssueAccessCode.success(issuedCode(await this.access.issue(viewer, participationId, expiresAt)));
   }
 
   @mutation(
@@ -196,7 +175,8 @@ export class ConferenceMutations {
     "Issues access codes to several participants, for example for their badges. If one of them cannot get a code, none does. Only the secretariat may do this.",
   )
   async issueAccessCodes(@input(IssueAccessCodesInput) input: IssueAccessCodesInput, @currentViewer viewer: Viewer) {
-    return new IssueAccessCodesSuccess(await this.access.issueMany(viewer, input));
+    const codes = await this.access.issueMany(viewer, input);
+    return IssueAccessCodes.success({ codes: codes.map((code) => new IssuedAccessCode(code)) });
   }
 
   @mutation(
@@ -207,7 +187,7 @@ export class ConferenceMutations {
     @input(ReissueAccessCodeInput) { participationId, expiresAt }: ReissueAccessCodeInput,
     @currentViewer viewer: Viewer,
   ) {
-    return new ReissueAccessCodeSuccess(await this.access.reissue(viewer, participationId, expiresAt));
+    return ReissueAccessCode.success(issuedCode(await this.access.reissue(viewer, participationId, expiresAt)));
   }
 
   @mutation(
@@ -218,6 +198,14 @@ export class ConferenceMutations {
     @input(RevokeAccessCodesInput) { participationId }: RevokeAccessCodesInput,
     @currentViewer viewer: Viewer,
   ) {
-    return new RevokeAccessCodesSuccess(await this.access.revokeAll(viewer, participationId));
+    return RevokeAccessCodes.success({ revokedCount: await this.access.revokeAll(viewer, participationId) });
   }
+}
+
+function issuedCode({ id, code, expiresAt }: IssuedCode): {
+  accessCodeId: string;
+  accessCode: string;
+  expiresAt: Date;
+} {
+  return { accessCodeId: id, accessCode: code, expiresAt };
 }

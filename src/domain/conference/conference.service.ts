@@ -1,13 +1,11 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
+import { refuseState } from "../refusals.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Conference, ConferenceState } from "./conference.entity.js";
 import { ConferenceClosedEvent, ConferenceOpenedEvent } from "./conference.events.js";
 import { lockConference } from "./lock-conference.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 export class ConferenceService {
   constructor(private readonly transactions: Transactions) {}
@@ -30,12 +28,10 @@ export class ConferenceService {
         const state = In([RoundTableState.OPEN, RoundTableState.SUSPENDED]);
         const open = await tx.findBy(RoundTable, { conferenceId: conference.id, state });
         if (open.length > 0)
-          refuse(
-            new InvalidState(
-              ErrorReason.ROUND_TABLES_OPEN,
-              conference.state,
-              "A round table of this conference is still open. Close it first.",
-            ),
+          refuseState(
+            "ROUND_TABLES_OPEN",
+            conference.state,
+            "A round table of this conference is still open. Close it first.",
             open,
           );
       },
@@ -52,12 +48,10 @@ export class ConferenceService {
     return this.transactions.run(viewer, async (tx) => {
       const conference = await lockConference(tx, viewer, conferenceId, "Opening and closing a conference");
       if (conference.state !== from)
-        refuse(
-          new InvalidState(
-            ErrorReason.CONFERENCE_STATE,
-            conference.state,
-            `The conference is ${conference.state}; it must be ${from}.`,
-          ),
+        refuseState(
+          "CONFERENCE_STATE",
+          conference.state,
+          `The conference is ${conference.state}; it must be ${from}.`,
           [conference],
         );
       await check(tx, conference);

@@ -1,9 +1,9 @@
 import type { EntityManager } from "typeorm";
 import { requireId } from "../../platform/graphql/input.js";
-import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { Conference } from "./conference.entity.js";
 import { mayManage } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
@@ -21,7 +21,6 @@ export async function lockConference(
   const id = requireId(conferenceId);
   const participation = await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: id });
   if (!participation) return refuse(new NotFound());
-  if (!mayManage(participation))
-    refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, `${action} is only for the secretariat.`));
+  if (!mayManage(participation)) refuseViewer("SECRETARIAT_ONLY", `${action} is only for the secretariat.`);
   return tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
 }

@@ -143,7 +143,12 @@ export type StoredRules = Pick<Rules, "bodies" | "allowVoteChange"> &
 /** Defaults for missing rules. They match how Rotunda behaved before the rule existed. */
 export const DEFAULT_RULES: Omit<Rules, "bodies" | "allowVoteChange" | "quorum"> & Pick<Rules, "quorum"> = {
   quorum: {
-    ...{ basis: "MEMBERS", numerator: 1, denominator: 2, strict: true, number: null, measure: "PRESENCE" },
+    basis: "MEMBERS",
+    numerator: 1,
+    denominator: 2,
+    strict: true,
+    number: null,
+    measure: "PRESENCE",
     at: ["OPEN_BALLOT"],
   },
   majorities: [],

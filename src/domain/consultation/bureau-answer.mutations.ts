@@ -9,7 +9,7 @@ import { Consultation } from "./consultation.entity.js";
 const CONSULTATION = { consultation: [Consultation, "The consultation, with the answer in `myAnswer`."] } as const;
 
 @InputType({ description: "Input for saving the answer to one question of a consultation." })
-class SaveAnswerPartInput {
+export class SaveAnswerPartInput {
   @Field(() => ID, { description: "The consultation. It must be OPEN." })
   consultationId!: string;
 

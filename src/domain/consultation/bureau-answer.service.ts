@@ -1,32 +1,19 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  StaleVersion,
-} from "../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import type { SaveAnswerPartInput } from "./bureau-answer.mutations.js";
 import { type Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
 import { answerProblem } from "./consultation.rules.js";
 import { lockConsultation, requireState } from "./lock-consultation.js";
-
-export interface AnswerPartRequest {
-  readonly consultationId: string;
-  readonly questionNumber: number;
-  readonly expectedVersion: number;
-  readonly text?: string | null;
-  readonly choices?: readonly number[] | null;
-}
 
 type Value = Pick<AnswerPart, "text" | "choices">;
 
@@ -38,7 +25,7 @@ export class BureauAnswerService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Saves the answer to one question. Colleagues can save other parts at the same time. A retry changes nothing. */
-  savePart(viewer: Viewer, input: AnswerPartRequest): Promise<Consultation> {
+  savePart(viewer: Viewer, input: SaveAnswerPartInput): Promise<Consultation> {
     const { questionNumber, expectedVersion } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { answer, consultation } = await lockAnswer(tx, viewer, input.consultationId);
@@ -74,9 +61,7 @@ export class BureauAnswerService {
       if (answer.version !== expectedVersion) refuse(new StaleVersion(answer.version));
       const parts = await tx.findBy(AnswerPart, { answerId: answer.id });
       if (parts.every(({ text, choices }) => text === "" && choices.length === 0))
-        refuse(
-          new InvalidState(ErrorReason.ANSWER_EMPTY, "DRAFT", "The answer is empty. Answer at least one question."),
-        );
+        refuseState("ANSWER_EMPTY", "DRAFT", "The answer is empty. Answer at least one question.");
       await tx.query("UPDATE bureau_answer SET submitted_at = clock_timestamp() WHERE id = $1", [answer.id]);
       return consultation;
     });
@@ -114,9 +99,7 @@ async function lockAnswer(tx: EntityManager, viewer: Viewer, id: string): Promis
     viewerParticipation.isSecretariat ||
     !(await tx.existsBy(Delegation, { id: own.delegationId, kind: DelegationKind.MEMBER }))
   )
-    return refuse(
-      new NotEntitled(ErrorReason.DELEGATION_OFFICE, "Only the delegations of member countries can answer."),
-    );
+    return refuseViewer("DELEGATION_OFFICE", "Only the delegations of member countries can answer.");
   requireState(access, ConsultationState.OPEN);
   const key = { consultationId: consultation.id, delegationId: own.delegationId };
   await tx.query(
@@ -130,31 +113,24 @@ async function lockAnswer(tx: EntityManager, viewer: Viewer, id: string): Promis
 
 function requireMaySubmit(own: Delegate): void {
   if (!REPRESENTATIVES.includes(own.function))
-    refuse(
-      new NotEntitled(
-        ErrorReason.DELEGATION_OFFICE,
-        "Only the head of the delegation or an alternate can submit the answer.",
-      ),
-    );
+    refuseViewer("DELEGATION_OFFICE", "Only the head of the delegation or an alternate can submit the answer.");
 }
 
 function requireDraft({ submittedAt }: BureauAnswer): void {
   if (submittedAt)
-    refuse(
-      new InvalidState(
-        ErrorReason.ANSWER_SUBMITTED,
-        "SUBMITTED",
-        "The answer was submitted. The head of the delegation or an alternate can make it a draft again.",
-      ),
+    refuseState(
+      "ANSWER_SUBMITTED",
+      "SUBMITTED",
+      "The answer was submitted. The head of the delegation or an alternate can make it a draft again.",
     );
 }
 
 /** Returns the value as it is stored. An empty value removes the earlier one. Throws `InvalidInput` if it does not fit the question. */
-function requireValue(question: ConsultationQuestion, input: AnswerPartRequest): Value {
+function requireValue(question: ConsultationQuestion, input: SaveAnswerPartInput): Value {
   const isEmpty = (input.text ?? "").trim() === "";
   const value = { text: isEmpty ? "" : requireText("text", input.text!, 5_000), choices: [...(input.choices ?? [])] };
   const problem = answerProblem(question, value);
-  if (problem) refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, problem.field, problem.message));
+  if (problem) refuseInput("VALUE_OUT_OF_RANGE", problem.field, problem.message);
   return value;
 }
 

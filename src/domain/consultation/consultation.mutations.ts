@@ -21,7 +21,7 @@ class ConsultationOptionInput {
 }
 
 @InputType({ description: "A question of a consultation." })
-class ConsultationQuestionInput {
+export class ConsultationQuestionInput {
   @Field(() => ConsultationQuestionKind, { description: "How a bureau answers." })
   kind!: ConsultationQuestionKind;
 
@@ -39,7 +39,7 @@ class ConsultationQuestionInput {
 }
 
 @InputType({ description: "Input for preparing a consultation." })
-class PrepareConsultationInput extends RetryableInput {
+export class PrepareConsultationInput extends RetryableInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 

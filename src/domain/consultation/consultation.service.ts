@@ -1,9 +1,9 @@
 import type { EntityManager } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
+import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -11,12 +11,8 @@ import { lockConference } from "../conference/lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import {
-  Consultation,
-  ConsultationQuestion,
-  type ConsultationQuestionKind,
-  ConsultationState,
-} from "./consultation.entity.js";
+import { refuseInput, refuseState } from "../refusals.js";
+import { Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
 import {
   ConsultationClosedEvent,
   ConsultationExtendedEvent,
@@ -25,34 +21,11 @@ import {
   ConsultationPreparedEvent,
   ThemesPublishedEvent,
 } from "./consultation.events.js";
+import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.mutations.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "./consultation.rules.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 
 const { PREPARED, OPEN, CLOSED, PUBLISHED } = ConsultationState;
-
-interface TranslatedText {
-  readonly text: string;
-  readonly translations?: readonly TranslationInput[] | null;
-}
-
-interface QuestionRequest {
-  readonly kind: ConsultationQuestionKind;
-  readonly text: string;
-  readonly textTranslations?: readonly TranslationInput[] | null;
-  readonly options?: readonly TranslatedText[] | null;
-}
-
-export interface ConsultationRequest {
-  readonly conferenceId: string;
-  /** Missing: a new consultation. */
-  readonly consultationId?: string | null;
-  readonly expectedVersion: number;
-  readonly title: string;
-  readonly titleTranslations?: readonly TranslationInput[] | null;
-  readonly closesAt: Date;
-  readonly questions: readonly QuestionRequest[];
-  readonly idempotencyKey?: string | null;
-}
 
 type Question = Omit<ConsultationQuestion, "consultationId">;
 
@@ -61,7 +34,7 @@ export class ConsultationService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Creates a consultation, or replaces the content of a prepared one. */
-  async prepare(viewer: Viewer, input: ConsultationRequest): Promise<Consultation> {
+  async prepare(viewer: Viewer, input: PrepareConsultationInput): Promise<Consultation> {
     const changedId = input.consultationId == null ? null : requireId(input.consultationId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, 300);
@@ -105,14 +78,9 @@ export class ConsultationService {
         [consultation.id],
       );
       if (opened === 0)
-        refuse(
-          new InvalidState(
-            ErrorReason.CONSULTATION_STATE,
-            state,
-            "The closing time has passed. Choose a later one first.",
-          ),
-          [consultation],
-        );
+        refuseState("CONSULTATION_STATE", state, "The closing time has passed. Choose a later one first.", [
+          consultation,
+        ]);
       return publishStep(tx, consultation, ConsultationOpenedEvent);
     });
   }
@@ -189,7 +157,7 @@ async function requireNotTooMany(tx: EntityManager, conferenceId: string): Promi
 /** Throws `InvalidInput` unless the time is in the future, by the clock of the database. */
 async function requireClosingTime(tx: EntityManager, closesAt: Date): Promise<void> {
   if (!(closesAt.getTime() > 0 && closesAt.getUTCFullYear() < 10_000))
-    refuse(new InvalidInput(ErrorReason.VALUE_INVALID, "closesAt", "closesAt is not a valid time."));
+    refuseInput("VALUE_INVALID", "closesAt", "closesAt is not a valid time.");
   const [row]: { isFuture: boolean }[] = await tx.query('SELECT $1::timestamptz > clock_timestamp() AS "isFuture"', [
     closesAt,
   ]);
@@ -197,7 +165,7 @@ async function requireClosingTime(tx: EntityManager, closesAt: Date): Promise<vo
 }
 
 /** Returns the questions as they are stored. */
-function requireQuestions(questions: readonly QuestionRequest[]): Question[] {
+function requireQuestions(questions: readonly ConsultationQuestionInput[]): Question[] {
   if (questions.length === 0 || questions.length > MAX_QUESTIONS)
     refuse(outOfRange("questions", `A consultation has 1 to ${MAX_QUESTIONS} questions.`));
   return questions.map(({ kind, text, textTranslations, options }, index) => {

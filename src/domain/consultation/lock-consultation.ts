@@ -1,11 +1,11 @@
 import type { EntityManager } from "typeorm";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { Consultation, type ConsultationState } from "./consultation.entity.js";
 import { stateOf } from "./consultation.loaders.js";
 
@@ -47,12 +47,12 @@ export async function lockAsSecretariat(
 ): Promise<ConsultationAccess> {
   const access = await lockConsultation(tx, viewer, consultationId, "write");
   if (!mayManage(access.viewerParticipation))
-    refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, `${action} is only for the secretariat.`));
+    refuseViewer("SECRETARIAT_ONLY", `${action} is only for the secretariat.`);
   return access;
 }
 
 export function requireState({ consultation, state }: ConsultationAccess, expected: ConsultationState): void {
   if (state === expected) return;
   const message = `The consultation is ${state}; it must be ${expected}.`;
-  refuse(new InvalidState(ErrorReason.CONSULTATION_STATE, state, message), [consultation]);
+  refuseState("CONSULTATION_STATE", state, message, [consultation]);
 }

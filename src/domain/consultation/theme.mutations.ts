@@ -8,7 +8,7 @@ import { MAX_THEMES } from "./consultation.rules.js";
 import type { ThemeService } from "./theme.service.js";
 
 @InputType({ description: "A theme with the bureaus that mentioned it." })
-class ThemeInput {
+export class ThemeInput {
   @Field(() => String, {
     description:
       "The title, up to 300 characters. Once published, everybody sees it, so it must not identify a bureau.",
@@ -25,7 +25,7 @@ class ThemeInput {
 }
 
 @InputType({ description: "Input for filing the themes of a consultation." })
-class FileThemesInput {
+export class FileThemesInput {
   @Field(() => ID, { description: "The consultation. It must be CLOSED." })
   consultationId!: string;
 

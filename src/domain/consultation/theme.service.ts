@@ -1,13 +1,13 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
+import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationState } from "./consultation.entity.js";
 import { ThemesFiledEvent } from "./consultation.events.js";
@@ -16,19 +16,7 @@ import { publishStep, requireVersion } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
 import { Theme, ThemeMention } from "./theme.entity.js";
-
-interface ThemeRequest {
-  readonly title: string;
-  readonly titleTranslations?: readonly TranslationInput[] | null;
-  readonly delegationIds: readonly string[];
-}
-
-export interface ThemesRequest {
-  readonly consultationId: string;
-  readonly expectedVersion: number;
-  /** All themes in their new order. */
-  readonly themes: readonly ThemeRequest[];
-}
+import type { FileThemesInput, ThemeInput } from "./theme.mutations.js";
 
 /** The themes of a consultation. */
 export class ThemeService {
@@ -38,7 +26,7 @@ export class ThemeService {
    * Replaces all themes with the bureaus that mentioned them. If themes were filed one bureau at a time, a facilitator could see
    * which numbers change together.
    */
-  file(viewer: Viewer, input: ThemesRequest): Promise<Consultation> {
+  file(viewer: Viewer, input: FileThemesInput): Promise<Consultation> {
     const { expectedVersion } = input;
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockAsSecretariat(tx, viewer, input.consultationId, "Filing themes");
@@ -80,11 +68,9 @@ async function bureausOf(
 }
 
 /** Returns the themes as they are stored. Throws `NotFound` if one names a bureau that has not submitted an answer. */
-function requireThemes(themes: readonly ThemeRequest[], bureaus: ReadonlyMap<string, Bureau>) {
+function requireThemes(themes: readonly ThemeInput[], bureaus: ReadonlyMap<string, Bureau>) {
   if (themes.length > MAX_THEMES)
-    refuse(
-      new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "themes", `A consultation has at most ${MAX_THEMES} themes.`),
-    );
+    refuseInput("VALUE_OUT_OF_RANGE", "themes", `A consultation has at most ${MAX_THEMES} themes.`);
   return themes.map((theme, index) => {
     const delegationIds = theme.delegationIds.map(requireId);
     requireDistinct("delegationIds", delegationIds, "Name each delegation only once for a theme.");

@@ -8,7 +8,7 @@ import type { AgendaSourcesService } from "./agenda-sources.service.js";
 @InputType({
   description: "Input for setting the themes and earlier conclusions from which an agenda item originates.",
 })
-class SetAgendaItemSourcesInput {
+export class SetAgendaItemSourcesInput {
   @Field(() => ID, { description: "The agenda item." })
   agendaItemId!: string;
 

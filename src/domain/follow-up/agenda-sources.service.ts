@@ -11,22 +11,15 @@ import { lockRow, requireChair, requireNotOver } from "../round-table/access.js"
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
+import type { SetAgendaItemSourcesInput } from "./agenda-sources.mutations.js";
 import { earlierConclusionsOf } from "./earlier-conclusions.js";
-
-export interface SourcesRequest {
-  readonly agendaItemId: string;
-  readonly expectedVersion: number;
-  readonly themeIds: readonly string[];
-  /** Missing: the conclusions stay. */
-  readonly conclusionIds?: readonly string[] | null;
-}
 
 /** The themes and earlier conclusions from which agenda items originate. */
 export class AgendaSourcesService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Sets where an agenda item comes from. This is a change of the agenda. */
-  set(viewer: Viewer, input: SourcesRequest): Promise<AgendaItem> {
+  set(viewer: Viewer, input: SetAgendaItemSourcesInput): Promise<AgendaItem> {
     const agendaItemId = requireId(input.agendaItemId);
     const themeIds = input.themeIds.map(requireId);
     const conclusionIds = input.conclusionIds?.map(requireId) ?? null;

@@ -14,7 +14,7 @@ const DUE_ON = { nullable: true, description: "When it should be done." };
 const ACTION = { action: [Action, "The action."] } as const;
 
 @InputType({ description: "Input for planning an action." })
-class PlanActionInput extends RetryableInput {
+export class PlanActionInput extends RetryableInput {
   @Field(() => ID, { description: "The published conclusion that the action implements: `Conclusion.id`." })
   conclusionId!: string;
 
@@ -35,7 +35,7 @@ const PlanAction = mutationResult("planAction", "The action is planned.", ACTION
 ]);
 
 @InputType({ description: "Input for changing an action. It replaces all three values." })
-class ChangeActionInput {
+export class ChangeActionInput {
   @Field(() => ID, { description: "The action." })
   actionId!: string;
 
@@ -58,7 +58,7 @@ class ChangeActionInput {
 const ChangeAction = mutationResult("changeAction", "The action is changed.", ACTION, [InvalidInput, StaleVersion]);
 
 @InputType({ description: "Input for reporting progress on an action." })
-class ReportProgressInput extends RetryableInput {
+export class ReportProgressInput extends RetryableInput {
   @Field(() => ID, { description: "The action." })
   actionId!: string;
 

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { InvalidState, NotEntitled, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -9,7 +9,9 @@ import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
-import { Action, ActionStatus, ProgressReport, type ReportAudience, type ReportedStatus } from "./action.entity.js";
+import { refuseViewer } from "../refusals.js";
+import { Action, ActionStatus, ProgressReport } from "./action.entity.js";
+import type { ChangeActionInput, PlanActionInput, ReportProgressInput } from "./follow-up.mutations.js";
 import { areReadable, type FollowUpViewer, followUpViewers, isRepresentative } from "./follow-up.policy.js";
 
 /** How many actions a country can have for one conclusion. */
@@ -17,28 +19,10 @@ export const MAXIMUM_ACTIONS = 20;
 /** How many progress reports an action can have. */
 const MAXIMUM_REPORTS = 100;
 
-interface ActionRequest {
+interface ActionContent {
   readonly text: string;
   readonly agency?: string | null;
   readonly dueOn?: string | null;
-}
-
-export interface PlanRequest extends ActionRequest {
-  readonly conclusionId: string;
-  readonly idempotencyKey?: string | null;
-}
-
-export interface ChangeRequest extends ActionRequest {
-  readonly actionId: string;
-  readonly expectedVersion: number;
-}
-
-export interface ReportRequest {
-  readonly actionId: string;
-  readonly status: ReportedStatus;
-  readonly text?: string | null;
-  readonly audience: ReportAudience;
-  readonly idempotencyKey?: string | null;
 }
 
 /**
@@ -49,7 +33,7 @@ export class FollowUpService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Adds an action of the viewer's country. Returns the earlier action if this is a retry with the same idempotency key. */
-  plan(viewer: Viewer, input: PlanRequest): Promise<Action> {
+  plan(viewer: Viewer, input: PlanActionInput): Promise<Action> {
     const recommendationId = requireId(input.conclusionId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const values = requireValues(input);
@@ -72,7 +56,7 @@ export class FollowUpService {
   }
 
   /** Changes an action of the viewer's country. A retry changes nothing. */
-  change(viewer: Viewer, { actionId, expectedVersion, ...input }: ChangeRequest): Promise<Action> {
+  change(viewer: Viewer, { actionId, expectedVersion, ...input }: ChangeActionInput): Promise<Action> {
     const values = requireValues(input);
     return this.transactions.run(viewer, async (tx) => {
       const action = await lockAction(tx, viewer, actionId);
@@ -86,7 +70,7 @@ export class FollowUpService {
   }
 
   /** Adds a progress report. A retry with the same idempotency key adds none. */
-  report(viewer: Viewer, { actionId, status, audience, ...input }: ReportRequest): Promise<Action> {
+  report(viewer: Viewer, { actionId, status, audience, ...input }: ReportProgressInput): Promise<Action> {
     const key = requireIdempotencyKey(input.idempotencyKey);
     const text = optionalText("text", input.text, 5_000);
     return this.transactions.run(viewer, async (tx) => {
@@ -114,12 +98,12 @@ async function findViewer(tx: EntityManager, { accountId }: Viewer): Promise<Fol
 function requireCountry(own: FollowUpViewer): string {
   if (own.country_code === null || !isRepresentative(own)) {
     const message = "Only heads of delegation and alternates of member countries can do this.";
-    return refuse(new NotEntitled(ErrorReason.DELEGATION_OFFICE, message));
+    return refuseViewer("DELEGATION_OFFICE", message);
   }
   if (own.is_succeeded) {
     const message =
       "Your country has people at a newer conference of this series. Its head of delegation and alternates there can do this now.";
-    return refuse(new NotEntitled(ErrorReason.NEWER_EDITION, message));
+    return refuseViewer("NEWER_EDITION", message);
   }
   return own.country_code;
 }
@@ -146,12 +130,11 @@ async function lockAction(tx: EntityManager, viewer: Viewer, actionId: string): 
   if (!isReadable) return refuse(new NotFound());
   const countryCode = requireCountry(await findViewer(tx, viewer));
   const action = await tx.findOneOrFail(Action, { where: { id }, lock: { mode: "pessimistic_write" } });
-  if (action.countryCode !== countryCode)
-    refuse(new NotEntitled(ErrorReason.DELEGATION_OFFICE, "This is the action of another country."));
+  if (action.countryCode !== countryCode) refuseViewer("DELEGATION_OFFICE", "This is the action of another country.");
   return action;
 }
 
-function requireValues({ text, agency, dueOn }: ActionRequest): Pick<Action, "text" | "agency" | "dueOn"> {
+function requireValues({ text, agency, dueOn }: ActionContent): Pick<Action, "text" | "agency" | "dueOn"> {
   return { text: requireText("text", text, 2_000), agency: optionalText("agency", agency, 300), dueOn: dueOn ?? null };
 }
 

@@ -1,7 +1,7 @@
 import { Arg, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { DomainError } from "../../platform/graphql/domain-errors.js";
-import { refuseInput } from "../../platform/graphql/input.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
 import { LIMITS } from "../../platform/graphql/limits.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
@@ -36,7 +36,7 @@ export class NodeResolver {
     @Arg("ids", () => [ID], { description: "Identifiers." }) ids: string[],
     @Ctx() context: Context,
   ): Promise<(object | null)[]> {
-    if (ids.length > LIMITS.pageSize) refuseInput("ids", `this may have at most ${LIMITS.pageSize} ids.`);
+    if (ids.length > LIMITS.pageSize) rejectArgument("ids", `this may have at most ${LIMITS.pageSize} ids.`);
     return Promise.all(ids.map((id) => findNode(context, id)));
   }
 }

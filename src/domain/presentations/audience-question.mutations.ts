@@ -7,7 +7,7 @@ import { AudienceQuestion } from "./audience-question.entity.js";
 import type { AudienceQuestionService } from "./audience-question.service.js";
 
 @InputType({ description: "Input for asking a question." })
-class AskQuestionInput extends RetryableInput {
+export class AskQuestionInput extends RetryableInput {
   @Field(() => ID, { description: "The presentation. Its list of questions must be open." })
   presentationId!: string;
 

@@ -1,17 +1,19 @@
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../round-table/access.js";
 import type { Admission } from "../round-table/admission.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
+import type { AskQuestionInput } from "./audience-question.mutations.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Presentation } from "./presentation.entity.js";
 import { AudienceQuestionAskedEvent, AudienceQuestionChangedEvent } from "./presentation.events.js";
@@ -22,13 +24,6 @@ const { OPEN, MERGED, SET_ASIDE, WITHDRAWN } = AudienceQuestionState;
 const MAX_OPEN = 3;
 /** How many questions a person can ask in a presentation, including those that were answered or withdrawn. */
 const MAX_ASKED = 20;
-
-export interface QuestionRequest {
-  readonly presentationId: string;
-  readonly text: string;
-  readonly isNamed: boolean;
-  readonly idempotencyKey?: string | null;
-}
 
 /** What everybody at the round table can do with questions from the floor. */
 export class AudienceQuestionService {
@@ -47,7 +42,7 @@ export class AudienceQuestionService {
    * Asks a question. If the author is not named, the transaction runs without an account, so that neither the event nor the
    * audit trail contains it.
    */
-  async ask(viewer: Viewer, input: QuestionRequest): Promise<AudienceQuestion> {
+  async ask(viewer: Viewer, input: AskQuestionInput): Promise<AudienceQuestion> {
     const presentationId = requireId(input.presentationId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const text = requireText("text", input.text, 500);
@@ -93,7 +88,7 @@ export class AudienceQuestionService {
       const { row: question, admission } = await lockRow(tx, viewer, AudienceQuestion, id, "write");
       if (question.authorId !== admission.participationId) {
         if (question.state === SET_ASIDE || question.state === WITHDRAWN) refuse(new NotFound());
-        refuse(new NotEntitled(ErrorReason.OWN_QUESTIONS_ONLY, "Only the author can withdraw a question."));
+        refuseViewer("OWN_QUESTIONS_ONLY", "Only the author can withdraw a question.");
       }
       if (question.state === WITHDRAWN) return question;
       if (question.state !== OPEN && question.state !== MERGED) refuse(questionState(question), [question]);
@@ -121,14 +116,12 @@ export function questionState({ state }: AudienceQuestion): InvalidState {
 /** Throws a `Refusal` if the list is closed or if the person has asked too many questions. */
 async function requireMayAsk(tx: Transaction, { participationId }: Admission, presentationId: string): Promise<void> {
   if (await tx.existsBy(HallScreen, { participationId }))
-    refuse(new NotEntitled(ErrorReason.IS_HALL_SCREEN, "A hall screen is not a person."));
+    refuseViewer("IS_HALL_SCREEN", "A hall screen is not a person.");
   // Requests of one person run one after the other, so that they cannot pass the limits together.
   await tx.query("SELECT FROM participation WHERE id = $1 FOR NO KEY UPDATE", [participationId]);
   const { isTakingQuestions } = await tx.findOneByOrFail(Presentation, { id: presentationId });
   if (!isTakingQuestions)
-    refuse(new InvalidState(ErrorReason.QUESTIONS_CLOSED, "CLOSED", "The list of questions is closed."), [
-      { id: presentationId },
-    ]);
+    refuseState("QUESTIONS_CLOSED", "CLOSED", "The list of questions is closed.", [{ id: presentationId }]);
   const asked = await tx.findBy(AudienceQuestion, { presentationId, authorId: participationId });
   const open = asked.filter(({ state }) => state === OPEN);
   if (open.length < MAX_OPEN && asked.length < MAX_ASKED) return;
@@ -136,7 +129,7 @@ async function requireMayAsk(tx: Transaction, { participationId }: Admission, pr
     open.length < MAX_OPEN
       ? `You have asked ${MAX_ASKED} questions, which is the limit.`
       : `${MAX_OPEN} of your questions wait for an answer. Withdraw one to ask another.`;
-  refuse(new InvalidState(ErrorReason.TOO_MANY_QUESTIONS, "FULL", message), open);
+  refuseState("TOO_MANY_QUESTIONS", "FULL", message, open);
 }
 
 /** Questions that were set aside or withdrawn do not exist for people who could support them. */

@@ -1,11 +1,11 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { columnsOf, KEEP_PLANS, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
-import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse, Refusal } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { requireNotOver } from "../round-table/access.js";
 import { admissionsOf } from "../round-table/admission.policy.js";
 import type { RoundTableState } from "../round-table/round-table.entity.js";
@@ -73,7 +73,7 @@ export class CrowdQueue<Row extends { readonly id: string; readonly roundTableId
   }
 
   private check(row: Row, { state, is_hall_screen: isHallScreen }: Person, item: Item): void {
-    if (isHallScreen) refuse(new NotEntitled(ErrorReason.IS_HALL_SCREEN, "A hall screen is not a person."));
+    if (isHallScreen) refuseViewer("IS_HALL_SCREEN", "A hall screen is not a person.");
     requireNotOver({ id: row.roundTableId, state });
     this.action.check(row, item);
   }

@@ -1,21 +1,16 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Poll, type PollAnswer, PollKind, PollState } from "./poll.entity.js";
+import type { AnswerPollInput } from "./poll.mutations.js";
 import { pollState } from "./poll.service.js";
 
 const MAX_WORDS = 3;
-
-export interface AnswerRequest {
-  readonly pollId: string;
-  readonly choices?: readonly number[] | null;
-  readonly words?: readonly string[] | null;
-}
 
 type Answer = Pick<PollAnswer, "choices" | "words">;
 
@@ -30,7 +25,7 @@ export class PollAnswerService {
   /** Returns the poll and the recorded answer. */
   async answer(
     viewer: Viewer,
-    { pollId, choices, words }: AnswerRequest,
+    { pollId, choices, words }: AnswerPollInput,
   ): Promise<{ readonly poll: Poll; readonly answer: Answer }> {
     const id = requireId(pollId);
     const answer = { choices: [...new Set(choices ?? [])], words: distinctWords(words ?? []) };
@@ -40,8 +35,7 @@ export class PollAnswerService {
 
 /** Returns the words as they are stored, each of them once. */
 function distinctWords(words: readonly string[]): string[] {
-  if (words.length > MAX_WORDS)
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "words", `Send at most ${MAX_WORDS} words.`));
+  if (words.length > MAX_WORDS) refuseInput("VALUE_OUT_OF_RANGE", "words", `Send at most ${MAX_WORDS} words.`);
   const texts = words.map((word) => requireText("words", word.replaceAll(/\s+/g, " "), 30));
   return [...new Map(texts.map((text) => [text.toLowerCase(), text])).values()];
 }
@@ -49,8 +43,7 @@ function distinctWords(words: readonly string[]): string[] {
 function checkAnswer(poll: Poll, { choices, words }: Answer): void {
   if (poll.state === PollState.PREPARED) refuse(new NotFound());
   if (poll.state !== PollState.OPEN) refuse(pollState(poll), [poll]);
-  const invalid = (field: string, message: string): never =>
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, field, message));
+  const invalid = (field: string, message: string): never => refuseInput("VALUE_OUT_OF_RANGE", field, message);
   if (poll.kind === PollKind.WORDS) {
     if (words.length === 0 || choices.length > 0) invalid("words", "Send one to three words.");
     return;

@@ -12,7 +12,7 @@ import { Presentation } from "./presentation.entity.js";
 const RUNNERS = "Only the speakers of the presentation, the facilitator, a vice-chair or the secretariat may do this.";
 
 @InputType({ description: "Input for preparing a poll." })
-class PreparePollInput extends RetryableInput {
+export class PreparePollInput extends RetryableInput {
   @Field(() => ID, { description: "The presentation." })
   presentationId!: string;
 
@@ -93,7 +93,7 @@ const ShowPollResults = mutationResult(
 );
 
 @InputType({ description: "Input for answering a poll." })
-class AnswerPollInput {
+export class AnswerPollInput {
   @Field(() => ID, { description: "The poll. It must be OPEN." })
   pollId!: string;
 

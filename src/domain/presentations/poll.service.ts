@@ -1,15 +1,17 @@
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { countAnswers, MIN_ANSWERS } from "./count-answers.js";
 import { Poll, PollAnswer, PollKind, PollState } from "./poll.entity.js";
+import type { PreparePollInput } from "./poll.mutations.js";
 import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
 import { PollClosedEvent, PollOpenedEvent, PollResultsShownEvent } from "./presentation.events.js";
 import { mayRun, requireMayRun } from "./presentation.policy.js";
@@ -17,20 +19,11 @@ import { mayRun, requireMayRun } from "./presentation.policy.js";
 const { PREPARED, OPEN, CLOSED, SHOWN } = PollState;
 const MAX_POLLS = 50;
 
-export interface PollRequest {
-  readonly presentationId: string;
-  readonly kind: PollKind;
-  readonly question: string;
-  readonly options?: readonly string[] | null;
-  readonly allowsSeveral?: boolean | null;
-  readonly idempotencyKey?: string | null;
-}
-
 /** Prepares, opens and closes polls and shows their results. Repeating a step changes nothing. */
 export class PollService {
   constructor(private readonly transactions: Transactions) {}
 
-  async prepare(viewer: Viewer, input: PollRequest): Promise<Poll> {
+  async prepare(viewer: Viewer, input: PreparePollInput): Promise<Poll> {
     const presentationId = requireId(input.presentationId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const question = requireText("question", input.question, 300);
@@ -46,7 +39,7 @@ export class PollService {
       if (earlierId) return (await tx.findOneBy(Poll, { id: earlierId })) ?? refuse(new NotFound());
       requireNotOver(roundTable);
       if ((await tx.countBy(Poll, { presentationId })) >= MAX_POLLS)
-        refuse(new InvalidState(ErrorReason.TOO_MANY_POLLS, "FULL", `A presentation has at most ${MAX_POLLS} polls.`));
+        refuseState("TOO_MANY_POLLS", "FULL", `A presentation has at most ${MAX_POLLS} polls.`);
       await tx.insert(Poll, { ...content, id, roundTableId: roundTable.id, state: PREPARED });
       return tx.findOneByOrFail(Poll, { id });
     });
@@ -88,12 +81,10 @@ export class PollService {
       if (poll.state === SHOWN) return poll;
       if (poll.state !== CLOSED) refuse(pollState(poll), [poll]);
       if (!poll.results)
-        refuse(
-          new InvalidState(
-            ErrorReason.TOO_FEW_ANSWERS,
-            poll.state,
-            `Fewer than ${MIN_ANSWERS} people answered. The results stay hidden, because they could reveal single answers.`,
-          ),
+        refuseState(
+          "TOO_FEW_ANSWERS",
+          poll.state,
+          `Fewer than ${MIN_ANSWERS} people answered. The results stay hidden, because they could reveal single answers.`,
           [poll],
         );
       return change(tx, poll, { state: SHOWN }, PollResultsShownEvent);
@@ -144,7 +135,7 @@ export function pollState({ state }: Poll): InvalidState {
 }
 
 /** Returns the options as they are stored. Throws `InvalidInput` if the number of them does not fit the kind. */
-function requireOptions({ kind, options: sent }: PollRequest): string[] {
+function requireOptions({ kind, options: sent }: PreparePollInput): string[] {
   const options = (sent ?? []).map((option) => requireText("options", option, 100));
   requireDistinct("options", options, "The poll has an option twice.");
   const [minimum, maximum] = { CHOICE: [2, 10], SCALE: [2, 2], WORDS: [0, 0] }[kind] as [number, number];
@@ -154,5 +145,5 @@ function requireOptions({ kind, options: sent }: PollRequest): string[] {
     SCALE: "A poll of the kind SCALE needs two options: the labels of 1 and 5.",
     WORDS: "A poll of the kind WORDS has no options.",
   };
-  return refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "options", expected[kind]));
+  return refuseInput("VALUE_OUT_OF_RANGE", "options", expected[kind]);
 }

@@ -16,7 +16,7 @@ class TranslatedAbstractInput {
 }
 
 @InputType({ description: "A speaker: either a participant of the conference, or another person with a name." })
-class PresentationSpeakerInput {
+export class PresentationSpeakerInput {
   @Field(() => ID, { nullable: true, description: "The participant." })
   participationId?: string | null;
 
@@ -31,7 +31,7 @@ class PresentationSpeakerInput {
 }
 
 @InputType({ description: "Input for making an agenda item a presentation, or for changing the presentation." })
-class SetPresentationInput extends RetryableInput {
+export class SetPresentationInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item." })
   agendaItemId!: string;
 

@@ -1,7 +1,5 @@
 import type { Context } from "../../platform/graphql/context.js";
-import { NotEntitled } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
+import { refuseViewer } from "../refusals.js";
 import {
   type Admission,
   admissionOf,
@@ -21,11 +19,9 @@ export function mayRun(admission: Admission, speakers: readonly PresentationSpea
 
 export function requireMayRun(admission: Admission, speakers: readonly PresentationSpeaker[]): void {
   if (!mayRun(admission, speakers))
-    refuse(
-      new NotEntitled(
-        ErrorReason.PRESENTERS_ONLY,
-        "Only the speakers of the presentation, the facilitator, a vice-chair and the secretariat may do this.",
-      ),
+    refuseViewer(
+      "PRESENTERS_ONLY",
+      "Only the speakers of the presentation, the facilitator, a vice-chair and the secretariat may do this.",
     );
 }
 

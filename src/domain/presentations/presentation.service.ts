@@ -1,37 +1,23 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
+import { languageTag, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { lockRow, requireChair, requireNotOver } from "../round-table/access.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
-import { Presentation, type PresentationForm, PresentationSpeaker } from "./presentation.entity.js";
+import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
 import { PresentationChangedEvent } from "./presentation.events.js";
+import type { PresentationSpeakerInput, SetPresentationInput } from "./presentation.mutations.js";
 
 const MAX_SPEAKERS = 20;
-
-export interface SpeakerRequest {
-  readonly participationId?: string | null;
-  readonly name?: string | null;
-  readonly office?: string | null;
-}
-
-export interface PresentationRequest {
-  readonly agendaItemId: string;
-  readonly form: PresentationForm;
-  readonly abstract?: string | null;
-  readonly abstractTranslations?: readonly { readonly locale: Locale; readonly text: string }[] | null;
-  readonly speakers: readonly SpeakerRequest[];
-  readonly expectedVersion: number;
-  readonly idempotencyKey?: string | null;
-}
 
 /** A speaker as it is stored. */
 type Speaker = Pick<PresentationSpeaker, "participationId" | "name" | "office">;
@@ -41,7 +27,7 @@ export class PresentationService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Sets form, abstract and speakers. Creates the presentation if the agenda item is none yet. */
-  async set(viewer: Viewer, input: PresentationRequest): Promise<Presentation> {
+  async set(viewer: Viewer, input: SetPresentationInput): Promise<Presentation> {
     const agendaItemId = requireId(input.agendaItemId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const { form, expectedVersion } = input;
@@ -91,12 +77,12 @@ export function publishChange(tx: Transaction, { id, roundTableId }: Pick<Presen
 function requireAbstract({
   abstract,
   abstractTranslations,
-}: PresentationRequest): Pick<Presentation, "abstract" | "abstractTranslations"> {
+}: SetPresentationInput): Pick<Presentation, "abstract" | "abstractTranslations"> {
   const translations = abstractTranslations ?? [];
   const languages = translations.map(({ locale }) => locale);
   requireDistinct("abstractTranslations", languages, "Send at most one translation for each language.");
   if (abstract == null && translations.length > 0)
-    refuse(new InvalidInput(ErrorReason.VALUE_MISSING, "abstract", "Send the abstract together with translations."));
+    refuseInput("VALUE_MISSING", "abstract", "Send the abstract together with translations.");
   const texts = translations.map(({ locale, text }) => [
     languageTag(locale),
     requireText("abstractTranslations", text, 5_000),
@@ -107,8 +93,8 @@ function requireAbstract({
   };
 }
 
-function requireSpeakers(speakers: readonly SpeakerRequest[]): Speaker[] {
-  const invalid = (reason: string, message: string): never => refuse(new InvalidInput(reason, "speakers", message));
+function requireSpeakers(speakers: readonly PresentationSpeakerInput[]): Speaker[] {
+  const invalid = (reason: ErrorReason, message: string): never => refuseInput(reason, "speakers", message);
   if (speakers.length > MAX_SPEAKERS)
     invalid(ErrorReason.VALUE_OUT_OF_RANGE, `A presentation has at most ${MAX_SPEAKERS} speakers.`);
   const found = speakers.map(({ participationId, name, office }): Speaker => {

@@ -1,9 +1,9 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { lockRow, requireChair } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { AudienceQuestion, AudienceQuestionState } from "./audience-question.entity.js";
@@ -48,8 +48,7 @@ export class QuestionListService {
     return this.change(viewer, questionId, async (tx, question) => {
       const into = await tx.findOneBy(AudienceQuestion, { id: intoId, presentationId: question.presentationId });
       if (!into || into.state === WITHDRAWN) return refuse(new NotFound());
-      if (into.id === question.id)
-        refuse(new InvalidInput(ErrorReason.VALUES_CONFLICT, "intoQuestionId", "Choose another question."));
+      if (into.id === question.id) refuseInput("VALUES_CONFLICT", "intoQuestionId", "Choose another question.");
       if (question.mergedIntoId === into.id) return null;
       requireState(question, [OPEN]);
       requireState(into, [OPEN]);

@@ -1,48 +1,31 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { sqlState } from "../../platform/database/errors.js";
-import { InvalidInput, InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
+import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { lockRoundTable, requireChair, requireNotOver } from "../round-table/access.js";
-import { AgendaItem, type AgendaItemKind, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaChangedEvent } from "./programme.events.js";
+import type { AgendaItemInput, ChangeAgendaInput } from "./programme.mutations.js";
 import { Sitting } from "./sitting.entity.js";
 
 const MAXIMUM_ITEMS = 100;
 const FOREIGN_KEY_VIOLATION = "23503";
-
-/** All values of an agenda item after the change. A value that is missing is removed. */
-interface AgendaItemRequest {
-  /** Missing: a new item. */
-  readonly id?: string | null;
-  readonly title: string;
-  readonly titleTranslations?: readonly TranslationInput[] | null;
-  readonly kind: AgendaItemKind;
-  readonly plannedMinutes?: number | null;
-  readonly sittingId?: string | null;
-}
-
-export interface AgendaRequest {
-  readonly roundTableId: string;
-  readonly expectedVersion: number;
-  /** The whole agenda in its new order. */
-  readonly items: readonly AgendaItemRequest[];
-}
 
 /** Changes the agenda of a round table. `AgendaService` runs it during a sitting. */
 export class AgendaChangeService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Replaces the agenda. Items that are not in the request are removed. */
-  change(viewer: Viewer, input: AgendaRequest): Promise<RoundTable> {
+  change(viewer: Viewer, input: ChangeAgendaInput): Promise<RoundTable> {
     const roundTableId = requireId(input.roundTableId);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
@@ -67,11 +50,11 @@ export class AgendaChangeService {
 
 function toItems(
   roundTableId: string,
-  requests: readonly AgendaItemRequest[],
+  requests: readonly AgendaItemInput[],
   before: readonly AgendaItem[],
 ): AgendaItem[] {
   if (requests.length > MAXIMUM_ITEMS)
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "items", `An agenda has at most ${MAXIMUM_ITEMS} items.`));
+    refuseInput("VALUE_OUT_OF_RANGE", "items", `An agenda has at most ${MAXIMUM_ITEMS} items.`);
   const ids = requests.flatMap(({ id }) => (id == null ? [] : [requireId(id)]));
   requireDistinct("items", ids, "Name each agenda item only once.");
   const byId = new Map(before.map((item) => [item.id, item]));
@@ -79,7 +62,7 @@ function toItems(
     const earlier = request.id == null ? null : (byId.get(requireId(request.id)) ?? refuse(new NotFound()));
     const { plannedMinutes: minutes = null, sittingId } = request;
     if (minutes !== null && (minutes < 1 || minutes > 1440))
-      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "plannedMinutes", "Send 1 to 1440 minutes."));
+      refuseInput("VALUE_OUT_OF_RANGE", "plannedMinutes", "Send 1 to 1440 minutes.");
     return Object.assign(new AgendaItem(), {
       id: earlier?.id ?? uuidv7(),
       roundTableId,
@@ -127,5 +110,5 @@ async function deletePresentation(tx: EntityManager, { id: agendaItemId }: Agend
 function refuseRemoval(item: AgendaItem): never {
   const message =
     "The agenda item is not PENDING, or a text, a speaker, a question or a poll belongs to it. It cannot be removed.";
-  return refuse(new InvalidState(ErrorReason.AGENDA_ITEM_IN_USE, item.state, message), [item]);
+  return refuseState("AGENDA_ITEM_IN_USE", item.state, message, [item]);
 }

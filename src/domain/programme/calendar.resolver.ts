@@ -1,8 +1,8 @@
 import { Ctx, Field, FieldResolver, ID, InputType, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { NotFound, successType } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
 import type { CalendarService } from "./calendar.service.js";
@@ -17,19 +17,17 @@ class CreateCalendarInput {
   locale!: Locale;
 }
 
-@successType("The calendar was created.")
-class CreateCalendarSuccess {
-  @Field(() => String, {
-    description:
+const CreateCalendar = mutationResult(
+  "createCalendar",
+  "The calendar was created.",
+  {
+    path: [
+      String,
       "The path of the calendar on this server, for calendar programs. It is secret, can be read only in this response, and works as long as the access code with which the viewer has signed in.",
-  })
-  path: string;
-  constructor(secret: string) {
-    this.path = `/calendar/${secret}.ics`;
-  }
-}
-
-const CreateCalendar = resultOf("createCalendar", CreateCalendarSuccess, [NotFound]);
+    ],
+  },
+  { only: [NotFound] },
+);
 
 @InputType({ description: "Input for deleting a calendar." })
 class DeleteCalendarInput {
@@ -61,7 +59,8 @@ export class CalendarResolver {
     @input(CreateCalendarInput) { conferenceId, locale }: CreateCalendarInput,
     @currentViewer viewer: Viewer,
   ) {
-    return new CreateCalendarSuccess(await this.calendars.create(viewer, conferenceId, locale));
+    const secret = await this.calendars.create(viewer, conferenceId, locale);
+    return CreateCalendar.success({ path: `/calendar/${secret}.ics` });
   }
 
   @mutation(DeleteCalendar, "Deletes the viewer's calendar. Its address stops working at once. Safe to repeat.")

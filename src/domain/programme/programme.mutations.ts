@@ -1,14 +1,7 @@
 import { Field, ID, InputType, Int, Resolver } from "type-graphql";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  StaleVersion,
-  successType,
-} from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -16,12 +9,12 @@ import { AgendaItemKind } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import type { AgendaChangeService } from "./agenda-change.service.js";
 import { SittingsClash } from "./programme.errors.js";
-import { type ChangedProgramme, MAXIMUM_SITTINGS, MAXIMUM_TABLES, type ProgrammeService } from "./programme.service.js";
+import { MAXIMUM_SITTINGS, MAXIMUM_TABLES, type ProgrammeService } from "./programme.service.js";
 import { SittingClashObject } from "./programme.types.js";
 import { Sitting, SittingKind } from "./sitting.entity.js";
 
 @InputType({ description: "A sitting with all its values. A value that is omitted is removed." })
-class SittingInput {
+export class SittingInput {
   @Field(() => ID, { nullable: true, description: "The sitting that is changed. Omit it to add a sitting." })
   id?: string | null;
 
@@ -69,7 +62,7 @@ class SittingInput {
 }
 
 @InputType({ description: "Input for changing the programme of a conference." })
-class ChangeProgrammeInput {
+export class ChangeProgrammeInput {
   @Field(() => ID, { description: "The conference. It must not be CLOSED." })
   conferenceId!: string;
 
@@ -97,32 +90,19 @@ class ChangeProgrammeInput {
   dryRun!: boolean;
 }
 
-@successType("The programme was changed. With `dryRun`, it could be.")
-class ChangeProgrammeSuccess {
-  @Field(() => Conference, { description: "The conference." })
-  conference: Conference;
-  @Field(() => [Sitting], { description: "The sittings of the input, in the same order." })
-  sittings: Sitting[];
-  @Field(() => [SittingClashObject], { description: "The clashes of these sittings." })
-  clashes: SittingClashObject[];
-  constructor({ conference, sittings, clashes }: ChangedProgramme) {
-    this.conference = conference;
-    this.sittings = [...sittings];
-    this.clashes = clashes.map((clash) => new SittingClashObject(clash));
-  }
-}
-
-const ChangeProgramme = resultOf("changeProgramme", ChangeProgrammeSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-  SittingsClash,
-]);
+const ChangeProgramme = mutationResult(
+  "changeProgramme",
+  "The programme was changed. With `dryRun`, it could be.",
+  {
+    conference: [Conference, "The conference."],
+    sittings: [[Sitting], "The sittings of the input, in the same order."],
+    clashes: [[SittingClashObject], "The clashes of these sittings."],
+  },
+  [InvalidInput, InvalidState, StaleVersion, SittingsClash],
+);
 
 @InputType({ description: "An agenda item with all its values. A value that is omitted is removed." })
-class AgendaItemInput {
+export class AgendaItemInput {
   @Field(() => ID, { nullable: true, description: "The item that is changed. Omit it to add an item." })
   id?: string | null;
 
@@ -143,7 +123,7 @@ class AgendaItemInput {
 }
 
 @InputType({ description: "Input for changing the agenda of a round table." })
-class ChangeAgendaInput {
+export class ChangeAgendaInput {
   @Field(() => ID, { description: "The round table. It must not be CLOSED or CANCELLED." })
   roundTableId!: string;
 
@@ -180,7 +160,12 @@ export class ProgrammeMutations {
     "Adds, moves and cancels sittings, all in one step: two sittings can swap their rooms. Only the secretariat may do this.",
   )
   async changeProgramme(@input(ChangeProgrammeInput) input: ChangeProgrammeInput, @currentViewer viewer: Viewer) {
-    return new ChangeProgrammeSuccess(await this.programme.change(viewer, input));
+    const { conference, sittings, clashes } = await this.programme.change(viewer, input);
+    return ChangeProgramme.success({
+      conference,
+      sittings,
+      clashes: clashes.map((one) => new SittingClashObject(one)),
+    });
   }
 
   @mutation(

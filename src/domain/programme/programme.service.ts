@@ -1,50 +1,27 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { InvalidInput, NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
-import type { Locale } from "../../platform/graphql/locale.js";
-import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
+import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { lockConference } from "../conference/lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { clashesIn } from "./clashes.js";
 import { canBeAccepted, type Clash } from "./clashes.rules.js";
 import { SittingsClash } from "./programme.errors.js";
 import { ProgrammeChangedEvent } from "./programme.events.js";
+import type { ChangeProgrammeInput, SittingInput } from "./programme.mutations.js";
 import { Sitting, SittingKind } from "./sitting.entity.js";
 
 /** Maximum number of sittings of a conference, with the cancelled ones. */
 export const MAXIMUM_SITTINGS = 500;
 /** Maximum number of tables for bilateral meetings in a sitting. */
 export const MAXIMUM_TABLES = 200;
-
-/** All values of a sitting after the change. A value that is missing is removed. */
-export interface SittingRequest {
-  /** Missing: a new sitting. */
-  readonly id?: string | null;
-  readonly roundTableId?: string | null;
-  readonly kind: SittingKind;
-  readonly title?: string | null;
-  readonly titleTranslations?: readonly TranslationInput[] | null;
-  readonly room?: string | null;
-  readonly startsAt?: Date | null;
-  readonly endsAt?: Date | null;
-  readonly interpretation: readonly Locale[];
-  readonly isCancelled: boolean;
-  readonly bilateralTables: number;
-}
-
-export interface ProgrammeRequest {
-  readonly conferenceId: string;
-  readonly expectedVersion: number;
-  readonly sittings: readonly SittingRequest[];
-  readonly acceptClashes: boolean;
-  readonly dryRun: boolean;
-}
 
 export interface ChangedProgramme {
   readonly conference: Conference;
@@ -65,7 +42,7 @@ export class ProgrammeService {
    * Creates and changes any number of sittings at once, so that two can swap their rooms. With `dryRun`, saves nothing and
    * returns what would happen, with all clashes.
    */
-  change(viewer: Viewer, input: ProgrammeRequest): Promise<ChangedProgramme> {
+  change(viewer: Viewer, input: ChangeProgrammeInput): Promise<ChangedProgramme> {
     const { dryRun } = input;
     const work = async (tx: Transaction): Promise<ChangedProgramme> => {
       const changed = await changeProgramme(tx, viewer, input);
@@ -76,7 +53,11 @@ export class ProgrammeService {
   }
 }
 
-async function changeProgramme(tx: Transaction, viewer: Viewer, input: ProgrammeRequest): Promise<ChangedProgramme> {
+async function changeProgramme(
+  tx: Transaction,
+  viewer: Viewer,
+  input: ChangeProgrammeInput,
+): Promise<ChangedProgramme> {
   const conference = await lockConference(tx, viewer, input.conferenceId, "Changing the programme");
   requireNotClosed(conference);
   const { id: conferenceId, programmeVersion } = conference;
@@ -109,29 +90,24 @@ export async function cancelSittingsOf(tx: Transaction, roundTableId: string): P
 
 function requireNotClosed({ id, state }: Conference): void {
   if (state === ConferenceState.CLOSED)
-    refuse(
-      new InvalidState(ErrorReason.CONFERENCE_STATE, state, "The conference is CLOSED. Its programme cannot change."),
-      [{ id }],
-    );
+    refuseState("CONFERENCE_STATE", state, "The conference is CLOSED. Its programme cannot change.", [{ id }]);
 }
 
 /** Returns the sittings as they are after the change. Throws a domain error if one is not possible. */
 async function readRequests(
   tx: EntityManager,
   conferenceId: string,
-  requests: readonly SittingRequest[],
+  requests: readonly SittingInput[],
 ): Promise<Sitting[]> {
   const before = new Map((await tx.findBy(Sitting, { conferenceId })).map((sitting) => [sitting.id, sitting]));
   const ids = requests.flatMap(({ id }) => (id == null ? [] : [requireId(id)]));
   requireDistinct("sittings", ids, "Name each sitting only once.");
   const total = before.size + requests.length - ids.length;
   if (requests.length === 0 || total > MAXIMUM_SITTINGS)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_OUT_OF_RANGE,
-        "sittings",
-        `Send at least one sitting. A conference has at most ${MAXIMUM_SITTINGS}.`,
-      ),
+    refuseInput(
+      "VALUE_OUT_OF_RANGE",
+      "sittings",
+      `Send at least one sitting. A conference has at most ${MAXIMUM_SITTINGS}.`,
     );
   const roundTables = new Set((await tx.findBy(RoundTable, { conferenceId })).map(({ id }) => id));
   return requests.map((request) => {
@@ -142,7 +118,7 @@ async function readRequests(
   });
 }
 
-function toSitting(conferenceId: string, request: SittingRequest, earlier: Sitting | null): Sitting {
+function toSitting(conferenceId: string, request: SittingInput, earlier: Sitting | null): Sitting {
   const roundTableId = request.roundTableId == null ? null : requireId(request.roundTableId);
   if (earlier && earlier.roundTableId !== roundTableId)
     refuse(
@@ -169,7 +145,7 @@ function toSitting(conferenceId: string, request: SittingRequest, earlier: Sitti
 }
 
 /** Throws `InvalidInput` if values of a sitting exclude each other. */
-function requireConsistent({ roundTableId, kind, title, startsAt, endsAt, bilateralTables }: SittingRequest): void {
+function requireConsistent({ roundTableId, kind, title, startsAt, endsAt, bilateralTables }: SittingInput): void {
   for (const [field, time] of Object.entries({ startsAt, endsAt }))
     if (time && !(time.getTime() > 0 && time.getUTCFullYear() < 10_000))
       refuse(invalid("VALUE_INVALID", field, `${field} is not a valid time.`));

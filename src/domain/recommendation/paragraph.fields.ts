@@ -1,7 +1,7 @@
 import type { GraphQLResolveInfo } from "graphql";
 import { Arg, Ctx, FieldResolver, ID, Info, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { refuseInput } from "../../platform/graphql/input.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { derivedId } from "../../platform/kernel/ids.js";
@@ -110,7 +110,7 @@ export class VersionParagraphsResolver {
     const number = since ?? version.number - 1;
     const earlier = (await context.load(versionsOf, version.recommendationId)).find((one) => one.number === number);
     if (number >= version.number || (!earlier && number !== 0))
-      refuseInput("since", "this is not the number of an earlier version.");
+      rejectArgument("since", "this is not the number of an earlier version.");
     context.rows.charge(COMPARISON_ROWS, info);
     const [before, after] = await Promise.all([
       earlier ? readOriginal(context, earlier) : [],
@@ -121,7 +121,9 @@ export class VersionParagraphsResolver {
     const byId = new Map(paragraphs.toReversed().flatMap((rows) => rows.map((row) => [row.paragraphId, row])));
     const differences = await compareVersionsCached(`${version.id} ${earlier?.id ?? ""}`, before, after);
     return differences.map((one) => ({
-      ...{ change: ParagraphChangeKind[one.change], isMoved: one.isMoved, formerNumber: one.formerNumber },
+      change: ParagraphChangeKind[one.change],
+      isMoved: one.isMoved,
+      formerNumber: one.formerNumber,
       paragraph: { ...byId.get(one.paragraph.id)!, number: one.number },
       pieces: toPieces(one.pieces),
     }));
@@ -196,7 +198,9 @@ async function readParagraphs(context: Context, versionId: string, locale: Local
 
 async function readOriginal(context: Context, version: RecommendationVersion): Promise<PlainParagraph[]> {
   return (await context.load(paragraphsOf, version.id)).map(({ paragraphId: id, kind, place, texts }) => ({
-    ...{ id, kind, place },
+    id,
+    kind,
+    place,
     text: texts.find((text) => text.locale === version.originalLocale)!.text,
   }));
 }

@@ -2,14 +2,13 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { Series } from "../conference/series.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import {
@@ -28,30 +27,23 @@ import {
   RecommendationProposedEvent,
   RecommendationTakenUpEvent,
 } from "./recommendation.events.js";
+import type { NewRecommendationInput } from "./recommendation.mutations.js";
 import { symbolOf } from "./recommendation.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { writeVersion } from "./text-versions.js";
-import { MAX_TITLE_LENGTH, requireParagraphs, type TextInput } from "./text-input.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface ProposalRequest extends TextInput {
-  readonly agendaItemId: string;
-  readonly title: string;
-  readonly locale?: Locale | null;
-  readonly idempotencyKey?: string | null;
-}
+import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 
 /** Creates drafts, proposes recommendations, and proposes withdrawn ones again. */
 export class ProposalService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Proposes a new recommendation. The round table must be open. */
-  propose(viewer: Viewer, input: ProposalRequest): Promise<Recommendation> {
+  propose(viewer: Viewer, input: NewRecommendationInput): Promise<Recommendation> {
     return this.create(viewer, input, "proposeRecommendation", RecommendationState.PROPOSED);
   }
 
   /** Creates a draft. Unlike `propose`, this also works before the round table opens or while it is suspended. */
-  draft(viewer: Viewer, input: ProposalRequest): Promise<Recommendation> {
+  draft(viewer: Viewer, input: NewRecommendationInput): Promise<Recommendation> {
     return this.create(viewer, input, "draftRecommendation", RecommendationState.DRAFT);
   }
 
@@ -60,16 +52,11 @@ export class ProposalService {
     return this.withLockedText(viewer, recommendationId, async (tx, { roundTable, admission }, recommendation) => {
       const { id, state, proposedById } = recommendation;
       if (admission.seat!.delegationId !== proposedById)
-        refuse(new NotEntitled(ErrorReason.PROPOSER_ONLY, "Only the delegation that wrote the draft may propose it."));
+        refuseViewer("PROPOSER_ONLY", "Only the delegation that wrote the draft may propose it.");
       if (state !== RecommendationState.DRAFT)
-        refuse(
-          new InvalidState(
-            ErrorReason.RECOMMENDATION_STATE,
-            state,
-            `The recommendation is ${state}. Only a DRAFT can be proposed.`,
-          ),
-          [recommendation],
-        );
+        refuseState("RECOMMENDATION_STATE", state, `The recommendation is ${state}. Only a DRAFT can be proposed.`, [
+          recommendation,
+        ]);
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);
       const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
@@ -86,12 +73,10 @@ export class ProposalService {
     return this.withLockedText(viewer, recommendationId, async (tx, { roundTable, admission }, recommendation) => {
       const { id, state } = recommendation;
       if (state !== RecommendationState.WITHDRAWN)
-        refuse(
-          new InvalidState(
-            ErrorReason.RECOMMENDATION_STATE,
-            state,
-            `The recommendation is ${state}. Only a WITHDRAWN one can be taken up again.`,
-          ),
+        refuseState(
+          "RECOMMENDATION_STATE",
+          state,
+          `The recommendation is ${state}. Only a WITHDRAWN one can be taken up again.`,
           [recommendation],
         );
       requireOpen(roundTable);
@@ -105,7 +90,7 @@ export class ProposalService {
 
   private async create(
     viewer: Viewer,
-    input: ProposalRequest,
+    input: NewRecommendationInput,
     mutation: "proposeRecommendation" | "draftRecommendation",
     state: RecommendationState.PROPOSED | RecommendationState.DRAFT,
   ): Promise<Recommendation> {
@@ -128,20 +113,22 @@ export class ProposalService {
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
       if (earlierId) return tx.findOneByOrFail(Recommendation, { id: earlierId });
       if (!maySpeakForDelegation(admission))
-        refuse(
-          new NotEntitled(
-            ErrorReason.DELEGATIONS_ONLY,
-            "Only delegations seated at this round table can propose recommendations.",
-          ),
-        );
+        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose recommendations.");
       if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
       else requireOpen(roundTable);
       requireItemNotOver(item);
       const { delegationId } = admission.seat!;
       const by = admission.participationId;
       await tx.insert(Recommendation, {
-        ...{ id, agendaItemId, roundTableId: roundTable.id, ...(await reserveSymbol(tx, roundTable)), title, state },
-        ...{ proposedById: delegationId, submittedById: by, currentVersion: 1 },
+        id,
+        agendaItemId,
+        roundTableId: roundTable.id,
+        ...(await reserveSymbol(tx, roundTable)),
+        title,
+        state,
+        proposedById: delegationId,
+        submittedById: by,
+        currentVersion: 1,
       });
       const paragraphs = newParagraphs(contents, uuidv4);
       const versionId = await writeVersion(tx, { recommendationId: id, number: 1, title, locale, paragraphs, by });
@@ -165,9 +152,7 @@ export class ProposalService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
       if (!maySpeakForDelegation(access.admission))
-        refuse(
-          new NotEntitled(ErrorReason.DELEGATIONS_ONLY, "Only delegations seated at this round table may do this."),
-        );
+        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table may do this.");
       await work(tx, access, recommendation);
       return tx.findOneByOrFail(Recommendation, { id });
     });

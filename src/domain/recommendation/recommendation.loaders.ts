@@ -35,7 +35,11 @@ export async function paragraphsOf(reader: Reader, versionIds: readonly string[]
   return groupByKey(versionIds, rows, (row) => row.versionId).map((paragraphs) => {
     const numbers = paragraphNumbers(paragraphs);
     return paragraphs.map((row, index) => ({
-      ...{ paragraphId: row.paragraphId, kind: row.kind, place: row.place, number: numbers[index]!, text: null },
+      paragraphId: row.paragraphId,
+      kind: row.kind,
+      place: row.place,
+      number: numbers[index]!,
+      text: null,
       texts: (byParagraph.get(keyOf(row)) ?? []).map(({ locale, text }) => ({ locale, text })),
     }));
   });

@@ -23,7 +23,7 @@ class ParagraphInput {
 }
 
 @InputType()
-abstract class NewRecommendationInput extends RetryableInput {
+export abstract class NewRecommendationInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item under which it is proposed." })
   agendaItemId!: string;
 
@@ -59,7 +59,7 @@ const ProposeRecommendation = mutationResult(
 );
 
 @InputType({ description: "Input for revising a recommendation." })
-class ReviseRecommendationInput {
+export class ReviseRecommendationInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
 

@@ -1,27 +1,22 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { matchParagraphs } from "./paragraphs.rules.js";
 import { RecommendationRevisedEvent, RecommendationWithdrawnEvent } from "./recommendation.events.js";
+import type { ReviseRecommendationInput } from "./recommendation.mutations.js";
 import { isEditable } from "./recommendation.rules.js";
 import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
 import { readCurrentText, replaceText } from "./text-versions.js";
-import { MAX_TITLE_LENGTH, requireParagraphs, type TextInput } from "./text-input.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface RevisionRequest extends TextInput {
-  readonly recommendationId: string;
-  readonly expectedVersion: number;
-  readonly title?: string | null;
-}
+import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 
 /** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
 const MAX_VERSIONS = 100;
@@ -31,7 +26,7 @@ export class RecommendationService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Replaces the text by a new version. Possible only until a ballot on the recommendation is opened. */
-  async revise(viewer: Viewer, input: RevisionRequest): Promise<Recommendation> {
+  async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<Recommendation> {
     const newTitle = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
     return this.asProposer(viewer, input.recommendationId, async (tx, { roundTable, admission }, recommendation) => {
       const contents = requireParagraphs(input);
@@ -55,12 +50,10 @@ export class RecommendationService {
       const { id, state } = recommendation;
       const sponsors = await sponsorsOf(tx, id);
       if (sponsors.length > 1)
-        refuse(
-          new InvalidState(
-            ErrorReason.HAS_OTHER_SPONSORS,
-            state,
-            "Other delegations also sponsor the recommendation. Use withdrawSponsorship instead, and one of them becomes the proposer.",
-          ),
+        refuseState(
+          "HAS_OTHER_SPONSORS",
+          state,
+          "Other delegations also sponsor the recommendation. Use withdrawSponsorship instead, and one of them becomes the proposer.",
           [recommendation],
         );
       await endSponsorships(
@@ -88,23 +81,14 @@ export class RecommendationService {
         !maySpeakForDelegation(access.admission) ||
         access.admission.seat?.delegationId !== recommendation.proposedById
       ) {
-        refuse(
-          new NotEntitled(
-            ErrorReason.PROPOSER_ONLY,
-            "Only the delegation that proposed the recommendation may do this.",
-          ),
-        );
+        refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the recommendation may do this.");
       }
       const { state } = recommendation;
       if (!isEditable(state))
-        refuse(
-          new InvalidState(
-            state === RecommendationState.UNDER_CONSIDERATION
-              ? ErrorReason.TEXT_PUT_TO_VOTE
-              : ErrorReason.RECOMMENDATION_STATE,
-            state,
-            `The recommendation is ${state} and can no longer be changed.`,
-          ),
+        refuseState(
+          state === RecommendationState.UNDER_CONSIDERATION ? "TEXT_PUT_TO_VOTE" : "RECOMMENDATION_STATE",
+          state,
+          `The recommendation is ${state} and can no longer be changed.`,
           [recommendation],
         );
       await requireNoOrigins(tx, recommendation);
@@ -117,12 +101,10 @@ export class RecommendationService {
 function requireBelowVersionLimit(recommendation: Recommendation): void {
   const { currentVersion, state } = recommendation;
   if (currentVersion < MAX_VERSIONS) return;
-  refuse(
-    new InvalidState(
-      ErrorReason.TOO_MANY_VERSIONS,
-      state,
-      `The recommendation has ${currentVersion} versions. A sponsor cannot create more. Propose a new recommendation.`,
-    ),
+  refuseState(
+    "TOO_MANY_VERSIONS",
+    state,
+    `The recommendation has ${currentVersion} versions. A sponsor cannot create more. Propose a new recommendation.`,
     [recommendation],
   );
 }
@@ -137,12 +119,10 @@ async function requireNoOrigins(tx: EntityManager, { id, state }: Recommendation
     [id],
   );
   if (origins.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.TEXT_FROM_OTHER_ROUND_TABLES,
-        state,
-        "This text was forwarded or merged from other recommendations. To change it, propose an amendment.",
-      ),
+    refuseState(
+      "TEXT_FROM_OTHER_ROUND_TABLES",
+      state,
+      "This text was forwarded or merged from other recommendations. To change it, propose an amendment.",
       origins,
     );
 }

@@ -1,10 +1,10 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
@@ -12,7 +12,6 @@ import { TooFewSponsors } from "./recommendation.errors.js";
 import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Sponsorship } from "./sponsorship.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Adds and removes sponsors of a recommendation. The delegation that proposed it is one of them. */
 export class SponsorshipService {
@@ -40,12 +39,10 @@ export class SponsorshipService {
       if (!own) return;
       const others = (await sponsorsOf(tx, recommendation.id)).filter((one) => one.id !== own.id);
       if (others.length === 0)
-        refuse(
-          new InvalidState(
-            ErrorReason.NO_OTHER_SPONSOR,
-            recommendation.state,
-            "No other delegation sponsors the recommendation. Use withdrawRecommendation instead.",
-          ),
+        refuseState(
+          "NO_OTHER_SPONSOR",
+          recommendation.state,
+          "No other delegation sponsors the recommendation. Use withdrawRecommendation instead.",
           [recommendation],
         );
       await endSponsorships(tx, [own.id]);
@@ -72,21 +69,14 @@ export class SponsorshipService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, roundTable, admission } = await lockRow(tx, viewer, Recommendation, id);
       if (!maySpeakForDelegation(admission))
-        refuse(
-          new NotEntitled(
-            ErrorReason.DELEGATIONS_ONLY,
-            "Only delegations seated at this round table can sponsor recommendations.",
-          ),
-        );
+        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can sponsor recommendations.");
       requireNotOver(roundTable);
       const { state } = recommendation;
       if (state !== RecommendationState.DRAFT && !isVotable(state))
-        refuse(
-          new InvalidState(
-            ErrorReason.RECOMMENDATION_STATE,
-            state,
-            `The recommendation is ${state}. Its sponsors can no longer change.`,
-          ),
+        refuseState(
+          "RECOMMENDATION_STATE",
+          state,
+          `The recommendation is ${state}. Its sponsors can no longer change.`,
           [recommendation],
         );
       await work(tx, recommendation, { delegationId: admission.seat!.delegationId, by: admission.participationId });

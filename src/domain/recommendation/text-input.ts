@@ -1,9 +1,7 @@
 import { requireOneOf, requireText } from "../../platform/graphql/input.js";
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
+import { refuseInput } from "../refusals.js";
 import { ParagraphKind } from "./paragraph.enums.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS, type ParagraphContent, splitText } from "./paragraphs.rules.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 export const MAX_TITLE_LENGTH = 300;
 /** Maximum length of a submitted text, in characters. Adopted amendments may make it longer. */
@@ -34,31 +32,17 @@ export function requireParagraphs({ text, paragraphs }: TextInput): ParagraphCon
 export function requireParagraphText(field: string, value: string): string {
   const text = requireText(field, value, MAX_TEXT_LENGTH);
   if (splitText(text).length > 1)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_INVALID,
-        field,
-        "A paragraph cannot contain a blank line. Send each paragraph separately.",
-      ),
-    );
+    refuseInput("VALUE_INVALID", field, "A paragraph cannot contain a blank line. Send each paragraph separately.");
   return text;
 }
 
 function requireWithinLimits(field: string, paragraphs: readonly ParagraphContent[]): void {
-  if (paragraphs.length === 0) refuse(new InvalidInput(ErrorReason.VALUE_MISSING, field, "The text is empty."));
+  if (paragraphs.length === 0) refuseInput("VALUE_MISSING", field, "The text is empty.");
   if (paragraphs.length > MAX_PARAGRAPHS)
-    refuse(new InvalidInput(ErrorReason.VALUE_TOO_LONG, field, `The text has more than ${MAX_PARAGRAPHS} paragraphs.`));
+    refuseInput("VALUE_TOO_LONG", field, `The text has more than ${MAX_PARAGRAPHS} paragraphs.`);
   const whole = joinText(paragraphs.map(({ text }) => text));
   if (whole.length > MAX_TEXT_LENGTH && [...whole].length > MAX_TEXT_LENGTH)
-    refuse(
-      new InvalidInput(ErrorReason.VALUE_TOO_LONG, field, `The text is longer than ${MAX_TEXT_LENGTH} characters.`),
-    );
+    refuseInput("VALUE_TOO_LONG", field, `The text is longer than ${MAX_TEXT_LENGTH} characters.`);
   if (!isPreambleFirst(paragraphs))
-    refuse(
-      new InvalidInput(
-        ErrorReason.PARAGRAPH_ORDER,
-        field,
-        "Preambular paragraphs must come before the operative ones.",
-      ),
-    );
+    refuseInput("PARAGRAPH_ORDER", field, "Preambular paragraphs must come before the operative ones.");
 }

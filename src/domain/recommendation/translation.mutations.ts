@@ -7,7 +7,7 @@ import { Recommendation } from "./recommendation.entity.js";
 import type { TranslationService } from "./translation.service.js";
 
 @InputType({ description: "The translation of one paragraph." })
-class ParagraphTranslationInput {
+export class ParagraphTranslationInput {
   @Field(() => ID, { description: "The paragraph: `Paragraph.paragraphId`." })
   paragraphId!: string;
 
@@ -23,7 +23,7 @@ class ParagraphTranslationInput {
 }
 
 @InputType({ description: "Input for filing a translation." })
-class FileTranslationInput {
+export class FileTranslationInput {
   @Field(() => ID, { description: "The recommendation." })
   recommendationId!: string;
 

@@ -2,11 +2,12 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireId, requireOneOf, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
-import { InvalidInput, InvalidState, NotEntitled, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
 import { joinText, splitText } from "./paragraphs.rules.js";
@@ -16,25 +17,7 @@ import { TranslationFiledEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TEXT_LENGTH, MAX_TITLE_LENGTH, requireParagraphText } from "./text-input.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-/** A paragraph of a translation. */
-export interface ParagraphTranslation {
-  readonly paragraphId: string;
-  readonly text: string;
-  readonly expectedText?: string | null;
-}
-
-export interface TranslationRequest {
-  readonly recommendationId: string;
-  readonly expectedVersion: number;
-  readonly locale: Locale;
-  readonly text?: string | null;
-  readonly paragraphs?: readonly ParagraphTranslation[] | null;
-  readonly title?: string | null;
-  readonly expectedTitle?: string | null;
-  readonly isConformed: boolean;
-}
+import type { FileTranslationInput } from "./translation.mutations.js";
 
 /** A paragraph and its stored translation; null if it has none yet. */
 interface FiledParagraph {
@@ -50,14 +33,14 @@ export class TranslationService {
    * Files a translation of the current version. It replaces a draft translation, but never a conformed one. Sending the
    * same conformed translation again changes nothing, except that it can add a title that is missing.
    */
-  async file(viewer: Viewer, input: TranslationRequest): Promise<Recommendation> {
+  async file(viewer: Viewer, input: FileTranslationInput): Promise<Recommendation> {
     const id = requireId(input.recommendationId);
     const { locale, isConformed } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
       requireNotOver(access.roundTable);
       if (!access.admission.isSecretariat)
-        refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can file translations."));
+        refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
       const submitted = readSubmittedText(input);
       const title = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
       await requireTranslatable(tx, access, recommendation, input);
@@ -84,12 +67,10 @@ export class TranslationService {
       requireDraft(conformity);
       const paragraphs = completeParagraphs(filed, submitted);
       if (joinText(paragraphs.map(({ text }) => text)).length > MAX_STORED_TEXT_LENGTH)
-        refuse(
-          new InvalidInput(
-            ErrorReason.VALUE_TOO_LONG,
-            "paragraphs",
-            `The whole text has more than ${MAX_STORED_TEXT_LENGTH} characters.`,
-          ),
+        refuseInput(
+          "VALUE_TOO_LONG",
+          "paragraphs",
+          `The whole text has more than ${MAX_STORED_TEXT_LENGTH} characters.`,
         );
       const texts = new Map(paragraphs.map((one) => [one.id, one.text]));
       await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts });
@@ -105,7 +86,7 @@ export class TranslationService {
 /** A translation as the client sent it: all paragraphs in order, or some paragraphs by id. */
 type SubmittedText = { readonly texts: readonly string[] } | { readonly byId: ReadonlyMap<string, string> };
 
-function readSubmittedText({ text, paragraphs }: TranslationRequest): SubmittedText {
+function readSubmittedText({ text, paragraphs }: FileTranslationInput): SubmittedText {
   requireOneOf({ text, paragraphs });
   if (text != null) return { texts: splitText(requireText("text", text, MAX_TEXT_LENGTH)) };
   const byId = paragraphs!.map(
@@ -127,34 +108,24 @@ function completeParagraphs(
     // Old versions were stored as a single paragraph, which may contain blank lines.
     if (filed.length === 1) return [{ id: filed[0]!.id, text: joinText(texts) }];
     if (texts.length !== filed.length)
-      refuse(
-        new InvalidInput(
-          ErrorReason.PARAGRAPHS_DIFFER,
-          "text",
-          `The text has ${texts.length} paragraphs, separated by blank lines, but the version has ${filed.length}.`,
-        ),
+      refuseInput(
+        "PARAGRAPHS_DIFFER",
+        "text",
+        `The text has ${texts.length} paragraphs, separated by blank lines, but the version has ${filed.length}.`,
       );
     return filed.map(({ id }, index) => ({ id, text: texts[index]! }));
   }
   const ids = new Set(filed.map(({ id }) => id));
   for (const id of submitted.byId.keys())
     if (!ids.has(id))
-      refuse(
-        new InvalidInput(
-          ErrorReason.VALUE_UNKNOWN,
-          "paragraphs",
-          "A paragraphId does not belong to the current version.",
-        ),
-      );
+      refuseInput("VALUE_UNKNOWN", "paragraphs", "A paragraphId does not belong to the current version.");
   return filed.map(({ id, text }, index) => {
     const translation = submitted.byId.get(id) ?? text;
     if (translation === null)
-      return refuse(
-        new InvalidInput(
-          ErrorReason.VALUE_MISSING,
-          "paragraphs",
-          `Paragraph ${index + 1} of ${filed.length} has no translation yet. Send it, too.`,
-        ),
+      return refuseInput(
+        "VALUE_MISSING",
+        "paragraphs",
+        `Paragraph ${index + 1} of ${filed.length} has no translation yet. Send it, too.`,
       );
     return { id, text: translation };
   });
@@ -164,24 +135,20 @@ async function requireTranslatable(
   tx: EntityManager,
   { roundTable }: RoundTableAccess,
   recommendation: Recommendation,
-  { expectedVersion, locale }: TranslationRequest,
+  { expectedVersion, locale }: FileTranslationInput,
 ): Promise<void> {
   const { state, currentVersion } = recommendation;
   if (currentVersion !== expectedVersion) refuse(new StaleVersion(currentVersion));
   if (!isVotable(state))
-    refuse(
-      new InvalidState(
-        ErrorReason.RECOMMENDATION_STATE,
-        state,
-        `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION.`,
-      ),
+    refuseState(
+      "RECOMMENDATION_STATE",
+      state,
+      `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION.`,
       [recommendation],
     );
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (!conference.workingLanguages.includes(locale))
-    refuse(
-      new InvalidInput(ErrorReason.NOT_WORKING_LANGUAGE, "locale", "This is not a working language of the conference."),
-    );
+    refuseInput("NOT_WORKING_LANGUAGE", "locale", "This is not a working language of the conference.");
 }
 
 /**
@@ -191,13 +158,15 @@ async function requireTranslatable(
 function requireSeen(
   { titleTranslations, currentVersion }: Recommendation,
   filed: readonly FiledParagraph[],
-  { locale, title, expectedTitle, paragraphs }: TranslationRequest,
+  { locale, title, expectedTitle, paragraphs }: FileTranslationInput,
 ): void {
   const texts = new Map(filed.map((one) => [one.id, one.text]));
   const changes = [
     { now: titleTranslations[languageTag(locale)], expected: expectedTitle, sent: title },
     ...(paragraphs ?? []).map((one) => ({
-      ...{ now: texts.get(requireId(one.paragraphId)), expected: one.expectedText, sent: one.text },
+      now: texts.get(requireId(one.paragraphId)),
+      expected: one.expectedText,
+      sent: one.text,
     })),
   ];
   for (const { now, expected, sent } of changes)
@@ -215,12 +184,10 @@ async function readConformity(tx: EntityManager, versionId: string, locale: Loca
 
 function requireDraft(conformity: Conformity | null): void {
   if (conformity !== null && conformity !== Conformity.DRAFT)
-    refuse(
-      new InvalidState(
-        ErrorReason.TRANSLATION_CONFORMED,
-        Conformity.CONFORMED,
-        "This language has the original or a conformed translation, which cannot be replaced. Revise the recommendation instead.",
-      ),
+    refuseState(
+      "TRANSLATION_CONFORMED",
+      Conformity.CONFORMED,
+      "This language has the original or a conformed translation, which cannot be replaced. Revise the recommendation instead.",
     );
 }
 

@@ -30,8 +30,12 @@ export function compareVersions(before: readonly Paragraph[], after: readonly Pa
   const addRemovedFrom = (start: number): void => {
     for (let index = start; index < before.length && !laterIds.has(before[index]!.id); index += 1)
       differences.push({
-        ...{ change: "REMOVED", isMoved: false, paragraph: before[index]!, number: null },
-        ...{ formerNumber: formerNumbers[index]!, pieces: [{ op: "DELETE", text: before[index]!.text }] },
+        change: "REMOVED",
+        isMoved: false,
+        paragraph: before[index]!,
+        number: null,
+        formerNumber: formerNumbers[index]!,
+        pieces: [{ op: "DELETE", text: before[index]!.text }],
       });
   };
   addRemovedFrom(0);
@@ -46,8 +50,12 @@ export function compareVersions(before: readonly Paragraph[], after: readonly Pa
     const isMoved = !unmoved.has(paragraph.id);
     const isChanged = before[former]!.text !== paragraph.text;
     differences.push({
-      ...{ change: isChanged ? "CHANGED" : isMoved ? "MOVED" : "UNCHANGED", isMoved, paragraph, number },
-      ...{ formerNumber: formerNumbers[former]!, pieces: diffWords(before[former]!.text, paragraph.text, budget) },
+      change: isChanged ? "CHANGED" : isMoved ? "MOVED" : "UNCHANGED",
+      isMoved,
+      paragraph,
+      number,
+      formerNumber: formerNumbers[former]!,
+      pieces: diffWords(before[former]!.text, paragraph.text, budget),
     });
     addRemovedFrom(former + 1);
   }

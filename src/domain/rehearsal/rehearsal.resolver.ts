@@ -1,7 +1,7 @@
 import { Ctx, Field, FieldResolver, ID, InputType, Int, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
-import { InvalidInput, InvalidState, NotEntitled, successType } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { InvalidInput, InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { conferenceById } from "../conference/conference.loaders.js";
@@ -31,21 +31,12 @@ class StartRehearsalInput {
   agendaItemsPerRoundTable!: number;
 }
 
-@successType("The simulated conference was started.")
-class StartRehearsalSuccess {
-  @Field(() => Rehearsal, { description: "The simulated conference." })
-  rehearsal: Rehearsal;
-  constructor(rehearsal: Rehearsal) {
-    this.rehearsal = rehearsal;
-  }
-}
-
-const StartRehearsal = resultOf("startRehearsal", StartRehearsalSuccess, [
-  NotEntitled,
-  InvalidInput,
-  InvalidState,
-  RehearsalUnavailable,
-]);
+const StartRehearsal = mutationResult(
+  "startRehearsal",
+  "The simulated conference was started.",
+  { rehearsal: [Rehearsal, "The simulated conference."] },
+  { only: [NotEntitled, InvalidInput, InvalidState, RehearsalUnavailable] },
+);
 
 @InputType({ description: "Input for stopping a simulated conference." })
 class StopRehearsalInput {
@@ -88,7 +79,7 @@ export class RehearsalResolver {
     "Creates a simulated conference and runs it through the public API. Only one can run at a time. Only administrators and the secretariat of a demo conference may do this. The server needs demo data.",
   )
   async startRehearsal(@input(StartRehearsalInput) input: StartRehearsalInput, @currentViewer viewer: Viewer) {
-    return new StartRehearsalSuccess(await this.rehearsals.start(viewer, input));
+    return StartRehearsal.success({ rehearsal: await this.rehearsals.start(viewer, input) });
   }
 
   @mutation(

@@ -1,12 +1,12 @@
 import type { Database } from "../../platform/database/database.js";
-import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { RehearsalUnavailable } from "./rehearsal.errors.js";
 import { mayRehearse } from "./rehearsal.policy.js";
 import type { Rehearsal, RehearsalSettings } from "./rehearsal.types.js";
 import { RehearsalState } from "./rehearsal.enums.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Runs simulated conferences, one at a time. Does not check permissions. */
 export interface RehearsalRunner {
@@ -45,21 +45,13 @@ export class RehearsalService {
     for (const [field, [least, most]] of Object.entries(BOUNDS)) {
       const value = settings[field as keyof RehearsalSettings];
       if (value < least || value > most)
-        refuse(
-          new InvalidInput(
-            ErrorReason.VALUE_OUT_OF_RANGE,
-            field,
-            `${field} must be a whole number from ${least} to ${most}.`,
-          ),
-        );
+        refuseInput("VALUE_OUT_OF_RANGE", field, `${field} must be a whole number from ${least} to ${most}.`);
     }
     if (runner.current?.state === RehearsalState.RUNNING)
-      refuse(
-        new InvalidState(
-          ErrorReason.REHEARSAL_STATE,
-          RehearsalState.RUNNING,
-          "A simulated conference is already running. Stop it first, or wait until it ends.",
-        ),
+      refuseState(
+        "REHEARSAL_STATE",
+        RehearsalState.RUNNING,
+        "A simulated conference is already running. Stop it first, or wait until it ends.",
       );
     return runner.start(settings);
   }
@@ -69,12 +61,10 @@ export class RehearsalService {
     const { current } = runner;
     if (current?.id !== rehearsalId.toLowerCase()) return refuse(new NotFound());
     if (current.state !== RehearsalState.RUNNING)
-      refuse(
-        new InvalidState(
-          ErrorReason.REHEARSAL_STATE,
-          current.state,
-          `The simulated conference is ${current.state}. Only a RUNNING one can be stopped.`,
-        ),
+      refuseState(
+        "REHEARSAL_STATE",
+        current.state,
+        `The simulated conference is ${current.state}. Only a RUNNING one can be stopped.`,
       );
     await runner.stop();
     return runner.current!;
@@ -84,11 +74,9 @@ export class RehearsalService {
   private async runnerFor(viewer: Viewer): Promise<RehearsalRunner> {
     if (!this.runner) return refuse(new RehearsalUnavailable());
     if (!mayRehearse(viewer, await this.runsDemo(viewer)))
-      refuse(
-        new NotEntitled(
-          ErrorReason.DEMO_ONLY,
-          "Only administrators and the secretariat of a demo conference may run simulated conferences.",
-        ),
+      refuseViewer(
+        "DEMO_ONLY",
+        "Only administrators and the secretariat of a demo conference may run simulated conferences.",
       );
     return this.runner;
   }

@@ -1,15 +1,15 @@
 import { type EntityManager, type FindOptionsWhere, IsNull } from "typeorm";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { type Admission, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
 import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
 export interface RoundTableAccess {
@@ -82,7 +82,7 @@ export async function lockRow<Row extends { id: string; roundTableId: string }>(
 /** Throws `InvalidState` if the round table is CLOSED or CANCELLED. */
 export function requireNotOver({ id, state }: Pick<RoundTable, "id" | "state">): void {
   if (state !== RoundTableState.CLOSED && state !== RoundTableState.CANCELLED) return;
-  refuse(new InvalidState(ErrorReason.ROUND_TABLE_STATE, state, `The round table is ${state}.`), [{ id }]);
+  refuseState("ROUND_TABLE_STATE", state, `The round table is ${state}.`, [{ id }]);
 }
 
 /** Whether an agenda item is CLOSED or DEFERRED. No text may be moved to such an item until it is reopened. */
@@ -92,12 +92,10 @@ export function isItemOver({ state }: Pick<AgendaItem, "state">): boolean {
 
 export function requireItemNotOver(item: Pick<AgendaItem, "id" | "state">): void {
   if (isItemOver(item))
-    refuse(
-      new InvalidState(
-        ErrorReason.AGENDA_ITEM_STATE,
-        item.state,
-        `The agenda item is ${item.state}. The facilitator must reopen it first.`,
-      ),
+    refuseState(
+      "AGENDA_ITEM_STATE",
+      item.state,
+      `The agenda item is ${item.state}. The facilitator must reopen it first.`,
       [item],
     );
 }
@@ -121,17 +119,11 @@ export function requireOpenState(id: string, state: RoundTableState): void {
 
 export function requireChair(admission: Admission, action: string): void {
   if (!mayPreside(admission))
-    refuse(
-      new NotEntitled(
-        ErrorReason.CHAIR_ONLY,
-        `${action} is only for the facilitator, a vice-chair or the secretariat.`,
-      ),
-    );
+    refuseViewer("CHAIR_ONLY", `${action} is only for the facilitator, a vice-chair or the secretariat.`);
 }
 
 /** Throws `InvalidState` while a ballot is open at the round table. */
 export async function requireNoOpenBallot(tx: EntityManager, roundTableId: string, state: string): Promise<void> {
   const open = await tx.findBy(Ballot, { roundTableId, closedAt: IsNull() });
-  if (open.length > 0)
-    refuse(new InvalidState(ErrorReason.BALLOT_OPEN, state, "A ballot is open. Close or cancel it first."), open);
+  if (open.length > 0) refuseState("BALLOT_OPEN", state, "A ballot is open. Close or cancel it first.", open);
 }

@@ -2,10 +2,9 @@ import { type EntityManager, IsNull, Not } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
-import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Conclusions } from "../recommendation/conclusions/conclusions.entity.js";
+import { refuseState } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import {
   isItemOver,
@@ -16,7 +15,6 @@ import {
   type RoundTableAccess,
 } from "./access.js";
 import type { RoundTable } from "./round-table.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import {
   AgendaItemClosedEvent,
   AgendaItemDeferredEvent,
@@ -55,12 +53,10 @@ export class AgendaService {
       requireOpen(roundTable);
       if (item.state === UNDER_DISCUSSION) return item;
       if (item.state !== PENDING)
-        refuse(
-          new InvalidState(
-            ErrorReason.AGENDA_ITEM_STATE,
-            item.state,
-            `The agenda item is ${item.state}. Use reopenAgendaItem to discuss it again.`,
-          ),
+        refuseState(
+          "AGENDA_ITEM_STATE",
+          item.state,
+          `The agenda item is ${item.state}. Use reopenAgendaItem to discuss it again.`,
           [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
@@ -74,10 +70,7 @@ export class AgendaService {
       requireOpen(roundTable);
       if (item.state === PENDING) return item;
       if (isItemOver(item))
-        refuse(
-          new InvalidState(ErrorReason.AGENDA_ITEM_STATE, item.state, `The agenda item is ${item.state} already.`),
-          [item],
-        );
+        refuseState("AGENDA_ITEM_STATE", item.state, `The agenda item is ${item.state} already.`, [item]);
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await tx.update(AgendaItem, { id: item.id }, { state: PENDING });
       const payload = { agendaItemId: item.id };
@@ -95,12 +88,10 @@ export class AgendaService {
       requireOpen(roundTable);
       if (item.state === UNDER_DISCUSSION) return item;
       if (item.state === PENDING)
-        refuse(
-          new InvalidState(
-            ErrorReason.AGENDA_ITEM_STATE,
-            item.state,
-            "The agenda item is PENDING. Use takeUpAgendaItem to discuss it.",
-          ),
+        refuseState(
+          "AGENDA_ITEM_STATE",
+          item.state,
+          "The agenda item is PENDING. Use takeUpAgendaItem to discuss it.",
           [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
@@ -128,12 +119,10 @@ export class AgendaService {
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
       if (item.state !== UNDER_DISCUSSION)
-        refuse(
-          new InvalidState(
-            ErrorReason.AGENDA_ITEM_STATE,
-            item.state,
-            `The agenda item is ${item.state}. It must be UNDER_DISCUSSION for this.`,
-          ),
+        refuseState(
+          "AGENDA_ITEM_STATE",
+          item.state,
+          `The agenda item is ${item.state}. It must be UNDER_DISCUSSION for this.`,
           [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
@@ -175,11 +164,5 @@ async function startDiscussion(
 
 async function requireConclusionsUnpublished(tx: EntityManager, { conferenceId }: RoundTable): Promise<void> {
   if (await tx.existsBy(Conclusions, { conferenceId, publishedAt: Not(IsNull()) }))
-    refuse(
-      new InvalidState(
-        ErrorReason.CONCLUSIONS_PUBLISHED,
-        "PUBLISHED",
-        "The conclusions are published. No agenda item can be reopened.",
-      ),
-    );
+    refuseState("CONCLUSIONS_PUBLISHED", "PUBLISHED", "The conclusions are published. No agenda item can be reopened.");
 }

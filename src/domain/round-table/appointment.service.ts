@@ -1,13 +1,14 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot } from "./access.js";
@@ -16,7 +17,6 @@ import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatus
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
 import type { Seat } from "./seat.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** Lets the secretariat appoint people, end appointments and remove people from delegations. */
 export class AppointmentService {
@@ -39,8 +39,7 @@ export class AppointmentService {
     const [id, personId] = [requireId(roundTableId), requireId(participationId)];
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
-      if (!admission.isSecretariat)
-        refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can appoint people."));
+      if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can appoint people.");
       const person = await tx.findOneBy(Participation, { id: personId, conferenceId: roundTable.conferenceId });
       if (!person) return refuse(new NotFound());
       await requirePerson(tx, personId);
@@ -77,8 +76,7 @@ export class AppointmentService {
     const id = requireId(appointmentId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: appointment, roundTable, admission } = await lockRow(tx, viewer, Appointment, id, "write");
-      if (!admission.isSecretariat)
-        refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can end appointments."));
+      if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can end appointments.");
       if (appointment.endedAt) return appointment;
       const presiding = await presidingOfficerOf(tx, roundTable);
       await tx.query("UPDATE appointment SET ended_at = clock_timestamp() WHERE id = $1", [id]);
@@ -98,9 +96,7 @@ export class AppointmentService {
         seen && (await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: seen.conferenceId }));
       if (!seen || !actor) return refuse(new NotFound());
       if (!actor.isSecretariat)
-        refuse(
-          new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can remove people from delegations."),
-        );
+        refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can remove people from delegations.");
       const seats = await lockRoundTablesOf(tx, seen.delegationId);
       const delegate = await tx.findOneOrFail(Delegate, { where: { id }, lock: { mode: "pessimistic_write" } });
       if (delegate.withdrawnAt) return delegate;
@@ -131,12 +127,10 @@ async function requireNoFacilitator(tx: EntityManager, roundTableId: string): Pr
     [roundTableId],
   );
   if (existing.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.HAS_FACILITATOR,
-        "FACILITATOR",
-        "This round table has a facilitator. End that appointment first.",
-      ),
+    refuseState(
+      "HAS_FACILITATOR",
+      "FACILITATOR",
+      "This round table has a facilitator. End that appointment first.",
       existing,
     );
 }

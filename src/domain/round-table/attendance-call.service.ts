@@ -1,28 +1,23 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { InvalidInput, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import type { Admission } from "./admission.policy.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
+import type { CallAttendanceInput } from "./chair.mutations.js";
 import { type QuorumStatus, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords } from "./record-presence.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import type { RoundTable } from "./round-table.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { AttendanceCalledEvent, publishQuorumChange } from "./round-table.events.js";
 
 const MAXIMUM_ENTRIES = 400;
-
-export interface AttendanceCallRequest {
-  readonly roundTableId: string;
-  readonly entries: readonly { delegationId: string; isPresent: boolean; note?: string | null }[];
-  readonly idempotencyKey?: string | null;
-}
 
 type EntryRequest = { readonly delegationId: string; readonly isPresent: boolean; readonly note: string | null };
 type SeatedDelegate = RosteredDelegate & { readonly seatId: string };
@@ -32,7 +27,7 @@ export class AttendanceCallService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Records an attendance call. The presence of delegations without an entry does not change. */
-  async call(viewer: Viewer, input: AttendanceCallRequest): Promise<AttendanceCall> {
+  async call(viewer: Viewer, input: CallAttendanceInput): Promise<AttendanceCall> {
     const roundTableId = requireId(input.roundTableId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const entries = readEntries(input);
@@ -58,7 +53,7 @@ export class AttendanceCallService {
   }
 }
 
-function readEntries({ entries }: AttendanceCallRequest): EntryRequest[] {
+function readEntries({ entries }: CallAttendanceInput): EntryRequest[] {
   return entries.map(({ delegationId, isPresent, note }) => ({
     delegationId: requireId(delegationId),
     isPresent,
@@ -68,7 +63,7 @@ function readEntries({ entries }: AttendanceCallRequest): EntryRequest[] {
 
 function requireValidEntries(entries: readonly EntryRequest[]): void {
   if (entries.length === 0 || entries.length > MAXIMUM_ENTRIES)
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "entries", `List 1 to ${MAXIMUM_ENTRIES} delegations.`));
+    refuseInput("VALUE_OUT_OF_RANGE", "entries", `List 1 to ${MAXIMUM_ENTRIES} delegations.`);
   const delegationIds = entries.map((one) => one.delegationId);
   requireDistinct("entries", delegationIds, "List each delegation only once.");
 }
@@ -93,12 +88,10 @@ async function updatePresence(
   );
   const withDelegates = new Set(roster.map((one) => one.delegationId));
   if (entries.some((one) => one.isPresent && !withDelegates.has(one.delegationId)))
-    refuse(
-      new InvalidInput(
-        ErrorReason.DELEGATION_EMPTY,
-        "entries",
-        "A delegation without delegates cannot be present. Add a delegate to it first.",
-      ),
+    refuseInput(
+      "DELEGATION_EMPTY",
+      "entries",
+      "A delegation without delegates cannot be present. Add a delegate to it first.",
     );
   const notes = new Map(entries.map((one) => [one.delegationId, one.note]));
   const changed = presenceChanges(entries, roster) as SeatedDelegate[];

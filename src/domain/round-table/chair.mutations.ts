@@ -53,7 +53,7 @@ const HandOverChair = mutationResult(
 );
 
 @InputType({ description: "Input for recording an attendance call." })
-class CallAttendanceInput extends RetryableInput {
+export class CallAttendanceInput extends RetryableInput {
   @Field(() => ID, { description: "The round table." })
   roundTableId!: string;
 

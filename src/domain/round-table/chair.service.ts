@@ -2,15 +2,15 @@ import { type EntityManager, IsNull } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { isChair } from "./admission.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "./access.js";
 import { RoundTable } from "./round-table.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { ChairHandedOverEvent, ChairTakenEvent } from "./round-table.events.js";
 
 const CHAIRS: readonly AppointmentRole[] = [AppointmentRole.FACILITATOR, AppointmentRole.VICE_CHAIR];
@@ -28,8 +28,7 @@ export class ChairService {
     const id = requireId(roundTableId);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
-      if (!isChair(admission))
-        refuse(new NotEntitled(ErrorReason.NOT_A_CHAIR, "Only the facilitator or a vice-chair can take the chair."));
+      if (!isChair(admission)) refuseViewer("NOT_A_CHAIR", "Only the facilitator or a vice-chair can take the chair.");
       if (admission.isPresiding) return roundTable;
       requireNotOver(roundTable);
       await requireNoOpenBallot(tx, id, roundTable.state);
@@ -57,12 +56,10 @@ export class ChairService {
       const to = await tx.findOneBy(Appointment, toId === null ? facilitator : { id: toId, roundTableId: id });
       if (toId !== null && (!to || to.endedAt)) return refuse(new NotFound());
       if (to && !CHAIRS.includes(to.role))
-        refuse(
-          new InvalidState(
-            ErrorReason.NOT_A_CHAIR,
-            to.role,
-            `Only a facilitator or vice-chair can receive the chair, not a ${to.role}.`,
-          ),
+        refuseState(
+          "NOT_A_CHAIR",
+          to.role,
+          `Only a facilitator or vice-chair can receive the chair, not a ${to.role}.`,
           [to],
         );
       const participationId = to?.participationId ?? null;

@@ -1,8 +1,8 @@
 import { Field, ID, InputType, Resolver } from "type-graphql";
-import { InvalidState, NotEntitled, NotFound, successType } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, resultOf } from "../../platform/graphql/mutation.js";
+import { InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import type { HallScreenService, OpenedHallScreen } from "./hall-screen.service.js";
+import type { HallScreenService } from "./hall-screen.service.js";
 import { RoundTable } from "./round-table.entity.js";
 
 @InputType({ description: "Input for creating an access code for a hall screen." })
@@ -18,24 +18,19 @@ class OpenHallScreenInput {
   replace!: boolean;
 }
 
-@successType("An access code for a hall screen was created. It cannot be read again later.")
-class OpenHallScreenSuccess {
-  @Field(() => String, { description: "The access code to enter on the screen. It gives the rights of an observer." })
-  accessCode: string;
-  @Field(() => Date, {
-    description: "When the code expires and the screen is signed out. This is 16 hours after the code was created.",
-  })
-  expiresAt: Date;
-  @Field(() => RoundTable, { description: "The round table that the screen shows." })
-  roundTable: RoundTable;
-  constructor({ issued, roundTable }: OpenedHallScreen) {
-    this.accessCode = issued.code;
-    this.expiresAt = issued.expiresAt;
-    this.roundTable = roundTable;
-  }
-}
-
-const OpenHallScreen = resultOf("openHallScreen", OpenHallScreenSuccess, [NotFound, NotEntitled, InvalidState]);
+const OpenHallScreen = mutationResult(
+  "openHallScreen",
+  "An access code for a hall screen was created. It cannot be read again later.",
+  {
+    accessCode: [String, "The access code to enter on the screen. It gives the rights of an observer."],
+    expiresAt: [
+      Date,
+      "When the code expires and the screen is signed out. This is 16 hours after the code was created.",
+    ],
+    roundTable: [RoundTable, "The round table that the screen shows."],
+  },
+  [InvalidState],
+);
 
 @Resolver()
 export class HallScreenMutations {
@@ -46,6 +41,7 @@ export class HallScreenMutations {
     "Creates an access code for a hall screen. The screen signs in with it as an observer of this round table, so that the chair need not sign in there. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openHallScreen(@input(OpenHallScreenInput) input: OpenHallScreenInput, @currentViewer viewer: Viewer) {
-    return new OpenHallScreenSuccess(await this.screens.open(viewer, input));
+    const { issued, roundTable } = await this.screens.open(viewer, input);
+    return OpenHallScreen.success({ accessCode: issued.code, expiresAt: issued.expiresAt, roundTable });
   }
 }

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import {
@@ -13,11 +13,11 @@ import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
 import { HallScreen } from "./hall-screen.entity.js";
 import type { RoundTable } from "./round-table.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { AdmissionGrantedEvent } from "./round-table.events.js";
 
 /** Display name of the screens' account and participation. */
@@ -67,12 +67,10 @@ export async function requirePerson(tx: EntityManager, participationId: string):
   if ((await tx.findOneBy(Participation, { id: participationId }))?.apiTokenId) refuse(new NotFound());
   const screen = await tx.findOneBy(HallScreen, { participationId });
   if (screen)
-    refuse(
-      new InvalidState(
-        ErrorReason.IS_HALL_SCREEN,
-        "HALL_SCREEN",
-        "This participation belongs to a hall screen, not to a person. Choose a person.",
-      ),
+    refuseState(
+      "IS_HALL_SCREEN",
+      "HALL_SCREEN",
+      "This participation belongs to a hall screen, not to a person. Choose a person.",
       [{ id: participationId }],
     );
 }
@@ -132,12 +130,10 @@ async function requireOnlyObserver(tx: EntityManager, screen: Participation): Pr
     [screen.id],
   );
   if (found?.more)
-    refuse(
-      new InvalidState(
-        ErrorReason.IS_HALL_SCREEN,
-        "HALL_SCREEN",
-        "The account of this hall screen has other functions. Ask the secretariat to end them.",
-      ),
+    refuseState(
+      "IS_HALL_SCREEN",
+      "HALL_SCREEN",
+      "The account of this hall screen has other functions. Ask the secretariat to end them.",
       [screen],
     );
 }

@@ -2,12 +2,13 @@ import type { EntityManager } from "typeorm";
 import type { EventOptions } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
-import { NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Refusal, refuse } from "../../platform/kernel/refusal.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
+import { refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, requireNotOver } from "./access.js";
 import { admissionsOf } from "./admission.policy.js";
 import type { PresenceSource } from "./presence-record.entity.js";
@@ -15,7 +16,6 @@ import { type QuorumStatus, quorumStatusOf, withDelegation } from "./quorum-stat
 import type { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { DelegateCheckedInEvent, DelegateCheckedOutEvent, publishQuorumChange } from "./round-table.events.js";
 import { Seat } from "./seat.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** A check-in or check-out that a person sent and that is not checked yet. */
 export interface PresenceRequest {
@@ -81,8 +81,12 @@ export async function checkOutEverybody(tx: Transaction, roundTableId: string): 
     publishPresence(tx, seat, { isCheckIn: false, isPresent }, before, status);
   }
   const records = people.map(({ seat, delegate_id: delegateId, newest }) => ({
-    ...{ seatId: seat.id, delegationId: seat.delegationId, delegateId, number: newest + 1 },
-    ...{ note: null, recordedBy: tx.actorId! },
+    seatId: seat.id,
+    delegationId: seat.delegationId,
+    delegateId,
+    number: newest + 1,
+    note: null,
+    recordedBy: tx.actorId!,
   }));
   await insertPresenceRecords(tx, "SESSION_END", records);
 }
@@ -115,11 +119,9 @@ function checkRequest(
 function requireDelegate(person: AdmittedPerson | undefined): SeatedDelegate {
   if (!person) return refuse(new NotFound());
   if (!person.delegate)
-    return refuse(
-      new NotEntitled(
-        ErrorReason.DELEGATIONS_ONLY,
-        "Only delegates of a delegation with a seat here can check in. Other participants need not check in.",
-      ),
+    return refuseViewer(
+      "DELEGATIONS_ONLY",
+      "Only delegates of a delegation with a seat here can check in. Other participants need not check in.",
     );
   requireNotOver(person.roundTable);
   return person.delegate;

@@ -1,12 +1,12 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
-import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { isMet } from "../conference/quorum.rules.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { requireFuture } from "./future-time.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot } from "./access.js";
@@ -14,7 +14,6 @@ import { checkOutEverybody } from "./record-presence.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { quorumStatusOf } from "./quorum-status.js";
 import { QuorumNotMet } from "./round-table.errors.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import {
   RoundTableCancelledEvent,
   RoundTableClosedEvent,
@@ -121,12 +120,10 @@ export class SittingService {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       requireChair(admission, "Running the sitting");
       if (!change.from.includes(roundTable.state))
-        refuse(
-          new InvalidState(
-            ErrorReason.ROUND_TABLE_STATE,
-            roundTable.state,
-            `The round table is ${roundTable.state}. It must be ${change.from.join(" or ")} for this.`,
-          ),
+        refuseState(
+          "ROUND_TABLE_STATE",
+          roundTable.state,
+          `The round table is ${roundTable.state}. It must be ${change.from.join(" or ")} for this.`,
           [roundTable],
         );
       await change.prepare?.(tx, roundTable);
@@ -154,10 +151,7 @@ async function requireNoWorkDone(tx: EntityManager, { id, state }: RoundTable): 
     [id],
   );
   if (row!.happened)
-    refuse(
-      new InvalidState(ErrorReason.ROUND_TABLE_STATE, state, "The round table has begun its work. Suspend it instead."),
-      [{ id }],
-    );
+    refuseState("ROUND_TABLE_STATE", state, "The round table has begun its work. Suspend it instead.", [{ id }]);
 }
 
 /** Throws `QuorumNotMet` if the rules require a quorum for opening a sitting and too few delegations are present. */
@@ -174,12 +168,10 @@ async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTa
     lock: { mode: "pessimistic_read" },
   });
   if (conference.state !== ConferenceState.IN_SESSION)
-    refuse(
-      new InvalidState(
-        ErrorReason.CONFERENCE_STATE,
-        conference.state,
-        `The conference is ${conference.state}. It must be IN_SESSION for this.`,
-      ),
+    refuseState(
+      "CONFERENCE_STATE",
+      conference.state,
+      `The conference is ${conference.state}. It must be IN_SESSION for this.`,
       [conference],
     );
   return conference;

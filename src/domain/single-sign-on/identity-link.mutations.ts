@@ -1,12 +1,6 @@
 import { Field, ID, InputType, Int, Resolver } from "type-graphql";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  successType,
-} from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, resultOf } from "../../platform/graphql/mutation.js";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { IdentityLinkService } from "./identity-link.service.js";
@@ -28,7 +22,7 @@ class IdentityLinkInput {
 }
 
 @InputType({ description: "Input for letting participants use single sign-on." })
-class LinkIdentitiesInput {
+export class LinkIdentitiesInput {
   @Field(() => [IdentityLinkInput], { description: "1 to 500 people. Each may occur once." })
   links!: IdentityLinkInput[];
 
@@ -39,21 +33,12 @@ class LinkIdentitiesInput {
   expiresAt?: Date | null;
 }
 
-@successType("The people can use single sign-on.")
-class LinkIdentitiesSuccess {
-  @Field(() => Int, { description: "The number of new links. Those that existed already are unchanged." })
-  linkedCount: number;
-  constructor(linkedCount: number) {
-    this.linkedCount = linkedCount;
-  }
-}
-
-const LinkIdentities = resultOf("linkIdentities", LinkIdentitiesSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-  InvalidState,
-]);
+const LinkIdentities = mutationResult(
+  "linkIdentities",
+  "The people can use single sign-on.",
+  { linkedCount: [Int, "The number of new links. Those that existed already are unchanged."] },
+  [InvalidInput, InvalidState],
+);
 
 @InputType({ description: "Input for ending the single sign-on of a participant." })
 class UnlinkIdentityInput {
@@ -74,7 +59,7 @@ export class IdentityLinkMutations {
     "Links participants to identities at the OpenID Connect provider, which can then act in their names. A link to another identity is replaced, and its sign-ins end. If one person cannot be linked, nobody is. Safe to repeat. Only the secretariat may do this.",
   )
   async linkIdentities(@input(LinkIdentitiesInput) input: LinkIdentitiesInput, @currentViewer viewer: Viewer) {
-    return new LinkIdentitiesSuccess(await this.links.link(viewer, input));
+    return LinkIdentities.success({ linkedCount: await this.links.link(viewer, input) });
   }
 
   @mutation(

@@ -1,28 +1,24 @@
 import { randomBytes } from "node:crypto";
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { expiryOrDefault, lockOwners } from "../conference/access-codes.service.js";
 import type { Participation } from "../conference/participation.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { IdentityLinkedEvent, IdentityUnlinkedEvent } from "./identity-link.events.js";
 import { ACTIVE_LINK } from "./identity-link.loaders.js";
+import type { LinkIdentitiesInput } from "./identity-link.mutations.js";
 import { type IdentityName, namesLink, requireIdentityName } from "./identity-name.js";
 
 const MAXIMUM_LINKS = 500;
 const DEFAULT_DAYS = 365;
-
-export interface LinkRequest {
-  readonly links: readonly (Partial<IdentityName> & { readonly participationId: string })[];
-  readonly expiresAt?: Date | null;
-}
 
 interface NewLink extends IdentityName {
   readonly accountId: string;
@@ -44,12 +40,11 @@ export class IdentityLinkService {
   ) {}
 
   /** Links all of these people or none. Returns how many links are new. */
-  async link(viewer: Viewer, request: LinkRequest): Promise<number> {
+  async link(viewer: Viewer, request: LinkIdentitiesInput): Promise<number> {
     const ids = request.links.map(({ participationId }) => requireId(participationId));
     if (ids.length === 0) refuse(new NotFound());
     requireDistinct("links", ids, "Name each person only once.");
-    if (ids.length > MAXIMUM_LINKS)
-      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "links", `Name at most ${MAXIMUM_LINKS} people.`));
+    if (ids.length > MAXIMUM_LINKS) refuseInput("VALUE_OUT_OF_RANGE", "links", `Name at most ${MAXIMUM_LINKS} people.`);
     return this.transactions.run(viewer, async (tx) => {
       const owners = await lockLinks(tx, viewer, ids);
       const { conferenceId } = owners[0]!;
@@ -100,7 +95,7 @@ export class IdentityLinkService {
 
   private requireIssuer(): string {
     const message = "Single sign-on is not set up on this server. Ask its operator, or issue access codes.";
-    return this.issuer ?? refuse(new InvalidState(ErrorReason.SINGLE_SIGN_ON_OFF, "OFF", message));
+    return this.issuer ?? refuseState("SINGLE_SIGN_ON_OFF", "OFF", message);
   }
 }
 
@@ -134,10 +129,7 @@ function requireUnused(added: readonly NewLink[], kept: readonly Link[]): void {
     const other = all.find((link) => link !== one && isSame(one, link));
     if (!other) continue;
     const message = "Two people of the conference would have the same identity. Correct or unlink one of them.";
-    refuse(new InvalidInput(ErrorReason.IDENTITY_IN_USE, "links", message), [
-      { id: one.participationId },
-      { id: other.participationId },
-    ]);
+    refuseInput("IDENTITY_IN_USE", "links", message, [{ id: one.participationId }, { id: other.participationId }]);
   }
 }
 

@@ -1,7 +1,5 @@
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireOneOf, requireText } from "../../platform/graphql/input.js";
-import { refuse } from "../../platform/kernel/refusal.js";
-import { ErrorReason } from "../error-reason.enums.js";
+import { refuseInput } from "../refusals.js";
 
 /** Names a person at the identity provider. */
 export interface IdentityName {
@@ -18,7 +16,7 @@ export function requireIdentityName({ subject, email }: Partial<IdentityName>): 
   if (subject != null) return { subject: requireText("subject", subject, MAXIMUM_LENGTH), email: null };
   const address = requireText("email", email!, MAXIMUM_LENGTH);
   if (!/^[^\s@<>,;]+@[^\s@<>,;]+$/.test(address))
-    refuse(new InvalidInput(ErrorReason.VALUE_INVALID, "email", "Send an email address such as name@example.org."));
+    refuseInput("VALUE_INVALID", "email", "Send an email address such as name@example.org.");
   return { subject: null, email: normalEmail(address) };
 }
 

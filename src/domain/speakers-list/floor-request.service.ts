@@ -1,17 +1,18 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
-import { InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { requireCheckedIn } from "../round-table/presence.service.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
 import { FloorRequestedEvent, FloorRequestWithdrawnEvent, PointOfOrderRaisedEvent } from "./speakers-list.events.js";
+import type { RequestFloorInput } from "./speakers-list.mutations.js";
 import { settingsOf } from "./speakers-queue.js";
 import {
   floorHolderIn,
@@ -25,15 +26,6 @@ import { SpeakersListClosed } from "./speakers-list.errors.js";
 import { applyTransition, stageOf } from "./speakers-list.rules.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
 import { type InterventionSubject, subjectOf } from "./intervention-subject.js";
-import { ErrorReason } from "../error-reason.enums.js";
-
-export interface FloorRequest {
-  readonly agendaItemId: string;
-  readonly kind: InterventionKind;
-  readonly recommendationId?: string | null;
-  readonly ballotId?: string | null;
-  readonly idempotencyKey?: string | null;
-}
 
 const { STATEMENT, POINT_OF_ORDER } = InterventionKind;
 const { QUEUED, SPEAKING, PAUSED, WITHDRAWN } = InterventionState;
@@ -43,7 +35,7 @@ export class FloorRequestService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Puts the viewer's delegation on the speakers' list. A point of order interrupts the current speaker instead. */
-  async request(viewer: Viewer, input: FloorRequest): Promise<Intervention> {
+  async request(viewer: Viewer, input: RequestFloorInput): Promise<Intervention> {
     const agendaItemId = requireId(input.agendaItemId);
     const [recommendationId, ballotId] = [idOrNull(input.recommendationId), idOrNull(input.ballotId)];
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -55,11 +47,9 @@ export class FloorRequestService {
       const earlier = await claimIdempotencyKey(tx, viewer, "requestFloor", key, keyedInput, id);
       if (earlier) return tx.findOneByOrFail(Intervention, { id: earlier });
       if (!mayRequestFloor(access.admission, kind))
-        refuse(
-          new NotEntitled(
-            ErrorReason.MAY_NOT_REQUEST_FLOOR,
-            "Only delegations with a seat here can request the floor. Advisers cannot, and observers only for statements and questions.",
-          ),
+        refuseViewer(
+          "MAY_NOT_REQUEST_FLOOR",
+          "Only delegations with a seat here can request the floor. Advisers cannot, and observers only for statements and questions.",
         );
       requireOpen(access.roundTable);
       await requireCheckedIn(tx, access.admission.seat!);
@@ -78,22 +68,18 @@ export class FloorRequestService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: intervention, admission } = await lockRow(tx, viewer, Intervention, id, "write");
       if (!isOwnIntervention(admission, intervention))
-        refuse(
-          new NotEntitled(
-            ErrorReason.PROPOSER_ONLY,
-            "Only the delegation that made a request can withdraw it. The chair can skip it instead.",
-          ),
+        refuseViewer(
+          "PROPOSER_ONLY",
+          "Only the delegation that made a request can withdraw it. The chair can skip it instead.",
         );
       const { state, kind } = intervention;
       const isOpenPointOfOrder = kind === POINT_OF_ORDER && state === SPEAKING;
       const step = isOpenPointOfOrder ? { to: WITHDRAWN } : applyTransition(state, "withdraw");
       if ("refused" in step)
-        return refuse(
-          new InvalidState(
-            ErrorReason.INTERVENTION_STATE,
-            state,
-            `The intervention is ${state}. It can only be withdrawn before it begins.`,
-          ),
+        return refuseState(
+          "INTERVENTION_STATE",
+          state,
+          `The intervention is ${state}. It can only be withdrawn before it begins.`,
           [intervention],
         );
       if ("stays" in step) return intervention;
@@ -159,12 +145,10 @@ async function requireNoOpenRequest(
 ): Promise<void> {
   const other = await tx.findOneBy(Intervention, { agendaItemId, delegationId, kind, endedAt: IsNull() });
   if (other)
-    refuse(
-      new InvalidState(
-        ErrorReason.FLOOR_ALREADY_REQUESTED,
-        other.state,
-        `Your delegation already has a ${kind} on this item, which is ${other.state}.`,
-      ),
+    refuseState(
+      "FLOOR_ALREADY_REQUESTED",
+      other.state,
+      `Your delegation already has a ${kind} on this item, which is ${other.state}.`,
       [other],
     );
 }

@@ -1,5 +1,5 @@
 import { type EntityManager, In } from "typeorm";
-import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotState } from "../ballot/ballot.enums.js";
@@ -7,6 +7,7 @@ import { BallotEligibility } from "../ballot/vote.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { sponsorsOf } from "../recommendation/sponsorship.service.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import type { AgendaItem } from "../round-table/agenda-item.entity.js";
 import type { RoundTableAccess } from "../round-table/access.js";
 import { Intervention } from "./intervention.entity.js";
@@ -14,7 +15,6 @@ import { settingsOf } from "./speakers-queue.js";
 import { openBallotsIn, speakingRules } from "./floor.js";
 import { replyProblem } from "./speakers-list.rules.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
-import { ErrorReason } from "../error-reason.enums.js";
 
 /** The kind of an intervention, what it refers to, and its time limit. */
 export interface InterventionSubject {
@@ -57,40 +57,32 @@ function requireMatchingIds({ kind, recommendationId, ballotId }: FloorRequestDe
   const wantsBallot = kind === InterventionKind.EXPLANATION_OF_VOTE_AFTER;
   const mayHaveBallot = wantsBallot || kind === InterventionKind.POINT_OF_ORDER;
   if (wantsText !== (recommendationId !== null))
-    refuse(
-      new InvalidInput(
-        wantsText ? ErrorReason.VALUE_MISSING : ErrorReason.VALUES_CONFLICT,
-        "recommendationId",
-        "recommendationId is required for EXPLANATION_OF_VOTE_BEFORE, and not allowed otherwise.",
-      ),
+    refuseInput(
+      wantsText ? "VALUE_MISSING" : "VALUES_CONFLICT",
+      "recommendationId",
+      "recommendationId is required for EXPLANATION_OF_VOTE_BEFORE, and not allowed otherwise.",
     );
   if ((wantsBallot && ballotId === null) || (!mayHaveBallot && ballotId !== null))
-    refuse(
-      new InvalidInput(
-        wantsBallot ? ErrorReason.VALUE_MISSING : ErrorReason.VALUES_CONFLICT,
-        "ballotId",
-        "ballotId is required for EXPLANATION_OF_VOTE_AFTER, and otherwise allowed only for POINT_OF_ORDER.",
-      ),
+    refuseInput(
+      wantsBallot ? "VALUE_MISSING" : "VALUES_CONFLICT",
+      "ballotId",
+      "ballotId is required for EXPLANATION_OF_VOTE_AFTER, and otherwise allowed only for POINT_OF_ORDER.",
     );
 }
 
 /** While a ballot is open, only points of order about this ballot are allowed. */
 function pointOfOrder({ kind, ballotId }: FloorRequestDetails, openBallotIds: readonly string[]): InterventionSubject {
   if (ballotId !== null && !openBallotIds.includes(ballotId))
-    refuse(
-      new InvalidState(
-        ErrorReason.BALLOT_STATE,
-        "CLOSED",
-        "No ballot with this id is open here. Raise the point of order without ballotId.",
-      ),
+    refuseState(
+      "BALLOT_STATE",
+      "CLOSED",
+      "No ballot with this id is open here. Raise the point of order without ballotId.",
     );
   if (ballotId === null && openBallotIds.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.POINTS_OF_ORDER_ONLY,
-        "OPEN",
-        "A ballot is open. Only points of order about the vote are allowed. Send its ballotId.",
-      ),
+    refuseState(
+      "POINTS_OF_ORDER_ONLY",
+      "OPEN",
+      "A ballot is open. Only points of order about the vote are allowed. Send its ballotId.",
       openBallotIds.map((id) => ({ id })),
     );
   return { ...PLAIN, kind, ballotId, secondsAllotted: null };
@@ -107,7 +99,7 @@ async function reply(tx: EntityManager, { access, item, kind }: FloorRequestDeta
     [item.id, delegationId],
   );
   const problem = replyProblem(row!.last, delegationId, row!.made, repliesPerItem);
-  if (problem) refuse(new InvalidState(ErrorReason.REPLY_NOT_POSSIBLE, QUEUED, problem));
+  if (problem) refuseState("REPLY_NOT_POSSIBLE", QUEUED, problem);
   return { ...PLAIN, kind, secondsAllotted: replySeconds };
 }
 
@@ -121,25 +113,15 @@ async function explanationBeforeVote(
   if (!text) return refuse(new NotFound());
   await requireNoSponsor(tx, access, text);
   if (!isVotable(text.state))
-    refuse(
-      new InvalidState(
-        ErrorReason.RECOMMENDATION_STATE,
-        text.state,
-        `The text is ${text.state}, so there will be no vote on it.`,
-      ),
-      [text],
-    );
+    refuseState("RECOMMENDATION_STATE", text.state, `The text is ${text.state}, so there will be no vote on it.`, [
+      text,
+    ]);
   const states = In([BallotState.OPEN, BallotState.LOCKING]);
   const open = await tx.findOneBy(Ballot, { recommendationId: text.id, state: states });
   if (open)
-    refuse(
-      new InvalidState(
-        ErrorReason.TEXT_PUT_TO_VOTE,
-        "OPEN",
-        "The ballot on this text is open. Explain your vote after it has closed.",
-      ),
-      [open],
-    );
+    refuseState("TEXT_PUT_TO_VOTE", "OPEN", "The ballot on this text is open. Explain your vote after it has closed.", [
+      open,
+    ]);
   await requireOnce(tx, access, { kind, recommendationId: text.id });
   return { ...PLAIN, kind, recommendationId: text.id };
 }
@@ -154,23 +136,17 @@ async function explanationAfterVote(
   if (!ballot || !text) return refuse(new NotFound());
   await requireNoSponsor(tx, access, text);
   if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)
-    refuse(
-      new InvalidState(
-        ErrorReason.BALLOT_STATE,
-        ballot.state,
-        `The ballot is ${ballot.state}. Votes can be explained after it has closed.`,
-      ),
+    refuseState(
+      "BALLOT_STATE",
+      ballot.state,
+      `The ballot is ${ballot.state}. Votes can be explained after it has closed.`,
       [ballot],
     );
   const { delegationId } = access.admission.seat!;
   if (!(await tx.existsBy(BallotEligibility, { ballotId: ballot.id, delegationId })))
-    refuse(
-      new NotEntitled(
-        ErrorReason.NOT_ON_BALLOT_LIST,
-        "Your delegation could not vote in this ballot, so it has no vote to explain.",
-      ),
-      [ballot],
-    );
+    refuseViewer("NOT_ON_BALLOT_LIST", "Your delegation could not vote in this ballot, so it has no vote to explain.", [
+      ballot,
+    ]);
   await requireOnce(tx, access, { kind, ballotId: ballot.id });
   return { ...PLAIN, kind, recommendationId: text.id, ballotId: ballot.id };
 }
@@ -184,7 +160,7 @@ async function requireNoSponsor(
   const { delegationId } = admission.seat!;
   const sponsors = await sponsorsOf(tx, text.id);
   if (text.proposedById === delegationId || sponsors.some((one) => one.delegationId === delegationId))
-    refuse(new NotEntitled(ErrorReason.SPONSORS_EXCLUDED, "Sponsors cannot explain their vote on their own text."));
+    refuseViewer("SPONSORS_EXCLUDED");
 }
 
 async function requireOnce(
@@ -196,12 +172,10 @@ async function requireOnce(
   const made = await tx.findBy(Intervention, { delegationId, ...about });
   const existing = made.find(({ state }) => state !== WITHDRAWN && state !== SKIPPED);
   if (existing)
-    refuse(
-      new InvalidState(
-        ErrorReason.FLOOR_ALREADY_REQUESTED,
-        existing.state,
-        "Your delegation has already requested the floor to explain this vote.",
-      ),
+    refuseState(
+      "FLOOR_ALREADY_REQUESTED",
+      existing.state,
+      "Your delegation has already requested the floor to explain this vote.",
       [existing],
     );
 }

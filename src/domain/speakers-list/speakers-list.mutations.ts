@@ -41,7 +41,7 @@ const CloseSpeakersList = mutationResult("closeSpeakersList", "The speakers' lis
 });
 
 @InputType({ description: "Input for requesting the floor." })
-class RequestFloorInput extends RetryableInput {
+export class RequestFloorInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item to speak on." })
   agendaItemId!: string;
 

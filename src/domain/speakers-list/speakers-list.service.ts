@@ -1,15 +1,14 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
-import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { SpeakersList } from "./speakers-list.entity.js";
 import { speakingRules } from "./floor.js";
 import { SpeakingPolicy } from "./speakers-list.enums.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { SpeakersListClosedEvent, SpeakersListOpenedEvent } from "./speakers-list.events.js";
 
 export const MOST_SECONDS = 3_600;
@@ -21,7 +20,7 @@ export class SpeakersListService {
   /** Opens a list. Opening it again changes only the time limit (in seconds), if it is different. */
   async open(viewer: Viewer, agendaItemId: string, seconds: number | null): Promise<AgendaItem> {
     if (seconds !== null && (seconds < 1 || seconds > MOST_SECONDS))
-      refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "seconds", `seconds must be 1 to ${MOST_SECONDS}.`));
+      refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be 1 to ${MOST_SECONDS}.`);
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
       if (item.state === AgendaItemState.CLOSED || item.state === AgendaItemState.DEFERRED)

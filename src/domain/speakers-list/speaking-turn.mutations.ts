@@ -8,7 +8,7 @@ import { PointOfOrderPending } from "./speakers-list.errors.js";
 import type { SpeakingTurnService } from "./speaking-turn.service.js";
 
 @InputType({ description: "Input for calling a speaker." })
-class CallSpeakerInput extends RetryableInput {
+export class CallSpeakerInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
   agendaItemId!: string;
 

@@ -2,10 +2,11 @@ import type { EntityManager } from "typeorm";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
-import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { presentDelegationsOf } from "../round-table/quorum-status.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
@@ -36,15 +37,9 @@ import { applyTransition, stageOf, type Transition, TRANSITIONS } from "./speake
 import { MOST_SECONDS } from "./speakers-list.service.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import type { CallSpeakerInput } from "./speaking-turn.mutations.js";
 
 const { POINT_OF_ORDER } = InterventionKind;
-
-export interface SpeakerCall {
-  readonly agendaItemId: string;
-  /** The intervention to call. By default the next one whose delegation is present. */
-  readonly interventionId?: string | null;
-  readonly idempotencyKey?: string | null;
-}
 
 /** Speaking turns: the chair calls a delegation, and no other delegation is called before its turn has ended. */
 export class SpeakingTurnService {
@@ -54,7 +49,7 @@ export class SpeakingTurnService {
    * Calls the given intervention, or the next one on the list whose delegation is present. Calling an intervention again
    * changes nothing.
    */
-  async call(viewer: Viewer, input: SpeakerCall): Promise<Intervention> {
+  async call(viewer: Viewer, input: CallSpeakerInput): Promise<Intervention> {
     const itemId = requireId(input.agendaItemId);
     const wantedId = input.interventionId == null ? null : requireId(input.interventionId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -115,15 +110,13 @@ export class SpeakingTurnService {
       const keyedInput = { interventionId: id, seconds };
       if (await claimIdempotencyKey(tx, viewer, "extendTime", key, keyedInput, id)) return intervention;
       if (seconds < 1 || seconds > MOST_SECONDS)
-        refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, "seconds", `seconds must be 1 to ${MOST_SECONDS}.`));
+        refuseInput("VALUE_OUT_OF_RANGE", "seconds", `seconds must be 1 to ${MOST_SECONDS}.`);
       const { state, endedAt, secondsAllotted: before } = intervention;
       if (endedAt || before === null)
-        return refuse(
-          new InvalidState(
-            ErrorReason.INTERVENTION_STATE,
-            state,
-            endedAt ? `The intervention is already ${state}.` : "The intervention has no time limit.",
-          ),
+        return refuseState(
+          "INTERVENTION_STATE",
+          state,
+          endedAt ? `The intervention is already ${state}.` : "The intervention has no time limit.",
           [intervention],
         );
       await tx.update(Intervention, { id }, { secondsAllotted: before + seconds });
@@ -143,14 +136,9 @@ export class SpeakingTurnService {
       const { kind, state } = intervention;
       if (intervention.isUpheld === isUpheld && intervention.ruling === ruling) return intervention;
       if (kind !== POINT_OF_ORDER || state !== InterventionState.SPEAKING)
-        refuse(
-          new InvalidState(
-            ErrorReason.INTERVENTION_STATE,
-            state,
-            "This is not a point of order that waits for a ruling.",
-          ),
-          [intervention],
-        );
+        refuseState("INTERVENTION_STATE", state, "This is not a point of order that waits for a ruling.", [
+          intervention,
+        ]);
       await tx.update(Intervention, { id }, { isUpheld, ruling });
       const ruled = await setInterventionState(tx, id, InterventionState.DONE);
       tx.publish(PointOfOrderRuledEvent, ruled.roundTableId, { ...interventionPayload(ruled), isUpheld, ruling });
@@ -172,16 +160,12 @@ export class SpeakingTurnService {
       if (transition !== "start" && transition !== "end")
         requireChair(admission, "Pausing, resuming and skipping speakers");
       else if (!mayStartOrEnd(admission, intervention))
-        refuse(
-          new NotEntitled(ErrorReason.SPEAKER_ONLY, "Only the chair and the delegation that was called can do this."),
-        );
+        refuseViewer("SPEAKER_ONLY", "Only the chair and the delegation that was called can do this.");
       if (intervention.kind === POINT_OF_ORDER)
-        refuse(
-          new InvalidState(
-            ErrorReason.INTERVENTION_STATE,
-            intervention.state,
-            "This is a point of order. Use ruleOnPointOfOrder instead.",
-          ),
+        refuseState(
+          "INTERVENTION_STATE",
+          intervention.state,
+          "This is a point of order. Use ruleOnPointOfOrder instead.",
           [intervention],
         );
       const keepsPlace = transition === "skip" && !intervention.endedAt && !(await isPresent(tx, intervention));
@@ -219,12 +203,10 @@ async function requireFreeFloor(tx: EntityManager, { roundTable }: RoundTableAcc
   await requireNoPointOfOrder(tx, roundTable.id);
   const openBallots = await openBallotsIn(tx, roundTable.id);
   if (openBallots.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.POINTS_OF_ORDER_ONLY,
-        roundTable.state,
-        "A ballot is open. Until it is closed, only points of order about the vote are allowed.",
-      ),
+    refuseState(
+      "POINTS_OF_ORDER_ONLY",
+      roundTable.state,
+      "A ballot is open. Until it is closed, only points of order about the vote are allowed.",
       openBallots.map((id) => ({ id })),
     );
 }
@@ -260,12 +242,10 @@ async function nobodyToCall(tx: EntityManager, agendaItemId: string): Promise<In
 function requireEarlierStagesDone(presentSpeakers: readonly Intervention[], { state, kind }: Intervention): void {
   const earlier = presentSpeakers.filter((one) => stageOf(one.kind) < stageOf(kind));
   if (earlier.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.EARLIER_SPEAKERS_WAIT,
-        state,
-        `A ${kind} can only be called after all statements and replies that come before it have had their turn.`,
-      ),
+    refuseState(
+      "EARLIER_SPEAKERS_WAIT",
+      state,
+      `A ${kind} can only be called after all statements and replies that come before it have had their turn.`,
       earlier,
     );
 }

@@ -8,7 +8,7 @@ import { WebhookEventType } from "./webhook.enums.js";
 import { MAXIMUM_WEBHOOKS, type WebhookService } from "./webhook.service.js";
 
 @InputType({ description: "Input for creating a webhook." })
-class CreateWebhookInput extends RetryableInput {
+export class CreateWebhookInput extends RetryableInput {
   @Field(() => ID, { description: "The conference. The webhook receives events of all its round tables." })
   conferenceId!: string;
 

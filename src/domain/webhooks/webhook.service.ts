@@ -2,7 +2,7 @@ import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
 import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import type { Keys } from "../../platform/auth/keys.js";
-import { InvalidInput, InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -10,9 +10,9 @@ import { Conference } from "../conference/conference.entity.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { lockConference } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
-import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../refusals.js";
 import type { Destinations } from "./destinations.js";
 import { newestPositions } from "./queue-deliveries.js";
 import { secretOf } from "./signature.js";
@@ -20,15 +20,9 @@ import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { WebhookDeliveryState, type WebhookEventType } from "./webhook.enums.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
 import { WebhookCreatedEvent, WebhookDeletedEvent, webhookPayload, type WebhookPayload } from "./webhook.events.js";
+import type { CreateWebhookInput } from "./webhook.mutations.js";
 
 export const MAXIMUM_WEBHOOKS = 10;
-
-interface NewWebhook {
-  readonly conferenceId: string;
-  readonly url: string;
-  readonly eventTypes: WebhookEventType[];
-  readonly idempotencyKey?: string | null;
-}
 
 /** What the secretariat does with the webhooks of its conference. */
 export class WebhookService {
@@ -40,7 +34,7 @@ export class WebhookService {
   ) {}
 
   /** Creates a webhook for the events from now on. */
-  create(viewer: Viewer, input: NewWebhook): Promise<{ webhook: Webhook; secret: string }> {
+  create(viewer: Viewer, input: CreateWebhookInput): Promise<{ webhook: Webhook; secret: string }> {
     return this.transactions.run(viewer, async (tx) => {
       await lockOwnAccount(tx, viewer);
       const { id: conferenceId } = await lockConference(tx, viewer, input.conferenceId, "Creating a webhook");
@@ -89,7 +83,7 @@ export class WebhookService {
 
   private requireEnabled(): Destinations {
     const message = "Webhooks are switched off. Ask the operator of the server to set WEBHOOKS=on.";
-    return this.destinations ?? refuse(new InvalidState(ErrorReason.WEBHOOKS_OFF, "OFF", message));
+    return this.destinations ?? refuseState("WEBHOOKS_OFF", "OFF", message);
   }
 }
 
@@ -107,19 +101,18 @@ function requireUrl(value: string, destinations: Destinations): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password) {
     const message = "Send a URL such as https://example.org/rotunda, without a user name or password.";
-    return refuse(new InvalidInput(ErrorReason.WEBHOOK_URL_INVALID, "url", message));
+    return refuseInput("WEBHOOK_URL_INVALID", "url", message);
   }
   if (destinations.refuses(url)) {
     const message =
       "Use HTTPS and a public address, or ask the operator of the server to add the receiver to WEBHOOK_ALLOWED_NETWORKS.";
-    refuse(new InvalidInput(ErrorReason.WEBHOOK_URL_REFUSED, "url", message));
+    refuseInput("WEBHOOK_URL_REFUSED", "url", message);
   }
   return url.href;
 }
 
 function requireEventTypes(types: WebhookEventType[]): WebhookEventType[] {
-  if (types.length === 0)
-    refuse(new InvalidInput(ErrorReason.VALUE_MISSING, "eventTypes", "Choose at least one type of event."));
+  if (types.length === 0) refuseInput("VALUE_MISSING", "eventTypes", "Choose at least one type of event.");
   requireDistinct("eventTypes", types, "Name each type of event only once.");
   return types;
 }
@@ -127,7 +120,7 @@ function requireEventTypes(types: WebhookEventType[]): WebhookEventType[] {
 async function requireBelowMaximum(tx: Transaction, conferenceId: string): Promise<void> {
   if ((await tx.countBy(Webhook, { conferenceId })) < MAXIMUM_WEBHOOKS) return;
   const message = `A conference can have ${MAXIMUM_WEBHOOKS} webhooks. Delete one first.`;
-  refuse(new InvalidState(ErrorReason.TOO_MANY_WEBHOOKS, "FULL", message));
+  refuseState("TOO_MANY_WEBHOOKS", "FULL", message);
 }
 
 /** Deletes the webhooks that an account has created. */

@@ -2,7 +2,7 @@ import { ArgsType, type ClassType, Field, Int, ObjectType } from "type-graphql";
 import type { Reader } from "../database/database.js";
 import { isUuid } from "../kernel/ids.js";
 import type { Context } from "./context.js";
-import { refuseInput } from "./input.js";
+import { rejectArgument } from "./input.js";
 import { LIMITS } from "./limits.js";
 import { guard, inherited } from "./policy.js";
 import { shareable } from "./sharing.js";
@@ -123,14 +123,14 @@ export interface PageRequest {
  */
 export function pageRequest(args: PageArgs, list: string, isKey: (key: string) => boolean = isUuid): PageRequest {
   if (args.first != null && args.last != null)
-    refuseInput(
+    rejectArgument(
       "last",
       "this cannot be combined with first. Send first for the start of the list, or last for its end.",
     );
   const fromEnd = args.last != null;
   const size = args.last ?? args.first ?? PAGE_SIZE;
   if (size < 1 || size > LIMITS.pageSize)
-    refuseInput(fromEnd ? "last" : "first", `this must be from 1 to ${LIMITS.pageSize}.`);
+    rejectArgument(fromEnd ? "last" : "first", `this must be from 1 to ${LIMITS.pageSize}.`);
   return {
     list,
     limit: size + 1,
@@ -228,7 +228,7 @@ function decodeCursor(argument: string, cursor: string, list: string, isKey: (ke
     .toString()
     .slice(list.length + 1);
   if (cursor.length > 200 || encodeCursor(list, key) !== cursor || !isKey(key))
-    refuseInput(
+    rejectArgument(
       argument,
       "this is not a cursor of this list in this order. Send a cursor of one of its pages, unchanged.",
     );

@@ -5,7 +5,7 @@ import { RequestError } from "./errors.js";
 import { InvalidInput, NotFound } from "./domain-errors.js";
 
 /** Rejects an argument of a query. Queries have no result union, so this throws a request error. */
-export function refuseInput(argument: string, message: string): never {
+export function rejectArgument(argument: string, message: string): never {
   throw new RequestError("BAD_USER_INPUT", `${argument}: ${message}`);
 }
 

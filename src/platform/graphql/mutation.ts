@@ -1,3 +1,4 @@
+import type { GraphQLScalarType } from "graphql";
 import { Arg, type ClassType, createUnionType, Field, InputType, Mutation } from "type-graphql";
 import { Refusal } from "../kernel/refusal.js";
 import { NotEntitled, NotFound, successType } from "./domain-errors.js";
@@ -9,43 +10,44 @@ export interface MutationResult {
 }
 
 /** The fields of a success type: the type and the description of each. */
-type SuccessFields = Readonly<Record<string, readonly [type: ClassType, description: string]>>;
+type SuccessFields = Readonly<
+  Record<string, readonly [type: FieldType | readonly [FieldType], description: string, nullable?: "nullable"]>
+>;
+type FieldType = ClassType | GraphQLScalarType;
+
 type ValuesOf<Fields extends SuccessFields> = {
-  readonly [Name in keyof Fields]: Fields[Name][0] extends ClassType<infer Value> ? Value : never;
+  readonly [Name in keyof Fields]: ValueOf<Fields[Name][0]> | (Fields[Name][2] extends "nullable" ? null : never);
 };
+type ValueOf<Type> = Type extends readonly [infer Item]
+  ? readonly ValueOf<Item>[]
+  : Type extends StringConstructor | BooleanConstructor
+    ? ReturnType<Type>
+    : Type extends ClassType<infer Value>
+      ? Value
+      : Type extends GraphQLScalarType<infer Value, unknown>
+        ? Value
+        : never;
 
 /**
  * Declares the result of a mutation and its success type. `errors`: the domain errors that it can return besides
- * `NotFound` and `NotEntitled`. `success()` creates the value that the resolver returns.
+ * `NotFound` and `NotEntitled`, or all of them in `only`. `success()` creates the value that the resolver returns.
  */
 export function mutationResult<const Fields extends SuccessFields>(
   mutationName: string,
   description: string,
   fields: Fields,
-  errors: readonly ClassType[] = [],
+  errors: readonly ClassType[] | { readonly only: readonly ClassType[] } = [],
 ): MutationResult & { success(values: ValuesOf<Fields>): object } {
-  class Success {
-    constructor(values: ValuesOf<Fields>) {
-      Object.assign(this, values);
-    }
-  }
-  for (const [name, [type, text]] of Object.entries(fields))
-    Field(() => type, { description: text })(Success.prototype, name);
+  class Success {}
+  for (const [name, [type, text, nullable]] of Object.entries(fields))
+    Field(() => type as ClassType, { description: text, nullable: nullable !== undefined })(Success.prototype, name);
   successType(description, `${capitalize(mutationName)}Success`)(Success);
-  return {
-    ...resultOf(mutationName, Success, [NotFound, NotEntitled, ...errors]),
-    success: (values) => new Success(values),
-  };
-}
-
-/** Like `mutationResult`, for a success type that needs a class of its own. `errors`: all domain errors. */
-export function resultOf(mutationName: string, success: ClassType, errors: readonly ClassType[]): MutationResult {
   const union = createUnionType({
     name: `${capitalize(mutationName)}Result`,
     description: `The result of ${mutationName}: its success type or a domain error.`,
-    types: () => [success, ...errors] as [ClassType, ...ClassType[]],
+    types: () => [Success, ...("only" in errors ? errors.only : [NotFound, NotEntitled, ...errors])],
   });
-  return { union };
+  return { union, success: (values) => Object.assign(new Success(), values) };
 }
 
 const capitalize = (name: string): string => `${name.charAt(0).toUpperCase()}${name.slice(1)}`;

@@ -90,7 +90,10 @@ async function recountOf(query: Query, ballot: BallotRow, seats: readonly SeatRo
   const { findings, notes } = wasSetBack ? checkBallot(ballot, seats, false) : first;
   const { decision } = ballot;
   return {
-    ...{ ballotId: ballot.id, conferenceId: ballot.conferenceId, symbol: ballot.symbol, question: ballot.question },
+    ballotId: ballot.id,
+    conferenceId: ballot.conferenceId,
+    symbol: ballot.symbol,
+    question: ballot.question,
     agrees: findings.length === 0,
     outcome: decision?.outcome ?? null,
     for: decision ? decision.for : 0,

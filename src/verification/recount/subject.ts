@@ -28,7 +28,9 @@ export function checkSubject(sheet: Sheet, ballot: BallotRow): void {
 function checkLanguages(sheet: Sheet, { texts, version, subjectHash }: BallotRow, listed: readonly Members[]): void {
   const settled = new Map(texts.map(({ locale, text }) => [locale, text.normalize("NFC")]));
   const read = listed.map(({ locale = null, sha256: hash }) => ({
-    ...{ hash, locale, text: (typeof locale === "string" && settled.get(locale)) || "" },
+    hash,
+    locale,
+    text: (typeof locale === "string" && settled.get(locale)) || "",
   }));
   sheet.none(
     "TEXT",

@@ -4,7 +4,7 @@ import { returnDomainErrors } from "../../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../../platform/graphql/policy.js";
 import { viewerOf } from "../../identity/viewer.policy.js";
 import { ReadDelegateListInput } from "./delegate-list.types.js";
-import { ReadDelegateList, ReadDelegateListSuccess } from "./delegate-list.types.js";
+import { ReadDelegateList } from "./delegate-list.types.js";
 import type { DelegateListService } from "./delegate-list.service.js";
 
 @Resolver()
@@ -21,6 +21,8 @@ export class DelegateListResolver {
     input: ReadDelegateListInput,
     @Ctx() context: Context,
   ): Promise<object> {
-    return returnDomainErrors(async () => new ReadDelegateListSuccess(await this.lists.read(viewerOf(context), input)));
+    return returnDomainErrors(async () =>
+      ReadDelegateList.success({ list: await this.lists.read(viewerOf(context), input) }),
+    );
   }
 }

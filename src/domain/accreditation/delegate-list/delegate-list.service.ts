@@ -1,14 +1,12 @@
 import type { Database } from "../../../platform/database/database.js";
-import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../platform/graphql/input.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput } from "../../refusals.js";
 import { requireSecretariat } from "../delegation-access.js";
 import { rostersOf } from "../delegation-rosters.js";
 import { MOST_ROWS } from "../enrolment.rules.js";
 import { readDelegateList } from "./delegate-list.rules.js";
 import { DelegateList, type ReadDelegateListInput } from "./delegate-list.types.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Reads lists of delegates from files. Changes nothing. */
 export class DelegateListService {
@@ -26,15 +24,13 @@ export class DelegateListService {
       countries: new Map(input.countries.map(({ text, country }) => [text, country ?? null])),
       countryFromAbove: input.countryFromAbove ?? null,
     });
-    if (typeof reading === "string") return refuse(new InvalidInput(ErrorReason.VALUE_INVALID, "file", reading));
+    if (typeof reading === "string") return refuseInput("VALUE_INVALID", "file", reading);
     const count = reading.people?.people.length ?? 0;
     if (count > MOST_ROWS)
-      refuse(
-        new InvalidInput(
-          ErrorReason.VALUE_OUT_OF_RANGE,
-          "file",
-          `The list has ${count} people. Divide it into lists of up to ${MOST_ROWS}.`,
-        ),
+      refuseInput(
+        "VALUE_OUT_OF_RANGE",
+        "file",
+        `The list has ${count} people. Divide it into lists of up to ${MOST_ROWS}.`,
       );
     return new DelegateList(reading);
   }

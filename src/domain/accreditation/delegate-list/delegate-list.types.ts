@@ -1,7 +1,7 @@
 import { Ctx, Field, ID, InputType, Int, ObjectType, registerEnumType } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
-import { InvalidInput, NotEntitled, NotFound, successType } from "../../../platform/graphql/domain-errors.js";
-import { resultOf } from "../../../platform/graphql/mutation.js";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { mutationResult } from "../../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
@@ -230,17 +230,9 @@ export class DelegateList {
   }
 }
 
-@successType("The list was read. Nobody was enrolled.")
-export class ReadDelegateListSuccess {
-  @Field(() => DelegateList, { description: "The list with the open questions." })
-  list: DelegateList;
-  constructor(list: DelegateList) {
-    this.list = list;
-  }
-}
-
-export const ReadDelegateList = resultOf("readDelegateList", ReadDelegateListSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-]);
+export const ReadDelegateList = mutationResult(
+  "readDelegateList",
+  "The list was read. Nobody was enrolled.",
+  { list: [DelegateList, "The list with the open questions."] },
+  [InvalidInput],
+);

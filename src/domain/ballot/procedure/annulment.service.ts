@@ -1,9 +1,9 @@
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState } from "../../refusals.js";
 import { type Admission, isChair } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
 import { topicsOf } from "../ballot.events.js";
@@ -13,7 +13,6 @@ import { AnnullingOffice } from "./procedure.enums.js";
 import { Annulment } from "./procedure.entity.js";
 import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
 import { reopenSubject } from "../ballot-subject.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 import { AnnulmentProposedEvent, AnnulmentWithdrawnEvent, BallotAnnulledEvent } from "./procedure.events.js";
 
 /**
@@ -31,17 +30,18 @@ export class AnnulmentService {
       if (current?.reason === why && current.proposedById === proposedById) return;
       requireClosed(ballot);
       if (current)
-        refuse(
-          new InvalidState(
-            ErrorReason.ANNULMENT_PROPOSED,
-            "PROPOSED",
-            "The annulment of this ballot is already proposed. Confirm or withdraw it.",
-          ),
+        refuseState(
+          "ANNULMENT_PROPOSED",
+          "PROPOSED",
+          "The annulment of this ballot is already proposed. Confirm or withdraw it.",
           [ballot],
         );
       const number = 1 + (await tx.countBy(Annulment, { ballotId: ballot.id }));
       await tx.insert(Annulment, {
-        ...{ ballotId: ballot.id, number, reason: why, proposedById },
+        ballotId: ballot.id,
+        number,
+        reason: why,
+        proposedById,
         proposedAs: officeOf(admission),
       });
       tx.publish(AnnulmentProposedEvent, topicsOf(ballot), { ballotId: ballot.id, reason: why });
@@ -66,12 +66,10 @@ export class AnnulmentService {
     return this.withLockedAnnulment(viewer, ballotId, async (tx, locked, current) => {
       const { ballot, admission, roundTable } = locked;
       if (!current)
-        return refuse(
-          new InvalidState(
-            ErrorReason.ANNULMENT_NOT_PROPOSED,
-            ballot.state,
-            "There is no proposal to annul this ballot. Propose it first.",
-          ),
+        return refuseState(
+          "ANNULMENT_NOT_PROPOSED",
+          ballot.state,
+          "There is no proposal to annul this ballot. Propose it first.",
           [ballot],
         );
       if (current.confirmedById === admission.participationId) return;
@@ -124,12 +122,10 @@ function requireOtherOffice({ admission }: LockedBallot, { proposedById, propose
 
 function requireClosed(ballot: Ballot): void {
   if (ballot.state === BallotState.CLOSED || ballot.state === BallotState.DECLARED) return;
-  refuse(
-    new InvalidState(
-      ErrorReason.BALLOT_STATE,
-      ballot.state,
-      `The ballot is ${ballot.state}. Only a CLOSED or DECLARED ballot can be annulled.`,
-    ),
+  refuseState(
+    "BALLOT_STATE",
+    ballot.state,
+    `The ballot is ${ballot.state}. Only a CLOSED or DECLARED ballot can be annulled.`,
     [ballot],
   );
 }

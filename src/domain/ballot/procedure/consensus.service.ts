@@ -1,7 +1,6 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseState } from "../../refusals.js";
 import { requireCheckedIn } from "../../round-table/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -12,7 +11,6 @@ import { ConsensusObjection } from "./procedure.entity.js";
 import { closeBallot } from "../close-ballot.js";
 import { ConsensusObjectedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Records objections to a consensus. Without an objection, the text is adopted when the chair closes the ballot. */
 export class ConsensusService {
@@ -24,14 +22,9 @@ export class ConsensusService {
     return withLockedBallot(this.transactions, viewer, ballotId, async (tx, { ballot, admission }) => {
       const seat = await requireVoterOf(tx, ballot, admission);
       if (ballot.mode !== BallotMode.CONSENSUS)
-        refuse(
-          new InvalidState(
-            ErrorReason.BALLOT_MODE,
-            ballot.mode,
-            `This ballot is ${ballot.mode}. Cast a vote against instead.`,
-          ),
-          [ballot],
-        );
+        refuseState("BALLOT_MODE", ballot.mode, `This ballot is ${ballot.mode}. Cast a vote against instead.`, [
+          ballot,
+        ]);
       const earlier = await tx.findOneBy(ConsensusObjection, { ballotId: ballot.id, delegationId: seat.delegationId });
       // This request is a retry.
       if (earlier) return;

@@ -79,7 +79,7 @@ const AdmitToBallot = mutationResult(
 );
 
 @InputType({ description: "The input of proposeReadIn." })
-class ProposeReadInInput extends RetryableInput {
+export class ProposeReadInInput extends RetryableInput {
   @Field(() => ID, { description: "The ballot. It must accept votes, in mode RECORDED or ROLL_CALL." })
   ballotId!: string;
 

@@ -1,12 +1,13 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, NotFound } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState, refuseViewer } from "../../refusals.js";
 import { presidingOfficerOf } from "../../round-table/chair.service.js";
 import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
@@ -14,7 +15,7 @@ import type { Ballot } from "../ballot.entity.js";
 import { AlreadyVoted, NotCalled, VotesNotTaken } from "../ballot.errors.js";
 import { topicsOf } from "../ballot.events.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
-import { BallotMode, type VoteChoice, VoteSource } from "../ballot.enums.js";
+import { BallotMode, VoteSource } from "../ballot.enums.js";
 import { ReadIn } from "./procedure.entity.js";
 import {
   type LockedBallot,
@@ -26,15 +27,8 @@ import { countBallot } from "../ballot-counts.js";
 import { addToCounts, insertVotes, publishVote } from "../record-votes.js";
 import { Vote } from "../vote.entity.js";
 import { ReadInProposedEvent, ReadInRejectedEvent } from "./procedure.events.js";
+import type { ProposeReadInInput } from "./procedure.mutations.js";
 import { isEligible } from "./voter-checks.js";
-import { ErrorReason } from "../../error-reason.enums.js";
-
-export interface ReadInRequest {
-  readonly ballotId: string;
-  readonly delegateId: string;
-  readonly choice: VoteChoice;
-  readonly idempotencyKey?: string | null;
-}
 
 interface ReadInDelegate {
   delegation_id: string;
@@ -52,7 +46,7 @@ export class ReadInVoteService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Enters a vote that waits for confirmation. A delegation can have only one such vote at a time. */
-  async propose(viewer: Viewer, input: ReadInRequest): Promise<ReadIn> {
+  async propose(viewer: Viewer, input: ProposeReadInInput): Promise<ReadIn> {
     const delegateId = requireId(input.delegateId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     let proposed!: ReadIn;
@@ -69,18 +63,20 @@ export class ReadInVoteService {
         const delegate = await requireReadInDelegate(tx, locked, delegateId);
         const pendingVote = await tx.findOne(ReadIn, { where: wherePending(locked.ballot.id, delegate.delegation_id) });
         if (pendingVote)
-          refuse(
-            new InvalidState(
-              ErrorReason.VOTE_WAITS_FOR_CONFIRMATION,
-              "PENDING",
-              "A vote of this delegation is waiting for confirmation. Confirm or reject it first.",
-            ),
+          refuseState(
+            "VOTE_WAITS_FOR_CONFIRMATION",
+            "PENDING",
+            "A vote of this delegation is waiting for confirmation. Confirm or reject it first.",
             [pendingVote],
           );
         // Without a working device, the delegate could not check in either.
         await checkInDelegate(tx, { id: delegate.seat_id, delegateId });
         await tx.insert(ReadIn, {
-          ...{ id, ballotId: locked.ballot.id, delegationId: delegate.delegation_id, delegateId, choice: input.choice },
+          id,
+          ballotId: locked.ballot.id,
+          delegationId: delegate.delegation_id,
+          delegateId,
+          choice: input.choice,
           proposedById: locked.admission.participationId,
         });
         const details = { delegationId: delegate.delegation_id, readInId: id };
@@ -164,13 +160,9 @@ const wherePending = (ballotId: string, delegationId: string) => ({
 
 function requirePending(readIn: ReadIn): void {
   if (readIn.confirmedAt)
-    refuse(new InvalidState(ErrorReason.READ_IN_SETTLED, "CONFIRMED", "This vote is already confirmed and counted."), [
-      readIn,
-    ]);
+    refuseState("READ_IN_SETTLED", "CONFIRMED", "This vote is already confirmed and counted.", [readIn]);
   if (readIn.rejectedAt)
-    refuse(new InvalidState(ErrorReason.READ_IN_SETTLED, "REJECTED", "This vote was rejected. Enter it again."), [
-      readIn,
-    ]);
+    refuseState("READ_IN_SETTLED", "REJECTED", "This vote was rejected. Enter it again.", [readIn]);
 }
 
 async function requireVotingOpen(tx: EntityManager, { ballot, roundTable }: LockedBallot): Promise<void> {
@@ -197,14 +189,9 @@ async function requireReadInDelegate(
   await requireVotingOpen(tx, locked);
   if (ballot.mode === BallotMode.CONSENSUS) refuse(new VotesNotTaken());
   if (ballot.mode === BallotMode.SECRET)
-    refuse(
-      new InvalidState(
-        ErrorReason.BALLOT_MODE,
-        ballot.mode,
-        "This ballot is secret. A secret vote must be cast from a device.",
-      ),
-      [ballot],
-    );
+    refuseState("BALLOT_MODE", ballot.mode, "This ballot is secret. A secret vote must be cast from a device.", [
+      ballot,
+    ]);
   const [delegate]: ReadInDelegate[] = await tx.query(
     `SELECT d.delegation_id, d.participation_id, d.function, s.id AS seat_id FROM delegate d JOIN seat s ON s.delegation_id = d.delegation_id
      WHERE d.id = $1 AND d.withdrawn_at IS NULL AND s.round_table_id = $2`,
@@ -216,20 +203,11 @@ async function requireReadInDelegate(
     !rules.mayCast.includes(delegate.function) ||
     (await presidingOfficerOf(tx, roundTable)) === delegate.participation_id
   )
-    refuse(
-      new NotEntitled(
-        ErrorReason.MAY_NOT_VOTE,
-        "This person may not cast the vote of the delegation, or presides now.",
-      ),
-    );
+    refuseViewer("MAY_NOT_VOTE", "This person may not cast the vote of the delegation, or presides now.");
   if (!(await isEligible(tx, ballot.id, delegate.delegation_id)))
-    refuse(
-      new NotEntitled(
-        ErrorReason.NOT_ON_BALLOT_LIST,
-        "This delegation is not on the list of eligible delegations of this ballot.",
-      ),
-      [ballot],
-    );
+    refuseViewer("NOT_ON_BALLOT_LIST", "This delegation is not on the list of eligible delegations of this ballot.", [
+      ballot,
+    ]);
   await requireNoVote(tx, ballot.id, delegate.delegation_id);
   if (ballot.mode === BallotMode.ROLL_CALL) await requireCalled(tx, ballot.id, delegate.delegation_id);
   return delegate;

@@ -1,8 +1,9 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
-import { InvalidState, NotEntitled, NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseState, refuseViewer } from "../../refusals.js";
 import { topicsOf } from "../ballot.events.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallotAsChair } from "../lock-ballot.js";
 import type { Ballot } from "../ballot.entity.js";
@@ -61,11 +62,9 @@ export class RollCallVoteService {
         await markAbsent(tx, ballot, absentIds);
         if (calledId === null) return;
         if (!(await isEligible(tx, ballot.id, calledId)))
-          refuse(
-            new NotEntitled(
-              ErrorReason.NOT_ON_BALLOT_LIST,
-              "This delegation is not on the list of eligible delegations of this ballot.",
-            ),
+          refuseViewer(
+            "NOT_ON_BALLOT_LIST",
+            "This delegation is not on the list of eligible delegations of this ballot.",
             [ballot],
           );
         const call = { number: last + 1, delegationId: calledId };
@@ -112,14 +111,9 @@ export class RollCallVoteService {
 function requireRollCall(ballot: Ballot): void {
   const { mode } = ballot;
   if (mode !== BallotMode.ROLL_CALL)
-    refuse(
-      new InvalidState(
-        ErrorReason.BALLOT_MODE,
-        mode,
-        `This ballot is ${mode}. Delegations are called only in mode ROLL_CALL.`,
-      ),
-      [ballot],
-    );
+    refuseState("BALLOT_MODE", mode, `This ballot is ${mode}. Delegations are called only in mode ROLL_CALL.`, [
+      ballot,
+    ]);
 }
 
 interface CallableRow extends CallableDelegation {
@@ -153,7 +147,7 @@ async function nextInOrder(
       away === 0
         ? "All delegations have voted or were called twice. Close the ballot."
         : `All delegations that are present have voted or were called twice. Absent without a vote: ${away}. Close the ballot, or call them when they have checked in.`;
-    refuse(new InvalidState(ErrorReason.ALL_DELEGATIONS_CALLED, ballot.state, problem), [ballot]);
+    refuseState("ALL_DELEGATIONS_CALLED", ballot.state, problem, [ballot]);
   }
   return { absentIds: absent.map(({ delegationId }) => delegationId), calledId: next?.delegationId ?? null };
 }
@@ -176,10 +170,8 @@ async function requireEntitledSeat(tx: EntityManager, roundTableId: string, dele
   );
   if (!seated) return refuse(new NotFound());
   if (!seated.entitled)
-    refuse(
-      new NotEntitled(
-        ErrorReason.CREDENTIALS_INSUFFICIENT,
-        "The credentials or the voting rights of this delegation do not allow it to vote.",
-      ),
+    refuseViewer(
+      "CREDENTIALS_INSUFFICIENT",
+      "The credentials or the voting rights of this delegation do not allow it to vote.",
     );
 }

@@ -1,8 +1,7 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotMode, BallotState, type VoteChoice } from "../ballot.enums.js";
 import { topicsOf } from "../ballot.events.js";
@@ -10,7 +9,6 @@ import { VoteIntention } from "./procedure.entity.js";
 import { withLockedBallot } from "../lock-ballot.js";
 import { VoteIntentionRecordedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Records, after the close, how a delegation intended to vote. The result does not change. */
 export class VoteIntentionService {
@@ -22,32 +20,26 @@ export class VoteIntentionService {
     return withLockedBallot(this.transactions, viewer, ballotId, async (tx, { ballot, admission }) => {
       const { delegationId, delegateId } = await requireVoterOf(tx, ballot, admission);
       if (ballot.mode !== BallotMode.RECORDED && ballot.mode !== BallotMode.ROLL_CALL)
-        refuse(
-          new InvalidState(
-            ErrorReason.BALLOT_MODE,
-            ballot.mode,
-            `This ballot is ${ballot.mode}. Intentions can be recorded only in the modes RECORDED and ROLL_CALL.`,
-          ),
+        refuseState(
+          "BALLOT_MODE",
+          ballot.mode,
+          `This ballot is ${ballot.mode}. Intentions can be recorded only in the modes RECORDED and ROLL_CALL.`,
           [ballot],
         );
       if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)
-        refuse(
-          new InvalidState(
-            ErrorReason.BALLOT_STATE,
-            ballot.state,
-            `The ballot is ${ballot.state}. An intention can be recorded only after the close.`,
-          ),
+        refuseState(
+          "BALLOT_STATE",
+          ballot.state,
+          `The ballot is ${ballot.state}. An intention can be recorded only after the close.`,
           [ballot],
         );
       const earlier = await tx.findOneBy(VoteIntention, { ballotId: ballot.id, delegationId });
       if (earlier?.choice === choice && earlier.statement === text) return;
       if (earlier)
-        refuse(
-          new InvalidState(
-            ErrorReason.INTENTION_RECORDED,
-            earlier.choice,
-            "Your delegation has already recorded its intention. It cannot be changed.",
-          ),
+        refuseState(
+          "INTENTION_RECORDED",
+          earlier.choice,
+          "Your delegation has already recorded its intention. It cannot be changed.",
           [ballot],
         );
       await tx.insert(VoteIntention, { ballotId: ballot.id, delegationId, delegateId, choice, statement: text });

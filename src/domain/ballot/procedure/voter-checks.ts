@@ -1,11 +1,9 @@
 import type { EntityManager } from "typeorm";
-import { NotEntitled } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
+import { refuseViewer } from "../../refusals.js";
 import type { Admission } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
 import { mayCast } from "../ballot.policy.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Returns the seat of a person who may vote for an eligible delegation. Throws `NotEntitled` for everyone else. */
 export async function requireVoterOf(
@@ -15,19 +13,15 @@ export async function requireVoterOf(
 ): Promise<NonNullable<Admission["seat"]>> {
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: ballot.ruleSetId });
   if (!mayCast(admission, rules))
-    refuse(
-      new NotEntitled(
-        ErrorReason.MAY_NOT_VOTE,
-        "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",
-      ),
+    refuseViewer(
+      "MAY_NOT_VOTE",
+      "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",
     );
   const seat = admission.seat!;
   if (!(await isEligible(tx, ballot.id, seat.delegationId)))
-    refuse(
-      new NotEntitled(
-        ErrorReason.NOT_ON_BALLOT_LIST,
-        "Your delegation is not on the list of this ballot, which was frozen at the opening. The chair may be able to admit it.",
-      ),
+    refuseViewer(
+      "NOT_ON_BALLOT_LIST",
+      "Your delegation is not on the list of this ballot, which was frozen at the opening. The chair may be able to admit it.",
       [ballot],
     );
   return seat;

@@ -2,9 +2,10 @@ import type { Transaction, Transactions } from "../../../event-log/transactions.
 import type { Keys } from "../../../platform/auth/keys.js";
 import { isTemporary } from "../../../platform/database/errors.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
-import { InvalidInput, NotFound } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { BatchQueue, type Outcome } from "../../../platform/kernel/batch-queue.js";
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
+import { refuseInput } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
 import { topicsOf } from "../ballot.events.js";
 import { AlreadyVoted, BallotSealFaulty, ModeMismatch } from "../ballot.errors.js";
@@ -21,16 +22,10 @@ import { coarseTurnout } from "../turnout.rules.js";
 import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { TurnoutChangedEvent } from "./secret.events.js";
+import type { CastSecretVoteInput } from "./secret.resolver.js";
 import { signReceipt } from "./sign-receipt.js";
 import type { SealingService } from "./sealing.service.js";
 import { BallotSeal } from "./secret.entity.js";
-import { ErrorReason } from "../../error-reason.enums.js";
-
-export interface SecretVoteRequest {
-  readonly ballotId: string;
-  readonly optionId: string;
-  readonly idempotencyKey?: string | null;
-}
 
 export interface SecretVoteReceipt {
   readonly ballot: Ballot;
@@ -83,7 +78,7 @@ export class SecretVotingService {
   }
 
   /** Casts the delegation's vote. A retry with the same key returns the same receipt, even if the option differs. */
-  async cast(viewer: Viewer, input: SecretVoteRequest): Promise<SecretVoteReceipt> {
+  async cast(viewer: Viewer, input: CastSecretVoteInput): Promise<SecretVoteReceipt> {
     const ballotId = requireId(input.ballotId);
     const optionId = requireId(input.optionId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -148,13 +143,7 @@ export class SecretVotingService {
         if (box.fault) refuse(new BallotSealFaulty(box.fault));
         if (!box.optionIds) return refuse(new BallotSealFaulty(SealFault.KEY_MISSING));
         if (!box.optionIds.includes(paper.optionId))
-          refuse(
-            new InvalidInput(
-              ErrorReason.VALUE_UNKNOWN,
-              "optionId",
-              "optionId is not an option of this ballot. Load the options again.",
-            ),
-          );
+          refuseInput("VALUE_UNKNOWN", "optionId", "optionId is not an option of this ballot. Load the options again.");
         accepted.set(delegationId, { voter, paper });
       }
       return { value: { ballot: locked.ballot, delegationId } };

@@ -1,8 +1,8 @@
 import { Ctx, Field, FieldResolver, ID, InputType, Resolver, Root } from "type-graphql";
 import type { Keys } from "../../../platform/auth/keys.js";
 import { type Context, joinKey } from "../../../platform/graphql/context.js";
-import { InvalidInput, NotEntitled, NotFound, successType } from "../../../platform/graphql/domain-errors.js";
-import { input, mutation, resultOf } from "../../../platform/graphql/mutation.js";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { confidential } from "../../../platform/monitoring/operation.js";
 import { guard, type Policy } from "../../../platform/graphql/policy.js";
 import { rowBy } from "../../../platform/graphql/row-loaders.js";
@@ -18,14 +18,14 @@ import { eligibilityOf } from "../eligible-delegation.loaders.js";
 import type { BallotEligibility } from "../vote.entity.js";
 import { describeDisclosure } from "./disclosure.rules.js";
 import { CHOICES, type SealingService } from "./sealing.service.js";
-import type { SecretVoteReceipt, SecretVotingService } from "./secret-voting.service.js";
+import type { SecretVotingService } from "./secret-voting.service.js";
 import { BallotSeal } from "./secret.entity.js";
 import { SealState } from "./secret.enums.js";
 import { BallotOption, Disclosure, SealedBox } from "./secret.types.js";
 import { signReceipt } from "./sign-receipt.js";
 
 @InputType({ description: "The input of castSecretVote." })
-class CastSecretVoteInput {
+export class CastSecretVoteInput {
   @Field(() => ID, { description: "The ballot. Its mode must be SECRET." })
   ballotId!: string;
 
@@ -43,32 +43,18 @@ class CastSecretVoteInput {
   idempotencyKey?: string | null;
 }
 
-@successType("The sealed vote is stored in the ballot box.")
-class CastSecretVoteSuccess {
-  @Field(() => String, {
-    description:
+const CastSecretVote = mutationResult(
+  "castSecretVote",
+  "The sealed vote is stored in the ballot box.",
+  {
+    receipt: [
+      String,
       "A statement signed by the server (compact JWS, EdDSA) that this delegation has voted in this ballot. It does not reveal the choice and is the same on every retry.",
-  })
-  receipt: string;
-  @Field(() => Ballot, { description: "The ballot." })
-  ballot: Ballot;
-  constructor({ receipt, ballot }: SecretVoteReceipt) {
-    this.receipt = receipt;
-    this.ballot = ballot;
-  }
-}
-
-const CastSecretVote = resultOf("castSecretVote", CastSecretVoteSuccess, [
-  NotFound,
-  NotEntitled,
-  NotPresent,
-  InvalidInput,
-  RoundTableNotOpen,
-  BallotClosed,
-  AlreadyVoted,
-  ModeMismatch,
-  BallotSealFaulty,
-]);
+    ],
+    ballot: [Ballot, "The ballot."],
+  },
+  [NotPresent, InvalidInput, RoundTableNotOpen, BallotClosed, AlreadyVoted, ModeMismatch, BallotSealFaulty],
+);
 
 /** Members of a delegation may know whether it has voted, but not what it chose. */
 const ofOwnDelegation: Policy<Ballot> = {
@@ -91,7 +77,7 @@ export class SecretBallotResolver {
   )
   @confidential
   async castSecretVote(@input(CastSecretVoteInput) input: CastSecretVoteInput, @currentViewer viewer: Viewer) {
-    return new CastSecretVoteSuccess(await this.casting.cast(viewer, input));
+    return CastSecretVote.success(await this.casting.cast(viewer, input));
   }
 
   @shareable

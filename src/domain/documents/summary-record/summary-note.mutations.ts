@@ -7,7 +7,7 @@ import { RoundTable } from "../../round-table/round-table.entity.js";
 import type { SummaryNoteService } from "./summary-note.service.js";
 
 @InputType({ description: "Input for adding prose to a section of the summary record." })
-class SaveSummaryNoteInput {
+export class SaveSummaryNoteInput {
   @Field(() => ID, { description: "The round table." })
   roundTableId!: string;
 

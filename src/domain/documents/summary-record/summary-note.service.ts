@@ -1,41 +1,28 @@
 import type { Transactions } from "../../../event-log/transactions.js";
-import { NotEntitled, NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
-import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseViewer } from "../../refusals.js";
 import { lockRoundTable } from "../../round-table/access.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { SummaryNote } from "./summary-note.entity.js";
+import type { SaveSummaryNoteInput } from "./summary-note.mutations.js";
 import { mayWriteNotes } from "./summary-note.policy.js";
-
-interface NoteInput {
-  readonly roundTableId: string;
-  readonly agendaItemId?: string | null;
-  readonly locale: Locale;
-  readonly text: string;
-  readonly expectedVersion: number;
-}
 
 export class SummaryNoteService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Saves a note, also after the round table was closed. Repeating it changes nothing. */
-  save(viewer: Viewer, input: NoteInput): Promise<RoundTable> {
+  save(viewer: Viewer, input: SaveSummaryNoteInput): Promise<RoundTable> {
     const roundTableId = requireId(input.roundTableId);
     const agendaItemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
     const text = input.text.trim() === "" ? "" : requireText("text", input.text, 10_000);
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId);
       if (!mayWriteNotes(admission))
-        refuse(
-          new NotEntitled(
-            ErrorReason.RAPPORTEUR_ONLY,
-            "Only the rapporteur or the secretariat may write in the summary record.",
-          ),
-        );
+        refuseViewer("RAPPORTEUR_ONLY", "Only the rapporteur or the secretariat may write in the summary record.");
       if (agendaItemId && !(await tx.existsBy(AgendaItem, { id: agendaItemId, roundTableId }))) refuse(new NotFound());
       const where = { sectionId: agendaItemId ?? roundTableId, locale: input.locale };
       const savedById = admission.participationId;

@@ -1,9 +1,7 @@
 import type { EntityManager } from "typeorm";
-import { InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseState } from "../../refusals.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { isVotable } from "../recommendation.rules.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Throws `InvalidState` while an amendment to the recommendation is put to the vote. */
 export async function requireNoAmendmentUnderVote(
@@ -15,12 +13,10 @@ export async function requireNoAmendmentUnderVote(
     [id],
   );
   if (underVote.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_PUT_TO_VOTE,
-        state,
-        "An amendment is being put to the vote. Wait for the decision.",
-      ),
+    refuseState(
+      "AMENDMENT_PUT_TO_VOTE",
+      state,
+      "An amendment is being put to the vote. Wait for the decision.",
       underVote,
     );
 }
@@ -32,29 +28,19 @@ export async function requireNoAmendmentUnderVote(
 export async function requireAmendable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
   const { id, state } = recommendation;
   if (!isVotable(state))
-    refuse(
-      new InvalidState(
-        ErrorReason.RECOMMENDATION_STATE,
-        state,
-        `The recommendation is ${state} and cannot be amended.`,
-      ),
-      [recommendation],
-    );
+    refuseState("RECOMMENDATION_STATE", state, `The recommendation is ${state} and cannot be amended.`, [
+      recommendation,
+    ]);
   await requireNoAmendmentUnderVote(tx, recommendation);
   const ballots = await ballotsOn(tx, id, "TEXT_AND_AMENDMENTS");
   if (ballots.open.length > 0)
-    refuse(
-      new InvalidState(ErrorReason.TEXT_PUT_TO_VOTE, state, "A ballot is open. Wait for its decision."),
-      ballots.open,
-    );
+    refuseState("TEXT_PUT_TO_VOTE", state, "A ballot is open. Wait for its decision.", ballots.open);
   // The outcome may still be secret, so the message must be the same for every outcome.
   if (ballots.undeclared.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.DECISION_NOT_DECLARED,
-        state,
-        "A ballot is closed. Its decision must be declared first.",
-      ),
+    refuseState(
+      "DECISION_NOT_DECLARED",
+      state,
+      "A ballot is closed. Its decision must be declared first.",
       ballots.undeclared,
     );
 }
@@ -65,22 +51,15 @@ export async function requireAmendable(tx: EntityManager, recommendation: Recomm
  */
 export async function requireTextNotVotedOn(tx: EntityManager, { id, state }: Recommendation): Promise<void> {
   if (!isVotable(state))
-    refuse(
-      new InvalidState(
-        ErrorReason.RECOMMENDATION_STATE,
-        state,
-        `The recommendation is ${state}: it has been decided in the meantime.`,
-      ),
-      [{ id }],
-    );
+    refuseState("RECOMMENDATION_STATE", state, `The recommendation is ${state}: it has been decided in the meantime.`, [
+      { id },
+    ]);
   const { undeclared } = await ballotsOn(tx, id, "TEXT");
   if (undeclared.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.DECISION_NOT_DECLARED,
-        state,
-        "The whole text was put to the vote after this amendment was rejected. Annul the ballot on the text first.",
-      ),
+    refuseState(
+      "DECISION_NOT_DECLARED",
+      state,
+      "The whole text was put to the vote after this amendment was rejected. Annul the ballot on the text first.",
       undeclared,
     );
 }

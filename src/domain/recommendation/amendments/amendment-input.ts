@@ -1,23 +1,10 @@
 import { requireId } from "../../../platform/graphql/input.js";
-import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import type { Json } from "../../../platform/kernel/json.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseInput } from "../../refusals.js";
 import { ParagraphKind } from "../paragraph.enums.js";
 import { requireParagraphText } from "../text-input.js";
 import { AmendmentKind } from "./amendment.enums.js";
-import { ErrorReason } from "../../error-reason.enums.js";
-
-export interface AmendmentRequest {
-  readonly recommendationId: string;
-  readonly expectedVersion: number;
-  readonly kind: AmendmentKind;
-  readonly paragraphId?: string | null;
-  readonly afterParagraphId?: string | null;
-  readonly paragraphKind?: ParagraphKind | null;
-  readonly text?: string | null;
-  readonly parentId?: string | null;
-  readonly idempotencyKey?: string | null;
-}
+import type { ProposeAmendmentInput } from "./amendment.mutations.js";
 
 /** A validated request. Fields that the kind does not use are null. */
 export interface RequestedAmendment {
@@ -40,24 +27,21 @@ const FIELDS: Record<AmendmentKind, Partial<Record<InputField, boolean>>> = {
 };
 
 /** Validates the input of `proposeAmendment`, apart from the text of the recommendation. Throws `InvalidInput`. */
-export function requireAmendment(input: AmendmentRequest): RequestedAmendment {
+export function requireAmendment(input: ProposeAmendmentInput): RequestedAmendment {
   const { kind } = input;
   const parentId = input.parentId == null ? null : requireId(input.parentId);
   if (parentId !== null && kind !== AmendmentKind.REPLACE)
-    refuse(
-      new InvalidInput(ErrorReason.VALUES_CONFLICT, "kind", "An amendment to an amendment must have the kind REPLACE."),
-    );
+    refuseInput("VALUES_CONFLICT", "kind", "An amendment to an amendment must have the kind REPLACE.");
   const fields = parentId === null ? FIELDS[kind] : { text: true };
   const subject = parentId === null ? kind : "An amendment to an amendment";
   for (const field of ["paragraphId", "afterParagraphId", "paragraphKind", "text"] as const) {
     const isGiven = input[field] != null;
-    if (isGiven && !(field in fields))
-      refuse(new InvalidInput(ErrorReason.VALUES_CONFLICT, field, `${subject} takes no ${field}.`));
-    if (!isGiven && fields[field])
-      refuse(new InvalidInput(ErrorReason.VALUE_MISSING, field, `${subject} needs ${field}.`));
+    if (isGiven && !(field in fields)) refuseInput("VALUES_CONFLICT", field, `${subject} takes no ${field}.`);
+    if (!isGiven && fields[field]) refuseInput("VALUE_MISSING", field, `${subject} needs ${field}.`);
   }
   return {
-    ...{ kind, parentId },
+    kind,
+    parentId,
     paragraphId: input.paragraphId == null ? null : requireId(input.paragraphId),
     afterParagraphId: input.afterParagraphId == null ? null : requireId(input.afterParagraphId),
     paragraphKind: kind === AmendmentKind.ADD ? (input.paragraphKind ?? ParagraphKind.OPERATIVE) : null,

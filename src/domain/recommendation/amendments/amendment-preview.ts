@@ -127,7 +127,10 @@ export async function votingOrderOf(context: Context, recommendation: Recommenda
   if (unsettled.length === 0) return [];
   const { paragraphs } = await textOf(context, recommendation.id, recommendation.currentVersion);
   return votingOrder(paragraphs, unsettled.map(changeOf)).map(({ id, rank, distance, reason }) => ({
-    ...{ amendment: unsettled.find((one) => one.id === id)!, rank, distance, reason },
+    amendment: unsettled.find((one) => one.id === id)!,
+    rank,
+    distance,
+    reason,
   }));
 }
 

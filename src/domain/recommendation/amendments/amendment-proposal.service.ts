@@ -1,19 +1,14 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { MAX_PARAGRAPHS, type Paragraph } from "../paragraphs.rules.js";
 import type { Place } from "../place.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
@@ -22,6 +17,7 @@ import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { lockRow, requireOpen } from "../../round-table/access.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
+import type { ProposeAmendmentInput } from "./amendment.mutations.js";
 import {
   type AmendmentChange,
   applyChange,
@@ -32,19 +28,13 @@ import {
   proposedEdits,
 } from "./apply-amendment.rules.js";
 import { changeOf, unsettledAmendments } from "./settle-amendments.js";
-import {
-  type AmendmentRequest,
-  idempotentInput,
-  type RequestedAmendment,
-  requireAmendment,
-} from "./amendment-input.js";
+import { idempotentInput, type RequestedAmendment, requireAmendment } from "./amendment-input.js";
 import { Amendment } from "./amendment.entity.js";
 import { isWithdrawable } from "./amendment.rules.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { AMENDMENT_ROWS } from "./amendment.audit.js";
 import { applyEdits } from "./word-edits.rules.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 export const MAX_AMENDMENTS = 200;
 
@@ -52,7 +42,7 @@ export class AmendmentProposalService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Proposes an amendment. The round table must be open. */
-  async propose(viewer: Viewer, input: AmendmentRequest): Promise<Amendment> {
+  async propose(viewer: Viewer, input: ProposeAmendmentInput): Promise<Amendment> {
     const recommendationId = requireId(input.recommendationId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     return this.transactions.run(viewer, async (tx) => {
@@ -66,12 +56,7 @@ export class AmendmentProposalService {
       const earlierId = await claimIdempotencyKey(tx, viewer, "proposeAmendment", key, hashedInput, id);
       if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
       if (!maySpeakForDelegation(admission))
-        refuse(
-          new NotEntitled(
-            ErrorReason.DELEGATIONS_ONLY,
-            "Only delegations seated at this round table can propose amendments.",
-          ),
-        );
+        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose amendments.");
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
@@ -79,10 +64,18 @@ export class AmendmentProposalService {
       const number = await nextNumber(tx, recommendation);
       const change = await this.checkAgainstText(tx, roundTable, recommendation, { id, number, ...requested });
       await tx.insert(Amendment, {
-        ...{ id, recommendationId, roundTableId: roundTable.id, number, baseVersion: recommendation.currentVersion },
-        ...{ ...requested, place: change.place && [...change.place], state: AmendmentState.PROPOSED },
-        ...{ edits: change.edits, amendedText: change.text === requested.text ? null : change.text },
-        ...{ proposedById: admission.seat!.delegationId, submittedById: admission.participationId },
+        id,
+        recommendationId,
+        roundTableId: roundTable.id,
+        number,
+        baseVersion: recommendation.currentVersion,
+        ...requested,
+        place: change.place && [...change.place],
+        state: AmendmentState.PROPOSED,
+        edits: change.edits,
+        amendedText: change.text === requested.text ? null : change.text,
+        proposedById: admission.seat!.delegationId,
+        submittedById: admission.participationId,
       });
       await tx.audit(AMENDMENT_ROWS, { id });
       const amendment = await tx.findOneByOrFail(Amendment, { id });
@@ -112,10 +105,9 @@ export class AmendmentProposalService {
     }
     const placed = { ...change, place: placeOf(paragraphs, requested) };
     const obsolete = lapseReasonIn(paragraphs, placed, paragraphs);
-    if (obsolete !== null)
-      refuse(new InvalidInput(ErrorReason.NO_CHANGE, requested.text === null ? "paragraphId" : "text", obsolete));
+    if (obsolete !== null) refuseInput("NO_CHANGE", requested.text === null ? "paragraphId" : "text", obsolete);
     if (requested.kind === AmendmentKind.MOVE && isSameOrder(paragraphs, applyChange(paragraphs, placed)))
-      refuse(new InvalidInput(ErrorReason.NO_CHANGE, "afterParagraphId", "The paragraph is there already."));
+      refuseInput("NO_CHANGE", "afterParagraphId", "The paragraph is there already.");
     if (requested.kind !== AmendmentKind.REPLACE) return placed;
     return withEdits(paragraphs.find(({ id }) => id === requested.paragraphId)!.text, placed, null, pending);
   }
@@ -132,7 +124,7 @@ function withEdits(
     parentId === change.parentId && paragraphId === change.paragraphId;
   const others = pending.filter(isOnSameText).map(changeOf);
   const edits = proposedEdits(before, change.text!, { number: change.number, parent }, others);
-  if (edits.length === 0) refuse(new InvalidInput(ErrorReason.NO_CHANGE, "text", "The amendment changes no words."));
+  if (edits.length === 0) refuseInput("NO_CHANGE", "text", "The amendment changes no words.");
   return { ...change, edits, text: applyEdits(before, edits) };
 }
 
@@ -142,12 +134,10 @@ async function nextNumber(tx: EntityManager, { id, state }: Recommendation): Pro
     [id],
   );
   if (row!.last >= MAX_AMENDMENTS)
-    refuse(
-      new InvalidState(
-        ErrorReason.TOO_MANY_AMENDMENTS,
-        state,
-        `The recommendation has ${MAX_AMENDMENTS} amendments. No more can be proposed.`,
-      ),
+    refuseState(
+      "TOO_MANY_AMENDMENTS",
+      state,
+      `The recommendation has ${MAX_AMENDMENTS} amendments. No more can be proposed.`,
       [{ id }],
     );
   return row!.last + 1;
@@ -167,21 +157,17 @@ function requireWithinLimits(
 ): void {
   const adds = pending.filter(({ kind }) => kind === AmendmentKind.ADD).length;
   if (requested.kind === AmendmentKind.ADD && paragraphs.length + adds >= MAX_PARAGRAPHS)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_TOO_LONG,
-        "kind",
-        `With all open amendments, the text would have more than ${MAX_PARAGRAPHS} paragraphs.`,
-      ),
+    refuseInput(
+      "VALUE_TOO_LONG",
+      "kind",
+      `With all open amendments, the text would have more than ${MAX_PARAGRAPHS} paragraphs.`,
     );
   const texts = [...paragraphs, ...pending.map(changeOf), requested].map(({ text }) => text?.length ?? 0);
   if (texts.reduce((sum, length) => sum + length, 0) > MAX_AMENDED_CHARACTERS)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_TOO_LONG,
-        "text",
-        `The text and its open amendments would have more than ${MAX_AMENDED_CHARACTERS} characters.`,
-      ),
+    refuseInput(
+      "VALUE_TOO_LONG",
+      "text",
+      `The text and its open amendments would have more than ${MAX_AMENDED_CHARACTERS} characters.`,
     );
 }
 
@@ -189,12 +175,10 @@ async function requireSubAmendments(tx: EntityManager, roundTable: RoundTable): 
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
   if (!rules.texts.subAmendments)
-    refuse(
-      new InvalidInput(
-        ErrorReason.SUB_AMENDMENTS_NOT_ALLOWED,
-        "parentId",
-        "The rules of this conference do not allow amendments to amendments.",
-      ),
+    refuseInput(
+      "SUB_AMENDMENTS_NOT_ALLOWED",
+      "parentId",
+      "The rules of this conference do not allow amendments to amendments.",
     );
 }
 
@@ -202,32 +186,23 @@ async function requireSubAmendments(tx: EntityManager, roundTable: RoundTable): 
 function requireParent(pending: readonly Amendment[], parentId: string): AmendmentChange {
   const parent = pending.find(({ id }) => id === parentId);
   if (!parent || !isWithdrawable(parent.state))
-    return refuse(
-      new InvalidInput(
-        ErrorReason.AMENDMENT_STATE,
-        "parentId",
-        "This amendment can no longer be amended: it is put to the vote or already settled.",
-      ),
+    return refuseInput(
+      "AMENDMENT_STATE",
+      "parentId",
+      "This amendment can no longer be amended: it is put to the vote or already settled.",
       parent && [parent],
     );
   if (parent.parentId !== null)
-    refuse(
-      new InvalidInput(
-        ErrorReason.SUB_AMENDMENTS_NOT_ALLOWED,
-        "parentId",
-        "This amendment already amends another one. Only one level is possible.",
-      ),
+    refuseInput(
+      "SUB_AMENDMENTS_NOT_ALLOWED",
+      "parentId",
+      "This amendment already amends another one. Only one level is possible.",
       [parent],
     );
   if (parent.text === null)
-    refuse(
-      new InvalidInput(
-        ErrorReason.AMENDMENT_HAS_NO_TEXT,
-        "parentId",
-        `A ${parent.kind} amendment has no text that could be amended.`,
-      ),
-      [parent],
-    );
+    refuseInput("AMENDMENT_HAS_NO_TEXT", "parentId", `A ${parent.kind} amendment has no text that could be amended.`, [
+      parent,
+    ]);
   return changeOf(parent);
 }
 
@@ -238,19 +213,15 @@ function placeOf(
   const { kind, paragraphId, afterParagraphId } = requested;
   const own = paragraphs.find(({ id }) => id === paragraphId);
   if (paragraphId !== null && !own)
-    refuse(
-      new InvalidInput(ErrorReason.VALUE_UNKNOWN, "paragraphId", "The current version has no paragraph with this id."),
-    );
+    refuseInput("VALUE_UNKNOWN", "paragraphId", "The current version has no paragraph with this id.");
   if (kind !== AmendmentKind.ADD && kind !== AmendmentKind.MOVE) return null;
   const paragraphKind = requested.paragraphKind ?? own!.kind;
   const after = paragraphs.find(({ id }) => id === afterParagraphId);
   if (afterParagraphId !== null && (after?.kind !== paragraphKind || after.id === paragraphId))
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_UNKNOWN,
-        "afterParagraphId",
-        "The current version has no other paragraph of that kind with this id.",
-      ),
+    refuseInput(
+      "VALUE_UNKNOWN",
+      "afterParagraphId",
+      "The current version has no other paragraph of that kind with this id.",
     );
   return placeAfter(paragraphs, paragraphKind, afterParagraphId, requested);
 }

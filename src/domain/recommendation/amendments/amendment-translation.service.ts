@@ -1,11 +1,12 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
-import { InvalidInput, InvalidState, NotEntitled, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { requireNotOver } from "../../round-table/access.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { requireParagraphText } from "../text-input.js";
@@ -13,35 +14,27 @@ import { readCurrentText } from "../text-versions.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import type { Amendment } from "./amendment.entity.js";
 import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
+import type { FileAmendmentTranslationInput } from "./amendment.mutations.js";
 import { lockAmendment } from "./lock-amendment.js";
 import { isUnsettled } from "./amendment.rules.js";
 import type { AmendmentChange } from "./apply-amendment.rules.js";
 import { deleteTexts, readTranslations } from "./merge-translations.js";
 import { changeOf } from "./settle-amendments.js";
 import { applyEdits, editsBetween, keepTypography } from "./word-edits.rules.js";
-import { ErrorReason } from "../../error-reason.enums.js";
-
-export interface AmendmentTranslation {
-  readonly amendmentId: string;
-  readonly locale: Locale;
-  readonly text: string;
-  readonly expectedText?: string | null;
-}
 
 /** Lets the secretariat translate amendments, so that adopting them also changes the translations of the text. */
 export class AmendmentTranslationService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Files or replaces the translation of an amendment into one language. Safe to repeat. */
-  async file(viewer: Viewer, input: AmendmentTranslation): Promise<Amendment> {
+  async file(viewer: Viewer, input: FileAmendmentTranslationInput): Promise<Amendment> {
     const { locale, text: submitted, expectedText } = input;
     const id = requireId(input.amendmentId);
     return this.transactions.run(viewer, async (tx) => {
       const { access, recommendation, amendment } = await lockAmendment(tx, viewer, id);
       const { roundTable, admission } = access;
       requireNotOver(roundTable);
-      if (!admission.isSecretariat)
-        refuse(new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can file translations."));
+      if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
       const text = requireParagraphText("text", submitted);
       await requireTranslatable(tx, recommendation, amendment, locale, roundTable.conferenceId);
       const before = await readTarget(tx, recommendation, amendment, locale);
@@ -67,32 +60,20 @@ async function requireTranslatable(
   conferenceId: string,
 ): Promise<void> {
   if (!isUnsettled(amendment.state))
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_STATE,
-        amendment.state,
-        `The amendment is ${amendment.state} and needs no translation.`,
-      ),
-      [amendment],
-    );
+    refuseState("AMENDMENT_STATE", amendment.state, `The amendment is ${amendment.state} and needs no translation.`, [
+      amendment,
+    ]);
   if (amendment.text === null)
-    refuse(
-      new InvalidInput(
-        ErrorReason.AMENDMENT_HAS_NO_TEXT,
-        "amendmentId",
-        `A ${amendment.kind} amendment has no text to translate.`,
-      ),
-      [amendment],
-    );
+    refuseInput("AMENDMENT_HAS_NO_TEXT", "amendmentId", `A ${amendment.kind} amendment has no text to translate.`, [
+      amendment,
+    ]);
   const { workingLanguages } = await tx.findOneByOrFail(Conference, { id: conferenceId });
   const { version } = await readCurrentText(tx, recommendation);
   if (!workingLanguages.includes(locale) || locale === version.originalLocale)
-    refuse(
-      new InvalidInput(
-        ErrorReason.NOT_WORKING_LANGUAGE,
-        "locale",
-        "This is not a working language into which the text can be translated.",
-      ),
+    refuseInput(
+      "NOT_WORKING_LANGUAGE",
+      "locale",
+      "This is not a working language into which the text can be translated.",
     );
 }
 
@@ -107,10 +88,9 @@ async function readTarget(
     const parent = await tx.findOneBy(AmendmentText, { amendmentId: parentId, locale });
     return (
       parent?.text ??
-      refuse(
-        new InvalidState(ErrorReason.TRANSLATION_MISSING, state, "Translate the amendment that this one amends first."),
-        [{ id: parentId }],
-      )
+      refuseState("TRANSLATION_MISSING", state, "Translate the amendment that this one amends first.", [
+        { id: parentId },
+      ])
     );
   }
   if (paragraphId === null) return null;
@@ -118,14 +98,9 @@ async function readTarget(
   const found = translated.find((one) => one.id === paragraphId && one.locale === locale && !one.isOutdated);
   return (
     found?.text ??
-    refuse(
-      new InvalidState(
-        ErrorReason.TRANSLATION_MISSING,
-        state,
-        "Translate the paragraph that this amendment changes first.",
-      ),
-      [recommendation],
-    )
+    refuseState("TRANSLATION_MISSING", state, "Translate the paragraph that this amendment changes first.", [
+      recommendation,
+    ])
   );
 }
 

@@ -1,7 +1,6 @@
 import { type EntityManager, In, IsNull, MoreThan } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseState } from "../../refusals.js";
 import type { Paragraph } from "../paragraphs.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { readCurrentText } from "../text-versions.js";
@@ -23,7 +22,6 @@ import { isInText, isUnsettled } from "./amendment.rules.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { deleteOutdatedTexts } from "./merge-translations.js";
 import { votingOrder } from "./voting-order.rules.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** An amendment that is put to the vote. The chair may depart from the recommended order, but gets a warning. */
 export interface AmendmentUnderVote {
@@ -69,12 +67,10 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
   const { state } = amendment;
   if (state === AmendmentState.IN_ORDER) return;
   if (state !== AmendmentState.PUT_TO_VOTE && state !== AmendmentState.REJECTED)
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_STATE,
-        state,
-        `The amendment is ${state} and cannot be reopened. Propose another amendment instead.`,
-      ),
+    refuseState(
+      "AMENDMENT_STATE",
+      state,
+      `The amendment is ${state} and cannot be reopened. Propose another amendment instead.`,
       [amendment],
     );
   await requireTextNotVotedOn(tx, recommendation);
@@ -86,8 +82,12 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
     Amendment,
     { id: amendmentId },
     {
-      ...{ state: AmendmentState.IN_ORDER, settledAt: null, baseVersion: recommendation.currentVersion },
-      ...{ edits, amendedText: text === amendment.text ? null : text, place: place && [...place] },
+      state: AmendmentState.IN_ORDER,
+      settledAt: null,
+      baseVersion: recommendation.currentVersion,
+      edits,
+      amendedText: text === amendment.text ? null : text,
+      place: place && [...place],
     },
   );
 }
@@ -118,10 +118,7 @@ async function lockRecommendation(
 
 function requireState(amendment: Amendment, wanted: AmendmentState, otherwise: string): void {
   const { state } = amendment;
-  if (state !== wanted)
-    refuse(new InvalidState(ErrorReason.AMENDMENT_STATE, state, `The amendment is ${state}. ${otherwise}`), [
-      amendment,
-    ]);
+  if (state !== wanted) refuseState("AMENDMENT_STATE", state, `The amendment is ${state}. ${otherwise}`, [amendment]);
 }
 
 async function warningsFor(tx: EntityManager, recommendation: Recommendation, chosen: Amendment): Promise<string[]> {
@@ -178,14 +175,9 @@ async function moveToVersion(
       : consequencesOfRevision(before, after, [change]);
     const consequence = effects.get(change.id);
     if (consequence?.change === null)
-      refuse(
-        new InvalidState(
-          ErrorReason.TEXT_CHANGED,
-          amendment.state,
-          `The amendment cannot be reopened. ${consequence.reason}`,
-        ),
-        [amendment],
-      );
+      refuseState("TEXT_CHANGED", amendment.state, `The amendment cannot be reopened. ${consequence.reason}`, [
+        amendment,
+      ]);
     change = consequence?.change ?? change;
     before = after;
   }
@@ -201,12 +193,5 @@ async function requireUnchangedParent(tx: EntityManager, sub: Amendment, parentI
     settledAt: MoreThan(sub.settledAt!),
   });
   if (isUnsettled(parent.state) && parent.baseVersion === sub.baseVersion && adopted.length === 0) return;
-  refuse(
-    new InvalidState(
-      ErrorReason.TEXT_CHANGED,
-      sub.state,
-      "The text that this amendment would change no longer exists.",
-    ),
-    [sub],
-  );
+  refuseState("TEXT_CHANGED", sub.state, "The text that this amendment would change no longer exists.", [sub]);
 }

@@ -17,7 +17,7 @@ import { AmendmentKind, ContradictionRuling } from "./amendment.enums.js";
 import type { AmendmentService } from "./amendment.service.js";
 
 @InputType({ description: "Input for proposing an amendment." })
-class ProposeAmendmentInput extends RetryableInput {
+export class ProposeAmendmentInput extends RetryableInput {
   @Field(() => ID, { description: "The recommendation to amend." })
   recommendationId!: string;
 
@@ -74,7 +74,7 @@ const ProposeAmendment = mutationResult(
 );
 
 @InputType({ description: "Input for ruling on an amendment." })
-class RuleOnAmendmentInput {
+export class RuleOnAmendmentInput {
   @Field(() => ID, { description: "The amendment." })
   amendmentId!: string;
 
@@ -112,7 +112,7 @@ const RuleOnContradiction = mutationResult(
 );
 
 @InputType({ description: "Input for ruling whether two amendments are alternatives." })
-class RuleOnAlternativesInput {
+export class RuleOnAlternativesInput {
   @Field(() => ID, { description: "An amendment that has not been decided." })
   amendmentId!: string;
 
@@ -148,7 +148,7 @@ const AcceptAmendment = mutationResult(
 );
 
 @InputType({ description: "Input for filing a translation of an amendment." })
-class FileAmendmentTranslationInput {
+export class FileAmendmentTranslationInput {
   @Field(() => ID, { description: "The amendment." })
   amendmentId!: string;
 

@@ -1,13 +1,15 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
-import { InvalidInput, InvalidState, NotEntitled, NotFound } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
 import { AmendmentAcceptedEvent, AmendmentRuledEvent, AmendmentWithdrawnEvent, idsOf } from "./amendment.events.js";
+import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.mutations.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
@@ -15,28 +17,15 @@ import { isUnsettled, isWithdrawable } from "./amendment.rules.js";
 import { AmendmentState, type ContradictionRuling } from "./amendment.enums.js";
 import { requireAmendable, requireNoAmendmentUnderVote } from "./amendment-checks.js";
 import { ruleOnAlternatives, ruleOnContradiction } from "./chair-rulings.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 export const MAX_REASON_LENGTH = 500;
-
-export interface AmendmentRuling {
-  readonly amendmentId: string;
-  readonly isInOrder: boolean;
-  readonly reason?: string | null;
-}
-
-export interface AlternativesRuling {
-  readonly amendmentId: string;
-  readonly alternativeId: string;
-  readonly areAlternatives: boolean;
-}
 
 /** Handles amendments without a vote: the ruling of the chair, acceptance by the sponsors, withdrawal. */
 export class AmendmentService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Records whether an amendment is in order. The chair can rule only once. */
-  async rule(viewer: Viewer, { amendmentId, isInOrder, reason }: AmendmentRuling): Promise<Amendment> {
+  async rule(viewer: Viewer, { amendmentId, isInOrder, reason }: RuleOnAmendmentInput): Promise<Amendment> {
     const rulingReason = reason == null ? null : requireText("reason", reason, MAX_REASON_LENGTH);
     return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
       requireChair(access.admission, "Ruling on an amendment");
@@ -44,9 +33,7 @@ export class AmendmentService {
       // A ruling can end the amendments to this amendment, and one of them may be put to the vote.
       await requireNoAmendmentUnderVote(tx, recommendation);
       if (!isInOrder && rulingReason === null)
-        refuse(
-          new InvalidInput(ErrorReason.VALUE_MISSING, "reason", "Give the reason why the amendment is not in order."),
-        );
+        refuseInput("VALUE_MISSING", "reason", "Give the reason why the amendment is not in order.");
       requireState(amendment, AmendmentState.PROPOSED, "The chair can rule on it only once.");
       tx.publish(AmendmentRuledEvent, amendment.roundTableId, {
         ...idsOf(amendment),
@@ -76,7 +63,7 @@ export class AmendmentService {
   }
 
   /** Records whether two amendments are alternatives. Safe to repeat. */
-  async ruleOnAlternatives(viewer: Viewer, input: AlternativesRuling): Promise<Amendment> {
+  async ruleOnAlternatives(viewer: Viewer, input: RuleOnAlternativesInput): Promise<Amendment> {
     const alternativeId = requireId(input.alternativeId);
     return this.withLockedAmendment(viewer, input.amendmentId, async (tx, { access, recommendation, amendment }) => {
       requireChair(access.admission, "Ruling on an amendment");
@@ -99,21 +86,17 @@ export class AmendmentService {
       const { admission, roundTable } = access;
       const own = admission.seat?.delegationId;
       if (!maySpeakForDelegation(admission) || !own || !acceptors.includes(own))
-        return refuse(
-          new NotEntitled(ErrorReason.SPONSORS_ONLY, "Only the sponsors of the amended text can accept an amendment."),
-        );
+        return refuseViewer("SPONSORS_ONLY", "Only the sponsors of the amended text can accept an amendment.");
       if (amendment.state === AmendmentState.ACCEPTED_BY_SPONSORS) return;
       requireOpen(roundTable);
       requireState(amendment, AmendmentState.IN_ORDER, "Sponsors can accept it only while it is IN_ORDER.");
       await requireAmendable(tx, recommendation);
       await requireNoSubAmendments(tx, amendment);
       if ((await readContradictions(tx, amendment)).length > 0)
-        refuse(
-          new InvalidState(
-            ErrorReason.AMENDMENT_CONTRADICTED,
-            amendment.state,
-            "An adopted amendment contradicts this one. The chair decides first.",
-          ),
+        refuseState(
+          "AMENDMENT_CONTRADICTED",
+          amendment.state,
+          "An adopted amendment contradicts this one. The chair decides first.",
           [amendment],
         );
       const added: unknown[] = await tx.query(
@@ -133,22 +116,15 @@ export class AmendmentService {
     return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
       const { admission } = access;
       if (!maySpeakForDelegation(admission) || admission.seat?.delegationId !== amendment.proposedById)
-        refuse(
-          new NotEntitled(
-            ErrorReason.PROPOSER_ONLY,
-            "Only the delegation that proposed the amendment may withdraw it.",
-          ),
-        );
+        refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the amendment may withdraw it.");
       if (amendment.state === AmendmentState.WITHDRAWN) return;
       requireNotOver(access.roundTable);
       await requireNoAmendmentUnderVote(tx, recommendation);
       if (!isWithdrawable(amendment.state))
-        refuse(
-          new InvalidState(
-            ErrorReason.AMENDMENT_STATE,
-            amendment.state,
-            `The amendment is ${amendment.state} and can no longer be withdrawn.`,
-          ),
+        refuseState(
+          "AMENDMENT_STATE",
+          amendment.state,
+          `The amendment is ${amendment.state} and can no longer be withdrawn.`,
           [amendment],
         );
       await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
@@ -189,20 +165,15 @@ async function requireNoSubAmendments(tx: EntityManager, amendment: Amendment): 
   const subs = await tx.findBy(Amendment, { parentId: amendment.id });
   const pending = subs.filter(({ state }) => isUnsettled(state));
   if (pending.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENTS_PENDING,
-        amendment.state,
-        "There are open amendments to this amendment. They must be decided or withdrawn first.",
-      ),
+    refuseState(
+      "AMENDMENTS_PENDING",
+      amendment.state,
+      "There are open amendments to this amendment. They must be decided or withdrawn first.",
       pending,
     );
 }
 
 function requireState(amendment: Amendment, wanted: AmendmentState, otherwise: string): void {
   const { state } = amendment;
-  if (state !== wanted)
-    refuse(new InvalidState(ErrorReason.AMENDMENT_STATE, state, `The amendment is ${state}. ${otherwise}`), [
-      amendment,
-    ]);
+  if (state !== wanted) refuseState("AMENDMENT_STATE", state, `The amendment is ${state}. ${otherwise}`, [amendment]);
 }

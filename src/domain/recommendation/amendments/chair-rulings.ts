@@ -1,7 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
-import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { refuseInput, refuseState } from "../../refusals.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { readCurrentText } from "../text-versions.js";
 import { contestInsertions, mayBeAlternatives } from "./alternatives.rules.js";
@@ -20,7 +19,6 @@ import {
   unsettledAmendments,
 } from "./settle-amendments.js";
 import type { Edit } from "./word-edits.rules.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 /** Ends an amendment that adopted ones contradict, or limits it to the rest. */
 export async function ruleOnContradiction(
@@ -31,24 +29,17 @@ export async function ruleOnContradiction(
 ): Promise<void> {
   const contradictions = await readContradictions(tx, amendment);
   if (contradictions.length === 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_NOT_CONTRADICTED,
-        amendment.state,
-        "No adopted amendment contradicts this one.",
-      ),
-      [amendment],
-    );
+    refuseState("AMENDMENT_NOT_CONTRADICTED", amendment.state, "No adopted amendment contradicts this one.", [
+      amendment,
+    ]);
   if (ruling === ContradictionRuling.LAPSE)
     return lapseAmendments(tx, [{ amendment, reason: reasonFor(contradictions) }]);
   const rest = (amendment.edits ?? []).filter(({ contested }) => !contested);
   if (rest.length === 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_CONTRADICTED,
-        amendment.state,
-        "Adopted amendments contradict everything that this one changes. Let it lapse or put it to the vote.",
-      ),
+    refuseState(
+      "AMENDMENT_CONTRADICTED",
+      amendment.state,
+      "Adopted amendments contradict everything that this one changes. Let it lapse or put it to the vote.",
       [amendment],
     );
   // The sponsors accepted another text.
@@ -69,35 +60,27 @@ export async function ruleOnAlternatives(
 ): Promise<void> {
   if (amendment.alternatives.includes(other.number) === areAlternatives) return;
   if (!isUnsettled(amendment.state))
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_STATE,
-        amendment.state,
-        `The amendment is ${amendment.state}. There is nothing left to decide.`,
-      ),
+    refuseState(
+      "AMENDMENT_STATE",
+      amendment.state,
+      `The amendment is ${amendment.state}. There is nothing left to decide.`,
       [amendment],
     );
   const isPending = isUnsettled(other.state);
   if (!isPending && !(areAlternatives && isInText(other.state)))
-    refuse(
-      new InvalidState(
-        ErrorReason.AMENDMENT_STATE,
-        other.state,
-        `The other amendment is ${other.state}. The ruling would change nothing.`,
-      ),
+    refuseState(
+      "AMENDMENT_STATE",
+      other.state,
+      `The other amendment is ${other.state}. The ruling would change nothing.`,
       [other],
     );
   const before = await readTarget(tx, recommendation, amendment);
   const [change, otherChange] = [changeOf(amendment), changeOf(other)];
   if (areAlternatives && !mayBeAlternatives(before, otherChange, !isPending, change))
-    refuse(
-      new InvalidInput(
-        ErrorReason.AMENDMENTS_COMPATIBLE,
-        "alternativeId",
-        "The two amendments do not insert words at one place.",
-      ),
-      [amendment, other],
-    );
+    refuseInput("AMENDMENTS_COMPATIBLE", "alternativeId", "The two amendments do not insert words at one place.", [
+      amendment,
+      other,
+    ]);
   const update = areAlternatives ? "array_append" : "array_remove";
   for (const [one, { number }] of [
     [amendment, other],

@@ -42,7 +42,9 @@ export function votingOrder(paragraphs: readonly Paragraph[], changes: readonly 
   const ordered = heads.sort(byDistance).flatMap((head) => [...subsOf(head.change.id), head]);
   const first = heads[0]?.change.id;
   return ordered.map(({ change, words, reason }, index) => ({
-    ...{ id: change.id, rank: index + 1, distance: words / total },
+    id: change.id,
+    rank: index + 1,
+    distance: words / total,
     reason: capitalize(change.id === first ? `${reason}: furthest from the text.` : `${reason}.`),
   }));
 }

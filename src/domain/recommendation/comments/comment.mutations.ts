@@ -6,7 +6,7 @@ import { Comment, CommentAudience } from "./comment.entity.js";
 import type { CommentService } from "./comment.service.js";
 
 @InputType({ description: "Input for posting a comment." })
-class PostCommentInput extends RetryableInput {
+export class PostCommentInput extends RetryableInput {
   @Field(() => ID, { description: "The recommendation to comment on." })
   recommendationId!: string;
 

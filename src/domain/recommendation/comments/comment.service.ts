@@ -1,28 +1,21 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
-import { NotEntitled, NotFound } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseViewer } from "../../refusals.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../../round-table/access.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
 import { CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
+import type { PostCommentInput } from "./comment.mutations.js";
 import { mayComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
 import { COMMENT_ROWS } from "./comment.audit.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 const MAX_BODY_LENGTH = 5_000;
-
-export interface CommentRequest {
-  readonly recommendationId: string;
-  readonly body: string;
-  readonly parentId?: string | null;
-  readonly audience?: CommentAudience | null;
-  readonly idempotencyKey?: string | null;
-}
 
 /**
  * Posts and withdraws comments on recommendations. Both methods follow the pattern of every mutation. In one
@@ -32,7 +25,7 @@ export class CommentService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Posts a comment or a reply. Returns the earlier comment if this is a retry with the same idempotency key. */
-  async post(viewer: Viewer, input: CommentRequest): Promise<Comment> {
+  async post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
     const recommendationId = requireId(input.recommendationId);
     const parentId = input.parentId ? requireId(input.parentId) : null;
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -47,14 +40,17 @@ export class CommentService {
       const values = { recommendationId, parentId, body, audience };
       const earlierId = await claimIdempotencyKey(tx, viewer, "postComment", key, values, id);
       if (earlierId) return tx.findOneByOrFail(Comment, { id: earlierId });
-      if (!mayComment(admission))
-        refuse(new NotEntitled(ErrorReason.OBSERVERS_EXCLUDED, "Observers cannot post comments."));
+      if (!mayComment(admission)) refuseViewer("OBSERVERS_EXCLUDED", "Observers cannot post comments.");
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
       if (parentId && (!parent || !mayReadComment(viewerRoleOf(admission), parent))) return refuse(new NotFound());
 
       await tx.insert(Comment, {
-        ...{ ...values, id, roundTableId: roundTable.id, authorId: admission.participationId, withdrawnAt: null },
+        ...values,
+        id,
+        roundTableId: roundTable.id,
+        authorId: admission.participationId,
+        withdrawnAt: null,
         parentId: parent && (parent.parentId ?? parent.id),
       });
       await tx.audit(COMMENT_ROWS, { id });
@@ -73,13 +69,7 @@ export class CommentService {
       const { row: comment, roundTable, admission } = await lockRow(tx, viewer, Comment, id);
 
       if (!mayReadComment(viewerRoleOf(admission), comment)) return refuse(new NotFound());
-      if (!mayWithdrawComment(admission, comment))
-        refuse(
-          new NotEntitled(
-            ErrorReason.AUTHOR_ONLY,
-            "Only the author, the facilitator, a vice-chair or the secretariat may do this.",
-          ),
-        );
+      if (!mayWithdrawComment(admission, comment)) refuseViewer("AUTHOR_ONLY");
       if (comment.withdrawnAt) return comment;
 
       await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);

@@ -182,7 +182,8 @@ export class ConclusionsItemResolver {
     const language = locale ?? originalLocale;
     const isConformed = texts.some((one) => one.locale === language); // `texts` has no draft translations.
     return (await context.load(paragraphsOf, versionId)).map(({ kind, number, texts: all }) => ({
-      ...{ kind, number },
+      kind,
+      number,
       text: isConformed ? (all.find((one) => one.locale === language)?.text ?? null) : null,
     }));
   }

@@ -16,7 +16,7 @@ class PreambleInput {
 }
 
 @InputType({ description: "Input for creating or replacing the draft of the conclusions." })
-class ArrangeConclusionsInput {
+export class ArrangeConclusionsInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 
@@ -43,7 +43,7 @@ const ArrangeConclusions = mutationResult(
 );
 
 @InputType({ description: "Input for publishing the conclusions of a conference." })
-class PublishConclusionsInput {
+export class PublishConclusionsInput {
   @Field(() => ID, { description: "The conference." })
   conferenceId!: string;
 

@@ -37,11 +37,17 @@ export function documentHash({ series, number, title, preamble, items }: Conclus
   const texts = (all: readonly LocalizedText[]): { locale: string; text: string }[] =>
     all.map(({ locale, text }) => ({ locale, text }));
   const document = {
-    ...{ series, number, title, preamble: texts(preamble) },
+    series,
+    number,
+    title,
+    preamble: texts(preamble),
     items: items.map((item) => ({
-      ...{ number: item.number, symbol: item.symbol, title: item.title },
+      number: item.number,
+      symbol: item.symbol,
+      title: item.title,
       ...(item.titles.length > 1 ? { titles: texts(item.titles) } : {}),
-      ...{ origins: [...item.origins], texts: texts(item.texts) },
+      origins: [...item.origins],
+      texts: texts(item.texts),
     })),
   };
   return createHash("sha256").update(canonicalJson(document)).digest("hex");

@@ -2,24 +2,20 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireDistinct, requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import {
-  InvalidInput,
-  InvalidState,
-  NotEntitled,
-  NotFound,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { InvalidState, NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { mayManage } from "../../conference/conference.policy.js";
 import { Participation } from "../../conference/participation.entity.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { RecommendationState } from "../recommendation.entity.js";
 import { lockRoundTable, requireNoOpenBallot } from "../../round-table/access.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { Conclusions } from "./conclusions.entity.js";
 import { ConclusionsArrangedEvent, ConclusionsPublishedEvent } from "./conclusions.events.js";
 import { type ArrangedConclusions, documentOf } from "./conclusions.loaders.js";
+import type { ArrangeConclusionsInput, PublishConclusionsInput } from "./conclusions.mutations.js";
 import { documentHash } from "./conclusions.rules.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 
@@ -29,18 +25,6 @@ const MAX_ITEMS = 500;
 export interface Preamble {
   readonly locale: Locale;
   readonly text: string;
-}
-
-export interface Arrangement {
-  readonly conferenceId: string;
-  readonly recommendationIds: readonly string[];
-  readonly preamble: readonly Preamble[];
-  readonly expectedVersion: number;
-}
-
-export interface Publication {
-  readonly conferenceId: string;
-  readonly expectedVersion?: number | null;
 }
 
 /** A conference whose plenary is locked for a mutation by the secretariat. */
@@ -56,7 +40,7 @@ export class ConclusionsService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Saves the draft: the endorsed recommendations in order, with a preamble. Replaces the earlier draft. */
-  async arrange(viewer: Viewer, input: Arrangement): Promise<ArrangedConclusions> {
+  async arrange(viewer: Viewer, input: ArrangeConclusionsInput): Promise<ArrangedConclusions> {
     const ids = input.recommendationIds.map(requireId);
     return this.asSecretariat(viewer, input.conferenceId, async (tx, locked) => {
       const { conference, plenary, conclusions } = locked;
@@ -67,13 +51,7 @@ export class ConclusionsService {
       if (input.expectedVersion !== version) refuse(new StaleVersion(version));
       for (const { locale } of preamble)
         if (!conference.workingLanguages.includes(locale))
-          refuse(
-            new InvalidInput(
-              ErrorReason.NOT_WORKING_LANGUAGE,
-              "preamble",
-              `${locale} is not a working language of the conference.`,
-            ),
-          );
+          refuseInput("NOT_WORKING_LANGUAGE", "preamble", `${locale} is not a working language of the conference.`);
       await requireEndorsed(tx, plenary.id, ids);
       await saveArrangement(tx, conference.id, version + 1, locked.participationId, ids, preamble);
       const payload = { version: version + 1 };
@@ -82,7 +60,10 @@ export class ConclusionsService {
   }
 
   /** Publishes the document to all participants. It can never change afterwards. Safe to repeat. */
-  async publish(viewer: Viewer, { conferenceId, expectedVersion }: Publication): Promise<ArrangedConclusions> {
+  async publish(
+    viewer: Viewer,
+    { conferenceId, expectedVersion }: PublishConclusionsInput,
+  ): Promise<ArrangedConclusions> {
     return this.asSecretariat(
       viewer,
       conferenceId,
@@ -91,12 +72,10 @@ export class ConclusionsService {
         if (expectedVersion != null && expectedVersion !== version) refuse(new StaleVersion(version));
         if (conclusions?.publishedAt) return;
         if (!conclusions)
-          return refuse(
-            new InvalidState(
-              ErrorReason.CONCLUSIONS_INCOMPLETE,
-              "DRAFT",
-              "Nothing is arranged yet. Use arrangeConclusions first.",
-            ),
+          return refuseState(
+            "CONCLUSIONS_INCOMPLETE",
+            "DRAFT",
+            "Nothing is arranged yet. Use arrangeConclusions first.",
           );
         await requireNoOpenBallot(tx, plenary.id, plenary.state);
         await requireDeclared(tx, plenary);
@@ -127,18 +106,14 @@ export class ConclusionsService {
       const participation = await tx.findOneBy(Participation, { accountId: viewer.accountId, conferenceId: id });
       if (!participation) return refuse(new NotFound());
       if (!mayManage(participation))
-        refuse(
-          new NotEntitled(ErrorReason.SECRETARIAT_ONLY, "Only the secretariat can arrange and publish conclusions."),
-        );
+        refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can arrange and publish conclusions.");
       const found = await tx.findOneBy(RoundTable, { conferenceId: id, kind: RoundTableKind.PLENARY });
       const conference = await tx.findOneByOrFail(Conference, { id });
       if (!found)
-        return refuse(
-          new InvalidState(
-            ErrorReason.NO_PLENARY,
-            conference.state,
-            "The conference has no plenary, which would have to endorse the recommendations.",
-          ),
+        return refuseState(
+          "NO_PLENARY",
+          conference.state,
+          "The conference has no plenary, which would have to endorse the recommendations.",
           [conference],
         );
       const { roundTable: plenary } = await lockRoundTable(tx, viewer, found.id, "write");
@@ -166,8 +141,7 @@ function alreadyPublished(): InvalidState {
 function requireItems(ids: readonly string[]): void {
   const field = "recommendationIds";
   requireDistinct(field, ids, "Send each recommendation only once.");
-  if (ids.length > MAX_ITEMS)
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, field, `Send at most ${MAX_ITEMS} recommendations.`));
+  if (ids.length > MAX_ITEMS) refuseInput("VALUE_OUT_OF_RANGE", field, `Send at most ${MAX_ITEMS} recommendations.`);
 }
 
 function requirePreamble(preamble: readonly Preamble[]): Preamble[] {
@@ -184,12 +158,10 @@ async function requireEndorsed(tx: EntityManager, plenaryId: string, ids: readon
   if (rows.length < ids.length) refuse(new NotFound());
   for (const { id, state, symbol } of rows)
     if (state !== RecommendationState.ADOPTED)
-      refuse(
-        new InvalidState(
-          ErrorReason.RECOMMENDATION_STATE,
-          state,
-          `${symbol} is ${state}. Conclusions can contain only recommendations that the plenary endorsed.`,
-        ),
+      refuseState(
+        "RECOMMENDATION_STATE",
+        state,
+        `${symbol} is ${state}. Conclusions can contain only recommendations that the plenary endorsed.`,
         [{ id }],
       );
 }
@@ -201,12 +173,10 @@ async function requireDeclared(tx: EntityManager, plenary: RoundTable): Promise<
     [plenary.id],
   );
   if (undeclared.length > 0)
-    refuse(
-      new InvalidState(
-        ErrorReason.DECISION_NOT_DECLARED,
-        plenary.state,
-        "A decision of the plenary is not declared yet. Declare or annul it first.",
-      ),
+    refuseState(
+      "DECISION_NOT_DECLARED",
+      plenary.state,
+      "A decision of the plenary is not declared yet. Declare or annul it first.",
       undeclared,
     );
 }
@@ -222,14 +192,7 @@ async function requireComplete(tx: EntityManager, plenaryId: string): Promise<vo
   const problems = rows.map(({ symbol, state }) =>
     state === RecommendationState.ADOPTED ? `${symbol} has no place yet` : `${symbol} is ${state} now`,
   );
-  refuse(
-    new InvalidState(
-      ErrorReason.CONCLUSIONS_INCOMPLETE,
-      "DRAFT",
-      `${problems.join("; ")}. Arrange the conclusions again.`,
-    ),
-    rows,
-  );
+  refuseState("CONCLUSIONS_INCOMPLETE", "DRAFT", `${problems.join("; ")}. Arrange the conclusions again.`, rows);
 }
 
 async function saveArrangement(

@@ -45,8 +45,13 @@ export async function readSource(tx: EntityManager, recommendation: Recommendati
   );
   const paragraphs = rows.map(({ id, kind, texts }) => ({ id, kind, texts: new Map(Object.entries(texts)) }));
   return {
-    ...{ recommendationId, symbol, title, versionId: version.id },
-    ...{ locale: version.originalLocale, languages, paragraphs },
+    recommendationId,
+    symbol,
+    title,
+    versionId: version.id,
+    locale: version.originalLocale,
+    languages,
+    paragraphs,
   };
 }
 
@@ -55,19 +60,24 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
   const { id, agendaItemId, roundTable, title, titleTranslations, locale, proposedById, by, text, sources, relation } =
     newText;
   await tx.insert(Recommendation, {
-    ...{
-      id,
-      agendaItemId,
-      roundTableId: roundTable.id,
-      ...(await reserveSymbol(tx, roundTable)),
-      title,
-      titleTranslations,
-    },
-    ...{ state: RecommendationState.PROPOSED, proposedById, submittedById: by, currentVersion: 1 },
+    id,
+    agendaItemId,
+    roundTableId: roundTable.id,
+    ...(await reserveSymbol(tx, roundTable)),
+    title,
+    titleTranslations,
+    state: RecommendationState.PROPOSED,
+    proposedById,
+    submittedById: by,
+    currentVersion: 1,
   });
   const paragraphs = text.paragraphs.map((one, index) => ({ ...one, id: uuidv4(), place: [index + 1] }));
   const versionId = await writeVersion(tx, {
-    ...{ recommendationId: id, number: 1, title, locale, by },
+    recommendationId: id,
+    number: 1,
+    title,
+    locale,
+    by,
     paragraphs: paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! })),
   });
   await writeTranslations(tx, versionId, paragraphs, newText);
@@ -105,7 +115,9 @@ async function writeTranslations(
     [versionId, JSON.stringify(texts)],
   );
   const whole = languages.map(({ locale: one, conformed, filedById }) => ({
-    ...{ locale: one, filed_by_id: filedById, conformity: conformed ? Conformity.CONFORMED : Conformity.DRAFT },
+    locale: one,
+    filed_by_id: filedById,
+    conformity: conformed ? Conformity.CONFORMED : Conformity.DRAFT,
     text: joinText(paragraphs.map(({ texts: all }) => all.get(one)!)),
   }));
   await tx.query(

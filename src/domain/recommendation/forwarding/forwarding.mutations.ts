@@ -3,20 +3,17 @@ import {
   IdempotencyConflict,
   InvalidInput,
   InvalidState,
-  NotEntitled,
-  NotFound,
   StaleVersion,
-  successType,
 } from "../../../platform/graphql/domain-errors.js";
 import { Locale } from "../../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, resultOf, RetryableInput } from "../../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation.entity.js";
-import type { ForwardingService, ForwardResult } from "./forwarding.service.js";
+import type { ForwardingService } from "./forwarding.service.js";
 import type { MergeService } from "./merge.service.js";
 
 @InputType({ description: "Input for forwarding a recommendation to the plenary." })
-class ForwardRecommendationInput extends RetryableInput {
+export class ForwardRecommendationInput extends RetryableInput {
   @Field(() => ID, { description: "The recommendation. A round table other than the plenary must have adopted it." })
   recommendationId!: string;
 
@@ -28,31 +25,22 @@ class ForwardRecommendationInput extends RetryableInput {
   agendaItemId?: string | null;
 }
 
-@successType("The recommendation was forwarded to the plenary.")
-class ForwardRecommendationSuccess {
-  @Field(() => Recommendation, { description: "The recommendation that was forwarded." })
-  recommendation: Recommendation;
-  @Field(() => Recommendation, {
-    nullable: true,
-    description: "The copy in the plenary; null if the viewer is not admitted to the plenary.",
-  })
-  forwarded: Recommendation | null;
-  constructor({ recommendation, forwarded }: ForwardResult) {
-    this.recommendation = recommendation;
-    this.forwarded = forwarded;
-  }
-}
-
-const ForwardRecommendation = resultOf("forwardRecommendation", ForwardRecommendationSuccess, [
-  NotFound,
-  NotEntitled,
-  InvalidInput,
-  InvalidState,
-  IdempotencyConflict,
-]);
+const ForwardRecommendation = mutationResult(
+  "forwardRecommendation",
+  "The recommendation was forwarded to the plenary.",
+  {
+    recommendation: [Recommendation, "The recommendation that was forwarded."],
+    forwarded: [
+      Recommendation,
+      "The copy in the plenary; null if the viewer is not admitted to the plenary.",
+      "nullable",
+    ],
+  },
+  [InvalidInput, InvalidState, IdempotencyConflict],
+);
 
 @InputType({ description: "Input for merging recommendations of the plenary." })
-class MergeRecommendationsInput extends RetryableInput {
+export class MergeRecommendationsInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item of the plenary for the new recommendation." })
   agendaItemId!: string;
 
@@ -109,7 +97,7 @@ export class ForwardingMutations {
     @input(ForwardRecommendationInput) input: ForwardRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return new ForwardRecommendationSuccess(await this.forwarding.forward(viewer, input));
+    return ForwardRecommendation.success(await this.forwarding.forward(viewer, input));
   }
 
   @mutation(

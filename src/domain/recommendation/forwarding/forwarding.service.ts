@@ -2,11 +2,12 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireIdempotencyKey } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { InvalidState, NotFound } from "../../../platform/graphql/domain-errors.js";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseState } from "../../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-item.entity.js";
 import {
@@ -22,15 +23,9 @@ import {
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { allParagraphs, assemble } from "./assemble-text.rules.js";
 import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./forwarding.events.js";
+import type { ForwardRecommendationInput } from "./forwarding.mutations.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
-import { ErrorReason } from "../../error-reason.enums.js";
-
-export interface ForwardRequest {
-  readonly recommendationId: string;
-  readonly agendaItemId?: string | null;
-  readonly idempotencyKey?: string | null;
-}
 
 /** The forwarded recommendation and its copy. The copy is null if the viewer is not admitted to the plenary. */
 export interface ForwardResult {
@@ -43,7 +38,7 @@ export class ForwardingService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Copies an adopted recommendation to an agenda item of the plenary and marks the original as FORWARDED. */
-  async forward(viewer: Viewer, input: ForwardRequest): Promise<ForwardResult> {
+  async forward(viewer: Viewer, input: ForwardRecommendationInput): Promise<ForwardResult> {
     const id = requireId(input.recommendationId);
     const itemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -59,12 +54,10 @@ export class ForwardingService {
       if (earlierId) return readForwardResult(tx, viewer, id, earlierId);
       requireChair(admission, "Forwarding a recommendation");
       if (roundTable.kind === RoundTableKind.PLENARY || !plenaryId)
-        return refuse(
-          new InvalidState(
-            ErrorReason.NO_PLENARY,
-            roundTable.kind,
-            "This round table has no plenary to which it could forward recommendations.",
-          ),
+        return refuseState(
+          "NO_PLENARY",
+          roundTable.kind,
+          "This round table has no plenary to which it could forward recommendations.",
           [roundTable],
         );
       const recommendation = await tx.findOneOrFail(Recommendation, {
@@ -77,20 +70,20 @@ export class ForwardingService {
       const item = await findAgendaItem(tx, plenaryId, itemId);
       const source = await readSource(tx, recommendation);
       await createText(tx, {
-        ...{
-          id: copyId,
-          roundTable: plenary,
-          agendaItemId: item.id,
-          title: source.title,
-          titleTranslations: recommendation.titleTranslations,
-          locale: source.locale as Locale,
-        },
+        id: copyId,
+        roundTable: plenary,
+        agendaItemId: item.id,
+        title: source.title,
+        titleTranslations: recommendation.titleTranslations,
+        locale: source.locale as Locale,
         text: assemble(
           allParagraphs([source]).map((paragraph) => [paragraph]),
           source.locale,
         ),
-        ...{ proposedById: recommendation.proposedById, by: admission.participationId },
-        ...{ relation: LineageRelation.FORWARDED, sources: [source] },
+        proposedById: recommendation.proposedById,
+        by: admission.participationId,
+        relation: LineageRelation.FORWARDED,
+        sources: [source],
       });
       await tx.update(Recommendation, { id }, { state: RecommendationState.FORWARDED });
       tx.publish(RecommendationForwardedEvent, roundTable.id, { recommendationId: id });
@@ -127,12 +120,10 @@ async function lockBothRoundTables(
 function requireAdopted(recommendation: Recommendation): void {
   const { state } = recommendation;
   if (state === RecommendationState.ADOPTED) return;
-  refuse(
-    new InvalidState(
-      ErrorReason.RECOMMENDATION_STATE,
-      state,
-      `The recommendation is ${state}. Only an ADOPTED recommendation can be forwarded.`,
-    ),
+  refuseState(
+    "RECOMMENDATION_STATE",
+    state,
+    `The recommendation is ${state}. Only an ADOPTED recommendation can be forwarded.`,
     [recommendation],
   );
 }
@@ -145,12 +136,10 @@ async function findAgendaItem(tx: EntityManager, plenaryId: string, itemId: stri
     const found = open.find((one) => one.kind === AgendaItemKind.DECISION) ?? open[0];
     return (
       found ??
-      refuse(
-        new InvalidState(
-          ErrorReason.AGENDA_ITEM_STATE,
-          AgendaItemState.CLOSED,
-          "Every agenda item of the plenary is closed or deferred.",
-        ),
+      refuseState(
+        "AGENDA_ITEM_STATE",
+        AgendaItemState.CLOSED,
+        "Every agenda item of the plenary is closed or deferred.",
         items,
       )
     );

@@ -1,6 +1,6 @@
 import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
-import { refuseInput } from "../../../platform/graphql/input.js";
+import { rejectArgument } from "../../../platform/graphql/input.js";
 import { Paragraph } from "../paragraph.types.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { paragraphsOf, recommendationById } from "../recommendation.loaders.js";
@@ -65,7 +65,7 @@ export class ParagraphLineageResolver {
     first: number,
     @Ctx() context: Context,
   ): Promise<SimilarParagraph[]> {
-    if (first < 1 || first > MAX_SIMILAR) refuseInput("first", `this must be from 1 to ${MAX_SIMILAR}.`);
+    if (first < 1 || first > MAX_SIMILAR) rejectArgument("first", `this must be from 1 to ${MAX_SIMILAR}.`);
     const location = await context.load(paragraphLocation, paragraph.paragraphId);
     const text = paragraph.texts.find((one) => one.locale === location?.locale)?.text;
     if (!location || text === undefined) return []; // The paragraph exists only in a preview.

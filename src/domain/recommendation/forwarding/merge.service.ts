@@ -2,11 +2,12 @@ import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { InvalidInput, InvalidState, NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
+import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { refuseInput, refuseState } from "../../refusals.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { isVotable } from "../recommendation.rules.js";
@@ -24,28 +25,18 @@ import {
   unreliableIn,
 } from "./assemble-text.rules.js";
 import { RecommendationsMergedEvent } from "./forwarding.events.js";
+import type { MergeRecommendationsInput } from "./forwarding.mutations.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
-import { ErrorReason } from "../../error-reason.enums.js";
 
 export const MAX_MERGED = 20;
-
-export interface MergeRequest {
-  readonly agendaItemId: string;
-  readonly recommendationIds: readonly string[];
-  readonly expectedVersions?: readonly number[] | null;
-  readonly title: string;
-  readonly paragraphIds?: readonly string[] | null;
-  readonly locale?: Locale | null;
-  readonly idempotencyKey?: string | null;
-}
 
 /** Merges recommendations of the plenary into a new one. */
 export class MergeService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Creates the new recommendation and marks the merged ones as MERGED. They must not have a final decision. */
-  async merge(viewer: Viewer, input: MergeRequest): Promise<Recommendation> {
+  async merge(viewer: Viewer, input: MergeRecommendationsInput): Promise<Recommendation> {
     const agendaItemId = requireId(input.agendaItemId);
     const ids = input.recommendationIds.map(requireId);
     const chosen = input.paragraphIds?.map(requireId) ?? null;
@@ -67,14 +58,9 @@ export class MergeService {
       requireChair(admission, "Merging recommendations");
       requireSeveral(ids);
       if (roundTable.kind !== RoundTableKind.PLENARY)
-        refuse(
-          new InvalidState(
-            ErrorReason.PLENARY_ONLY,
-            roundTable.kind,
-            "Recommendations can be merged only in the plenary.",
-          ),
-          [roundTable],
-        );
+        refuseState("PLENARY_ONLY", roundTable.kind, "Recommendations can be merged only in the plenary.", [
+          roundTable,
+        ]);
       requireNotOver(roundTable);
       requireItemNotOver(item);
       const recommendations = await lockRecommendations(tx, roundTable.id, ids);
@@ -85,9 +71,17 @@ export class MergeService {
       const sameTitle = recommendations.find((one) => one.title === title);
       const locale = input.locale ?? (sources[0]!.locale as Locale);
       await createText(tx, {
-        ...{ id, roundTable: roundTable, agendaItemId, title, locale, text: textOf(sources, chosen, locale), sources },
-        ...{ proposedById: recommendations[0]!.proposedById, by: admission.participationId },
-        ...{ relation: LineageRelation.MERGED, titleTranslations: sameTitle?.titleTranslations ?? {} },
+        id,
+        roundTable: roundTable,
+        agendaItemId,
+        title,
+        locale,
+        text: textOf(sources, chosen, locale),
+        sources,
+        proposedById: recommendations[0]!.proposedById,
+        by: admission.participationId,
+        relation: LineageRelation.MERGED,
+        titleTranslations: sameTitle?.titleTranslations ?? {},
       });
       await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
       const payload = { recommendationId: id, sourceIds: ids };
@@ -101,7 +95,7 @@ function requireSeveral(ids: readonly string[]): void {
   const field = "recommendationIds";
   requireDistinct(field, ids, "Send each recommendation only once.");
   if (ids.length < 2 || ids.length > MAX_MERGED)
-    refuse(new InvalidInput(ErrorReason.VALUE_OUT_OF_RANGE, field, `Send 2 to ${MAX_MERGED} recommendations.`));
+    refuseInput("VALUE_OUT_OF_RANGE", field, `Send 2 to ${MAX_MERGED} recommendations.`);
 }
 
 /** Locks the rows in ascending order of their ids, to avoid deadlocks. Returns them in the order of `ids`. */
@@ -121,13 +115,7 @@ async function lockRecommendations(
 /** Throws `StaleVersion` if somebody has changed one of the texts since the client loaded it. */
 function requireVersions(recommendations: readonly Recommendation[], expected: readonly number[]): void {
   if (expected.length !== recommendations.length)
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_OUT_OF_RANGE,
-        "expectedVersions",
-        "Send the number of one version for each recommendation.",
-      ),
-    );
+    refuseInput("VALUE_OUT_OF_RANGE", "expectedVersions", "Send the number of one version for each recommendation.");
   for (const [index, one] of recommendations.entries())
     if (one.currentVersion !== expected[index]) refuse(new StaleVersion(one.currentVersion), [one]);
 }
@@ -135,12 +123,10 @@ function requireVersions(recommendations: readonly Recommendation[], expected: r
 async function requireMergeable(tx: EntityManager, recommendations: readonly Recommendation[]): Promise<void> {
   for (const { id, state, symbol } of recommendations)
     if (!isVotable(state))
-      refuse(
-        new InvalidState(
-          ErrorReason.RECOMMENDATION_STATE,
-          state,
-          `${symbol} is ${state}. Only PROPOSED and UNDER_CONSIDERATION recommendations can be merged.`,
-        ),
+      refuseState(
+        "RECOMMENDATION_STATE",
+        state,
+        `${symbol} is ${state}. Only PROPOSED and UNDER_CONSIDERATION recommendations can be merged.`,
         [{ id }],
       );
   const [blocked]: { id: string; symbol: string; state: string; amended: boolean }[] = await tx.query(
@@ -154,38 +140,27 @@ async function requireMergeable(tx: EntityManager, recommendations: readonly Rec
   );
   if (!blocked) return;
   const problem = blocked.amended ? "has open amendments" : "has a ballot that is open or not declared";
-  refuse(
-    new InvalidState(
-      ErrorReason.RECOMMENDATION_UNSETTLED,
-      blocked.state,
-      `${blocked.symbol} ${problem}. Settle this first.`,
-    ),
-    [blocked],
-  );
+  refuseState("RECOMMENDATION_UNSETTLED", blocked.state, `${blocked.symbol} ${problem}. Settle this first.`, [blocked]);
 }
 
 function textOf(sources: readonly Source[], chosen: readonly string[] | null, locale: string): AssembledText {
   const paragraphs = chosen ? findChosen(sources, chosen) : allParagraphs(sources);
   const unreliable = unreliableIn(paragraphs, locale);
   if (unreliable.length > 0)
-    refuse(
-      new InvalidInput(
-        ErrorReason.NOT_CONFORMED,
-        "locale",
-        `The new text cannot have ${locale} as its original language, because these texts are not conformed in it: ${unreliable.join(", ")}.`,
-      ),
+    refuseInput(
+      "NOT_CONFORMED",
+      "locale",
+      `The new text cannot have ${locale} as its original language, because these texts are not conformed in it: ${unreliable.join(", ")}.`,
     );
   const text = assemble(groupIdentical(paragraphs, locale), locale);
   const textsByLanguage = [locale, ...text.languages.map((one) => one.locale)].map((one) =>
     joinText(text.paragraphs.map(({ texts }) => texts.get(one)!)),
   );
   if (text.paragraphs.length > MAX_PARAGRAPHS || textsByLanguage.some((one) => one.length > MAX_STORED_TEXT_LENGTH))
-    refuse(
-      new InvalidInput(
-        ErrorReason.VALUE_TOO_LONG,
-        "paragraphIds",
-        `The merged text is too long. It can have at most ${MAX_PARAGRAPHS} paragraphs and ${MAX_STORED_TEXT_LENGTH} characters.`,
-      ),
+    refuseInput(
+      "VALUE_TOO_LONG",
+      "paragraphIds",
+      `The merged text is too long. It can have at most ${MAX_PARAGRAPHS} paragraphs and ${MAX_STORED_TEXT_LENGTH} characters.`,
     );
   return text;
 }
@@ -195,23 +170,14 @@ function findChosen(sources: readonly Source[], chosen: readonly string[]): Para
   const paragraphs = [...new Set(chosen)].map(
     (id) =>
       byId.get(id) ??
-      refuse(
-        new InvalidInput(
-          ErrorReason.VALUE_UNKNOWN,
-          "paragraphIds",
-          "A paragraph does not belong to the current version of any of these recommendations.",
-        ),
+      refuseInput(
+        "VALUE_UNKNOWN",
+        "paragraphIds",
+        "A paragraph does not belong to the current version of any of these recommendations.",
       ),
   );
-  if (paragraphs.length === 0)
-    refuse(new InvalidInput(ErrorReason.VALUE_MISSING, "paragraphIds", "Choose at least one paragraph."));
+  if (paragraphs.length === 0) refuseInput("VALUE_MISSING", "paragraphIds", "Choose at least one paragraph.");
   if (!isPreambleFirst(paragraphs.map(({ paragraph: { kind } }) => ({ kind, text: "" }))))
-    refuse(
-      new InvalidInput(
-        ErrorReason.PARAGRAPH_ORDER,
-        "paragraphIds",
-        "Preambular paragraphs must come before the operative ones.",
-      ),
-    );
+    refuseInput("PARAGRAPH_ORDER", "paragraphIds", "Preambular paragraphs must come before the operative ones.");
   return paragraphs;
 }

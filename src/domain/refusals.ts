@@ -1,0 +1,21 @@
+/** The usual ways to refuse a mutation. `objects`: what stands in the way. Other domain errors go to `refuse()`. */
+import { InvalidInput, InvalidState, NotEntitled } from "../platform/graphql/domain-errors.js";
+import { refuse } from "../platform/kernel/refusal.js";
+import { type ErrorReason, REASONS } from "./error-reason.enums.js";
+
+type Objects = readonly { readonly id: string }[];
+
+/** The viewer may not do this. Without a message, the description of the reason is used. */
+export function refuseViewer(reason: ErrorReason, message: string = REASONS[reason], objects?: Objects): never {
+  return refuse(new NotEntitled(reason, message), objects);
+}
+
+/** The current state of an object does not allow this. */
+export function refuseState(reason: ErrorReason, state: string, message: string, objects?: Objects): never {
+  return refuse(new InvalidState(reason, state, message), objects);
+}
+
+/** A field of the input is not valid. */
+export function refuseInput(reason: ErrorReason, field: string, message: string, objects?: Objects): never {
+  return refuse(new InvalidInput(reason, field, message), objects);
+}
