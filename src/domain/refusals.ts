@@ -10,9 +10,15 @@ export function refuseViewer(reason: ErrorReason, message: string = REASONS[reas
   return refuse(new NotEntitled(reason, message), objects);
 }
 
-/** The current state of an object does not allow this. */
-export function refuseState(reason: ErrorReason, state: string, message: string, objects?: Objects): never {
-  return refuse(new InvalidState(reason, state, message), objects);
+/** The current state does not allow this. `subject`: the state, or the object that has it and so stands in the way. */
+export function refuseState(
+  reason: ErrorReason,
+  subject: string | { readonly id: string; readonly state: string },
+  message: string,
+  objects?: Objects,
+): never {
+  if (typeof subject === "string") return refuse(new InvalidState(reason, subject, message), objects);
+  return refuse(new InvalidState(reason, subject.state, message), objects ?? [subject]);
 }
 
 /** A field of the input is not valid. */

@@ -47,7 +47,7 @@ export class BallotClosingService {
       requireAcceptingVotes(ballot);
       await requireBeforeClose(tx, ballot);
       if (ballot.state === BallotState.LOCKING)
-        refuseState("COUNTDOWN_RUNNING", ballot.state, "The countdown of this ballot is already running.", [ballot]);
+        refuseState("COUNTDOWN_RUNNING", ballot, "The countdown of this ballot is already running.");
       if (ballot.mode === BallotMode.CONSENSUS)
         refuseState("BALLOT_MODE", ballot.mode, "A consensus has no countdown. Close the ballot if nobody objects.", [
           ballot,
@@ -72,9 +72,8 @@ export class BallotClosingService {
       if (!row)
         refuseState(
           "BALLOT_CLOSES_EARLIER",
-          ballot.state,
+          ballot,
           "The ballot is scheduled to close before this countdown would end. Choose a shorter countdown.",
-          [ballot],
         );
       const details = { seconds: length, closesAt: row!.closes_at.toISOString() };
       tx.publish(BallotLockingEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
@@ -110,12 +109,7 @@ export class BallotClosingService {
       requireAcceptingVotes(ballot);
       await requireBeforeClose(tx, ballot);
       if (ballot.state === BallotState.LOCKING)
-        refuseState(
-          "COUNTDOWN_RUNNING",
-          ballot.state,
-          "The countdown of this ballot is running. Use stopCountdown first.",
-          [ballot],
-        );
+        refuseState("COUNTDOWN_RUNNING", ballot, "The countdown of this ballot is running. Use stopCountdown first.");
       const [[row]]: [[{ closes_at: Date }], number] = await tx.query(
         `UPDATE ballot SET closes_at = coalesce(closes_at, clock_timestamp()) + make_interval(secs => $2)
          WHERE id = $1 RETURNING closes_at`,
@@ -179,9 +173,8 @@ export class BallotClosingService {
         if (ballot.state !== BallotState.CLOSED)
           refuseState(
             "BALLOT_STATE",
-            ballot.state,
+            ballot,
             `The ballot is ${ballot.state}. Only the decision of a CLOSED ballot can be declared.`,
-            [ballot],
           );
         await tx.query("UPDATE ballot SET state = 'DECLARED', declared_at = clock_timestamp() WHERE id = $1", [
           ballot.id,

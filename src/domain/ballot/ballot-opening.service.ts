@@ -167,9 +167,8 @@ export class BallotOpeningService {
     if (!isVotable(state) && !isAnotherRound) {
       refuseState(
         "RECOMMENDATION_STATE",
-        state,
+        recommendation,
         `The recommendation is ${state}; only a recommendation that is PROPOSED or UNDER_CONSIDERATION can be put to the vote.`,
-        [recommendation],
       );
     }
     const item = await tx.findOneByOrFail(AgendaItem, { id: recommendation.agendaItemId });

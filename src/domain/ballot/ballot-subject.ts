@@ -145,9 +145,8 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
   if (text.state !== ADOPTED && text.state !== NOT_ADOPTED)
     refuseState(
       "RECOMMENDATION_STATE",
-      text.state,
+      text,
       `The recommendation is ${text.state}. The ballot cannot be annulled, because later steps depend on its decision.`,
-      [text],
     );
   await requireUnpublished(tx, text);
   await tx.update(Recommendation, { id: text.id }, { state: UNDER_CONSIDERATION });

@@ -72,8 +72,7 @@ async function lockBallotRow(tx: EntityManager, { id, recommendationId }: Ballot
 }
 
 export function requireAcceptingVotes(ballot: Ballot): void {
-  if (ballot.state === BallotState.CANCELLED)
-    refuseState("BALLOT_STATE", ballot.state, "The ballot was cancelled.", [ballot]);
+  if (ballot.state === BallotState.CANCELLED) refuseState("BALLOT_STATE", ballot, "The ballot was cancelled.");
   if (ballot.closedAt) refuse(new BallotClosed(ballot.closedAt), [ballot]);
 }
 

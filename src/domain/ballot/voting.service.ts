@@ -114,9 +114,8 @@ function requireChangeable(
   if (isLocked && rules.changeUntil === "LOCK")
     refuseState(
       "VOTE_CHANGE_NOT_ALLOWED",
-      ballot.state,
+      ballot,
       "The rules of this conference do not allow changes after the countdown has started.",
-      [ballot],
     );
 }
 

@@ -48,12 +48,7 @@ export class ConferenceService {
     return this.transactions.run(viewer, async (tx) => {
       const conference = await lockConference(tx, viewer, conferenceId, "Opening and closing a conference");
       if (conference.state !== from)
-        refuseState(
-          "CONFERENCE_STATE",
-          conference.state,
-          `The conference is ${conference.state}; it must be ${from}.`,
-          [conference],
-        );
+        refuseState("CONFERENCE_STATE", conference, `The conference is ${conference.state}; it must be ${from}.`);
       await check(tx, conference);
       const { id } = conference;
       await tx.update(Conference, { id }, { state: to });

@@ -83,9 +83,8 @@ export class PollService {
       if (!poll.results)
         refuseState(
           "TOO_FEW_ANSWERS",
-          poll.state,
+          poll,
           `Fewer than ${MIN_ANSWERS} people answered. The results stay hidden, because they could reveal single answers.`,
-          [poll],
         );
       return change(tx, poll, { state: SHOWN }, PollResultsShownEvent);
     });

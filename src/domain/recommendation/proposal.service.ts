@@ -54,9 +54,11 @@ export class ProposalService {
       if (admission.seat!.delegationId !== proposedById)
         refuseViewer("PROPOSER_ONLY", "Only the delegation that wrote the draft may propose it.");
       if (state !== RecommendationState.DRAFT)
-        refuseState("RECOMMENDATION_STATE", state, `The recommendation is ${state}. Only a DRAFT can be proposed.`, [
+        refuseState(
+          "RECOMMENDATION_STATE",
           recommendation,
-        ]);
+          `The recommendation is ${state}. Only a DRAFT can be proposed.`,
+        );
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);
       const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
@@ -75,9 +77,8 @@ export class ProposalService {
       if (state !== RecommendationState.WITHDRAWN)
         refuseState(
           "RECOMMENDATION_STATE",
-          state,
+          recommendation,
           `The recommendation is ${state}. Only a WITHDRAWN one can be taken up again.`,
-          [recommendation],
         );
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);

@@ -87,9 +87,8 @@ export class RecommendationService {
       if (!isEditable(state))
         refuseState(
           state === RecommendationState.UNDER_CONSIDERATION ? "TEXT_PUT_TO_VOTE" : "RECOMMENDATION_STATE",
-          state,
+          recommendation,
           `The recommendation is ${state} and can no longer be changed.`,
-          [recommendation],
         );
       await requireNoOrigins(tx, recommendation);
       await work(tx, access, recommendation);

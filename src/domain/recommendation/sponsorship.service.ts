@@ -41,9 +41,8 @@ export class SponsorshipService {
       if (others.length === 0)
         refuseState(
           "NO_OTHER_SPONSOR",
-          recommendation.state,
+          recommendation,
           "No other delegation sponsors the recommendation. Use withdrawRecommendation instead.",
-          [recommendation],
         );
       await endSponsorships(tx, [own.id]);
       if (recommendation.proposedById === delegationId)
@@ -75,9 +74,8 @@ export class SponsorshipService {
       if (state !== RecommendationState.DRAFT && !isVotable(state))
         refuseState(
           "RECOMMENDATION_STATE",
-          state,
+          recommendation,
           `The recommendation is ${state}. Its sponsors can no longer change.`,
-          [recommendation],
         );
       await work(tx, recommendation, { delegationId: admission.seat!.delegationId, by: admission.participationId });
       return tx.findOneByOrFail(Recommendation, { id });

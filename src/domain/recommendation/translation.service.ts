@@ -142,9 +142,8 @@ async function requireTranslatable(
   if (!isVotable(state))
     refuseState(
       "RECOMMENDATION_STATE",
-      state,
+      recommendation,
       `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION.`,
-      [recommendation],
     );
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (!conference.workingLanguages.includes(locale))

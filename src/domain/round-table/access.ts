@@ -92,12 +92,7 @@ export function isItemOver({ state }: Pick<AgendaItem, "state">): boolean {
 
 export function requireItemNotOver(item: Pick<AgendaItem, "id" | "state">): void {
   if (isItemOver(item))
-    refuseState(
-      "AGENDA_ITEM_STATE",
-      item.state,
-      `The agenda item is ${item.state}. The facilitator must reopen it first.`,
-      [item],
-    );
+    refuseState("AGENDA_ITEM_STATE", item, `The agenda item is ${item.state}. The facilitator must reopen it first.`);
 }
 
 export async function findAdmission(

@@ -55,9 +55,8 @@ export class AgendaService {
       if (item.state !== PENDING)
         refuseState(
           "AGENDA_ITEM_STATE",
-          item.state,
+          item,
           `The agenda item is ${item.state}. Use reopenAgendaItem to discuss it again.`,
-          [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       return startDiscussion(tx, item, AgendaItemTakenUpEvent);
@@ -69,8 +68,7 @@ export class AgendaService {
     return this.withLockedItem(viewer, agendaItemId, async (tx, { roundTable }, item) => {
       requireOpen(roundTable);
       if (item.state === PENDING) return item;
-      if (isItemOver(item))
-        refuseState("AGENDA_ITEM_STATE", item.state, `The agenda item is ${item.state} already.`, [item]);
+      if (isItemOver(item)) refuseState("AGENDA_ITEM_STATE", item, `The agenda item is ${item.state} already.`);
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await tx.update(AgendaItem, { id: item.id }, { state: PENDING });
       const payload = { agendaItemId: item.id };
@@ -88,12 +86,7 @@ export class AgendaService {
       requireOpen(roundTable);
       if (item.state === UNDER_DISCUSSION) return item;
       if (item.state === PENDING)
-        refuseState(
-          "AGENDA_ITEM_STATE",
-          item.state,
-          "The agenda item is PENDING. Use takeUpAgendaItem to discuss it.",
-          [item],
-        );
+        refuseState("AGENDA_ITEM_STATE", item, "The agenda item is PENDING. Use takeUpAgendaItem to discuss it.");
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await requireConclusionsUnpublished(tx, roundTable);
       const reopened = await startDiscussion(tx, item, AgendaItemReopenedEvent);
@@ -121,9 +114,8 @@ export class AgendaService {
       if (item.state !== UNDER_DISCUSSION)
         refuseState(
           "AGENDA_ITEM_STATE",
-          item.state,
+          item,
           `The agenda item is ${item.state}. It must be UNDER_DISCUSSION for this.`,
-          [item],
         );
       await requireNoOpenBallot(tx, roundTable.id, item.state);
       await tx.update(AgendaItem, { id: item.id }, { state: to });

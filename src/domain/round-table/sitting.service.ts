@@ -122,9 +122,8 @@ export class SittingService {
       if (!change.from.includes(roundTable.state))
         refuseState(
           "ROUND_TABLE_STATE",
-          roundTable.state,
+          roundTable,
           `The round table is ${roundTable.state}. It must be ${change.from.join(" or ")} for this.`,
-          [roundTable],
         );
       await change.prepare?.(tx, roundTable);
       const { to, resumesAt = null } = change;
@@ -170,9 +169,8 @@ async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTa
   if (conference.state !== ConferenceState.IN_SESSION)
     refuseState(
       "CONFERENCE_STATE",
-      conference.state,
+      conference,
       `The conference is ${conference.state}. It must be IN_SESSION for this.`,
-      [conference],
     );
   return conference;
 }

@@ -78,9 +78,8 @@ export class FloorRequestService {
       if ("refused" in step)
         return refuseState(
           "INTERVENTION_STATE",
-          state,
+          intervention,
           `The intervention is ${state}. It can only be withdrawn before it begins.`,
-          [intervention],
         );
       if ("stays" in step) return intervention;
       const withdrawn = await setInterventionState(tx, id, step.to);
@@ -147,9 +146,8 @@ async function requireNoOpenRequest(
   if (other)
     refuseState(
       "FLOOR_ALREADY_REQUESTED",
-      other.state,
+      other,
       `Your delegation already has a ${kind} on this item, which is ${other.state}.`,
-      [other],
     );
 }
 

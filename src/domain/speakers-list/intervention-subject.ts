@@ -113,9 +113,7 @@ async function explanationBeforeVote(
   if (!text) return refuse(new NotFound());
   await requireNoSponsor(tx, access, text);
   if (!isVotable(text.state))
-    refuseState("RECOMMENDATION_STATE", text.state, `The text is ${text.state}, so there will be no vote on it.`, [
-      text,
-    ]);
+    refuseState("RECOMMENDATION_STATE", text, `The text is ${text.state}, so there will be no vote on it.`);
   const states = In([BallotState.OPEN, BallotState.LOCKING]);
   const open = await tx.findOneBy(Ballot, { recommendationId: text.id, state: states });
   if (open)
@@ -136,12 +134,7 @@ async function explanationAfterVote(
   if (!ballot || !text) return refuse(new NotFound());
   await requireNoSponsor(tx, access, text);
   if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)
-    refuseState(
-      "BALLOT_STATE",
-      ballot.state,
-      `The ballot is ${ballot.state}. Votes can be explained after it has closed.`,
-      [ballot],
-    );
+    refuseState("BALLOT_STATE", ballot, `The ballot is ${ballot.state}. Votes can be explained after it has closed.`);
   const { delegationId } = access.admission.seat!;
   if (!(await tx.existsBy(BallotEligibility, { ballotId: ballot.id, delegationId })))
     refuseViewer("NOT_ON_BALLOT_LIST", "Your delegation could not vote in this ballot, so it has no vote to explain.", [
@@ -174,8 +167,7 @@ async function requireOnce(
   if (existing)
     refuseState(
       "FLOOR_ALREADY_REQUESTED",
-      existing.state,
+      existing,
       "Your delegation has already requested the floor to explain this vote.",
-      [existing],
     );
 }

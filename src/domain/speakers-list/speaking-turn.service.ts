@@ -162,12 +162,7 @@ export class SpeakingTurnService {
       else if (!mayStartOrEnd(admission, intervention))
         refuseViewer("SPEAKER_ONLY", "Only the chair and the delegation that was called can do this.");
       if (intervention.kind === POINT_OF_ORDER)
-        refuseState(
-          "INTERVENTION_STATE",
-          intervention.state,
-          "This is a point of order. Use ruleOnPointOfOrder instead.",
-          [intervention],
-        );
+        refuseState("INTERVENTION_STATE", intervention, "This is a point of order. Use ruleOnPointOfOrder instead.");
       const keepsPlace = transition === "skip" && !intervention.endedAt && !(await isPresent(tx, intervention));
       const step = applyTransition(intervention.state, keepsPlace ? "passOver" : transition);
       if ("stays" in step) return intervention;

@@ -68,9 +68,8 @@ export class AnnulmentService {
       if (!current)
         return refuseState(
           "ANNULMENT_NOT_PROPOSED",
-          ballot.state,
+          ballot,
           "There is no proposal to annul this ballot. Propose it first.",
-          [ballot],
         );
       if (current.confirmedById === admission.participationId) return;
       requireClosed(ballot);
@@ -124,8 +123,7 @@ function requireClosed(ballot: Ballot): void {
   if (ballot.state === BallotState.CLOSED || ballot.state === BallotState.DECLARED) return;
   refuseState(
     "BALLOT_STATE",
-    ballot.state,
+    ballot,
     `The ballot is ${ballot.state}. Only a CLOSED or DECLARED ballot can be annulled.`,
-    [ballot],
   );
 }

@@ -147,7 +147,7 @@ async function nextInOrder(
       away === 0
         ? "All delegations have voted or were called twice. Close the ballot."
         : `All delegations that are present have voted or were called twice. Absent without a vote: ${away}. Close the ballot, or call them when they have checked in.`;
-    refuseState("ALL_DELEGATIONS_CALLED", ballot.state, problem, [ballot]);
+    refuseState("ALL_DELEGATIONS_CALLED", ballot, problem);
   }
   return { absentIds: absent.map(({ delegationId }) => delegationId), calledId: next?.delegationId ?? null };
 }

@@ -29,9 +29,8 @@ export class VoteIntentionService {
       if (ballot.state !== BallotState.CLOSED && ballot.state !== BallotState.DECLARED)
         refuseState(
           "BALLOT_STATE",
-          ballot.state,
+          ballot,
           `The ballot is ${ballot.state}. An intention can be recorded only after the close.`,
-          [ballot],
         );
       const earlier = await tx.findOneBy(VoteIntention, { ballotId: ballot.id, delegationId });
       if (earlier?.choice === choice && earlier.statement === text) return;

@@ -28,9 +28,7 @@ export async function requireNoAmendmentUnderVote(
 export async function requireAmendable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
   const { id, state } = recommendation;
   if (!isVotable(state))
-    refuseState("RECOMMENDATION_STATE", state, `The recommendation is ${state} and cannot be amended.`, [
-      recommendation,
-    ]);
+    refuseState("RECOMMENDATION_STATE", recommendation, `The recommendation is ${state} and cannot be amended.`);
   await requireNoAmendmentUnderVote(tx, recommendation);
   const ballots = await ballotsOn(tx, id, "TEXT_AND_AMENDMENTS");
   if (ballots.open.length > 0)

@@ -60,9 +60,7 @@ async function requireTranslatable(
   conferenceId: string,
 ): Promise<void> {
   if (!isUnsettled(amendment.state))
-    refuseState("AMENDMENT_STATE", amendment.state, `The amendment is ${amendment.state} and needs no translation.`, [
-      amendment,
-    ]);
+    refuseState("AMENDMENT_STATE", amendment, `The amendment is ${amendment.state} and needs no translation.`);
   if (amendment.text === null)
     refuseInput("AMENDMENT_HAS_NO_TEXT", "amendmentId", `A ${amendment.kind} amendment has no text to translate.`, [
       amendment,

@@ -69,9 +69,8 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
   if (state !== AmendmentState.PUT_TO_VOTE && state !== AmendmentState.REJECTED)
     refuseState(
       "AMENDMENT_STATE",
-      state,
+      amendment,
       `The amendment is ${state} and cannot be reopened. Propose another amendment instead.`,
-      [amendment],
     );
   await requireTextNotVotedOn(tx, recommendation);
   const isRejected = state === AmendmentState.REJECTED;
@@ -118,7 +117,7 @@ async function lockRecommendation(
 
 function requireState(amendment: Amendment, wanted: AmendmentState, otherwise: string): void {
   const { state } = amendment;
-  if (state !== wanted) refuseState("AMENDMENT_STATE", state, `The amendment is ${state}. ${otherwise}`, [amendment]);
+  if (state !== wanted) refuseState("AMENDMENT_STATE", amendment, `The amendment is ${state}. ${otherwise}`);
 }
 
 async function warningsFor(tx: EntityManager, recommendation: Recommendation, chosen: Amendment): Promise<string[]> {
@@ -175,9 +174,7 @@ async function moveToVersion(
       : consequencesOfRevision(before, after, [change]);
     const consequence = effects.get(change.id);
     if (consequence?.change === null)
-      refuseState("TEXT_CHANGED", amendment.state, `The amendment cannot be reopened. ${consequence.reason}`, [
-        amendment,
-      ]);
+      refuseState("TEXT_CHANGED", amendment, `The amendment cannot be reopened. ${consequence.reason}`);
     change = consequence?.change ?? change;
     before = after;
   }
@@ -193,5 +190,5 @@ async function requireUnchangedParent(tx: EntityManager, sub: Amendment, parentI
     settledAt: MoreThan(sub.settledAt!),
   });
   if (isUnsettled(parent.state) && parent.baseVersion === sub.baseVersion && adopted.length === 0) return;
-  refuseState("TEXT_CHANGED", sub.state, "The text that this amendment would change no longer exists.", [sub]);
+  refuseState("TEXT_CHANGED", sub, "The text that this amendment would change no longer exists.");
 }

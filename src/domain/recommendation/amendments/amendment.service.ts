@@ -95,9 +95,8 @@ export class AmendmentService {
       if ((await readContradictions(tx, amendment)).length > 0)
         refuseState(
           "AMENDMENT_CONTRADICTED",
-          amendment.state,
+          amendment,
           "An adopted amendment contradicts this one. The chair decides first.",
-          [amendment],
         );
       const added: unknown[] = await tx.query(
         "INSERT INTO amendment_acceptance (amendment_id, delegation_id, accepted_by_id) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING delegation_id",
@@ -123,9 +122,8 @@ export class AmendmentService {
       if (!isWithdrawable(amendment.state))
         refuseState(
           "AMENDMENT_STATE",
-          amendment.state,
+          amendment,
           `The amendment is ${amendment.state} and can no longer be withdrawn.`,
-          [amendment],
         );
       await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
       tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
@@ -175,5 +173,5 @@ async function requireNoSubAmendments(tx: EntityManager, amendment: Amendment): 
 
 function requireState(amendment: Amendment, wanted: AmendmentState, otherwise: string): void {
   const { state } = amendment;
-  if (state !== wanted) refuseState("AMENDMENT_STATE", state, `The amendment is ${state}. ${otherwise}`, [amendment]);
+  if (state !== wanted) refuseState("AMENDMENT_STATE", amendment, `The amendment is ${state}. ${otherwise}`);
 }

@@ -29,18 +29,15 @@ export async function ruleOnContradiction(
 ): Promise<void> {
   const contradictions = await readContradictions(tx, amendment);
   if (contradictions.length === 0)
-    refuseState("AMENDMENT_NOT_CONTRADICTED", amendment.state, "No adopted amendment contradicts this one.", [
-      amendment,
-    ]);
+    refuseState("AMENDMENT_NOT_CONTRADICTED", amendment, "No adopted amendment contradicts this one.");
   if (ruling === ContradictionRuling.LAPSE)
     return lapseAmendments(tx, [{ amendment, reason: reasonFor(contradictions) }]);
   const rest = (amendment.edits ?? []).filter(({ contested }) => !contested);
   if (rest.length === 0)
     refuseState(
       "AMENDMENT_CONTRADICTED",
-      amendment.state,
+      amendment,
       "Adopted amendments contradict everything that this one changes. Let it lapse or put it to the vote.",
-      [amendment],
     );
   // The sponsors accepted another text.
   await tx.delete(AmendmentAcceptance, { amendmentId: amendment.id });
@@ -60,20 +57,10 @@ export async function ruleOnAlternatives(
 ): Promise<void> {
   if (amendment.alternatives.includes(other.number) === areAlternatives) return;
   if (!isUnsettled(amendment.state))
-    refuseState(
-      "AMENDMENT_STATE",
-      amendment.state,
-      `The amendment is ${amendment.state}. There is nothing left to decide.`,
-      [amendment],
-    );
+    refuseState("AMENDMENT_STATE", amendment, `The amendment is ${amendment.state}. There is nothing left to decide.`);
   const isPending = isUnsettled(other.state);
   if (!isPending && !(areAlternatives && isInText(other.state)))
-    refuseState(
-      "AMENDMENT_STATE",
-      other.state,
-      `The other amendment is ${other.state}. The ruling would change nothing.`,
-      [other],
-    );
+    refuseState("AMENDMENT_STATE", other, `The other amendment is ${other.state}. The ruling would change nothing.`);
   const before = await readTarget(tx, recommendation, amendment);
   const [change, otherChange] = [changeOf(amendment), changeOf(other)];
   if (areAlternatives && !mayBeAlternatives(before, otherChange, !isPending, change))

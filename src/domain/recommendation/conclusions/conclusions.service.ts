@@ -112,9 +112,8 @@ export class ConclusionsService {
       if (!found)
         return refuseState(
           "NO_PLENARY",
-          conference.state,
+          conference,
           "The conference has no plenary, which would have to endorse the recommendations.",
-          [conference],
         );
       const { roundTable: plenary } = await lockRoundTable(tx, viewer, found.id, "write");
       const conclusions = await tx.findOneBy(Conclusions, { conferenceId: id });

@@ -122,9 +122,8 @@ function requireAdopted(recommendation: Recommendation): void {
   if (state === RecommendationState.ADOPTED) return;
   refuseState(
     "RECOMMENDATION_STATE",
-    state,
+    recommendation,
     `The recommendation is ${state}. Only an ADOPTED recommendation can be forwarded.`,
-    [recommendation],
   );
 }
 

@@ -140,7 +140,7 @@ async function requireMergeable(tx: EntityManager, recommendations: readonly Rec
   );
   if (!blocked) return;
   const problem = blocked.amended ? "has open amendments" : "has a ballot that is open or not declared";
-  refuseState("RECOMMENDATION_UNSETTLED", blocked.state, `${blocked.symbol} ${problem}. Settle this first.`, [blocked]);
+  refuseState("RECOMMENDATION_UNSETTLED", blocked, `${blocked.symbol} ${problem}. Settle this first.`);
 }
 
 function textOf(sources: readonly Source[], chosen: readonly string[] | null, locale: string): AssembledText {
