@@ -1,9 +1,6 @@
 import type { EntityManager } from "typeorm";
-import { saltedHash } from "../event-log/audit-rows.js";
-import type { EventDeclaration } from "../event-log/declared-event.js";
 import type { Transport } from "../event-log/transport.js";
 import type { Database } from "../platform/database/database.js";
-import { isUuid } from "../platform/kernel/ids.js";
 import { repeat } from "../platform/kernel/repeat.js";
 import type { Json } from "../platform/kernel/json.js";
 import {
@@ -19,6 +16,7 @@ import {
 } from "./trail-entry.js";
 import * as store from "./store.js";
 import type { TrailTerms } from "./terms.js";
+import { withoutFreeText } from "./without-free-text.js";
 
 /** Maximum number of events that one transaction adds to an audit trail. */
 const BATCH = 1_000;
@@ -240,18 +238,6 @@ export class Sequencer {
     const at = await store.databaseTime(tx);
     await store.writeHead(tx, scopeId, head, await this.terms.signer.sign(scopeId, head, at), at);
   }
-}
-
-/**
- * Replaces the free texts of a payload by their salted hashes. During an upgrade, a newer server can write a kind that this
- * one does not know. Each of its texts is hashed then, except for ids.
- */
-function withoutFreeText(payload: store.PendingEvent["body"], declaration: EventDeclaration | undefined): Json {
-  const isFreeText = (key: string, value: Json): boolean =>
-    declaration ? (declaration.freeText ?? []).includes(key) : typeof value === "string" && !isUuid(value);
-  return Object.fromEntries(
-    Object.entries(payload).map(([key, value]) => [key, isFreeText(key, value) ? saltedHash(value) : value]),
-  );
 }
 
 /**

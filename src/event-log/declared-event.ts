@@ -51,9 +51,10 @@ type HoldsText<Value> = string extends Value
       ? TextKey<Value>
       : never;
 
-/** A class whose text keys are exactly `Key`. Otherwise the compiler's error names the keys that `freeText` must list. */
+/** A class whose text keys are exactly `Key`. Otherwise the compiler's error says what is wrong. */
 export type WithFreeText<Own extends Payload, Key> = EventClass<Own> &
-  ([TextKey<Own>, Key] extends [Key, TextKey<Own>] ? unknown : { readonly freeTextMustList: TextKey<Own> });
+  ([TextKey<Own>, Key] extends [Key, TextKey<Own>] ? unknown : { readonly freeTextMustList: TextKey<Own> }) &
+  ([Own[TextKey<Own>]] extends [string | null | undefined] ? unknown : { readonly textMustNotBeNested: TextKey<Own> });
 
 const declarations = new WeakMap<object, EventDeclaration>();
 

@@ -14,8 +14,9 @@ export function requireOneOf(fields: Readonly<Record<string, unknown>>): void {
   const names = Object.keys(fields);
   const given = names.filter((name) => fields[name] != null);
   if (given.length === 1) return;
-  const reason = given.length === 0 ? "VALUE_MISSING" : "VALUES_CONFLICT";
-  throw new Refusal(new InvalidInput(reason, names[0]!, `Send either ${names.join(" or ")}, not both.`));
+  const choice = `Send either ${names.join(" or ")}`;
+  if (given.length === 0) throw new Refusal(new InvalidInput("VALUE_MISSING", names[0]!, `${choice}.`));
+  throw new Refusal(new InvalidInput("VALUES_CONFLICT", names[0]!, `${choice}, not both.`));
 }
 
 /** Throws `InvalidInput` with this message if a list in the input contains a value twice. */
