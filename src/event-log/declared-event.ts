@@ -74,7 +74,7 @@ export function kindOf<Own extends Payload>(Class: EventClass<Own>): string {
 /** Returns the kinds of events that files export. Throws if two have the same stored name. */
 export function declarationsIn(files: readonly object[]): ReadonlyMap<string, EventDeclaration> {
   const byKind = new Map<string, EventDeclaration>();
-  for (const exported of files.flatMap((file): object[] => Object.values(file))) {
+  for (const exported of files.flatMap((file) => Object.values(file) as object[])) {
     const declaration = declarations.get(exported);
     if (!declaration) continue;
     if (byKind.has(declaration.kind)) throw new Error(`Two classes declare the event ${declaration.kind}.`);

@@ -1,6 +1,5 @@
 import type { EntityManager } from "typeorm";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
-import type { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment.rules.js";
 
 interface PersonRow {
@@ -8,7 +7,7 @@ interface PersonRow {
   delegate_id: string;
   participation_id: string;
   name: string;
-  function: DelegateFunction;
+  function: string;
   is_in: boolean;
   is_elsewhere: boolean;
 }

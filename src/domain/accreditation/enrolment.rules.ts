@@ -1,5 +1,4 @@
 import { normalizeText, textProblem } from "../../platform/kernel/text.js";
-import type { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "./find-delegations.rules.js";
 
 /** One line of a list of delegates as the client sent it. */
@@ -15,7 +14,7 @@ export interface ListedRow {
 export interface CurrentDelegate {
   readonly delegateId: string;
   readonly name: string;
-  readonly function: DelegateFunction;
+  readonly function: string;
 }
 
 /** A person who left a delegation and is in no other. If the list has this name again, it means the same person. */

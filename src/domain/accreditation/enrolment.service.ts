@@ -119,12 +119,7 @@ function publishEnrolment(
     // HEAD_HANDED_OVER has already made the previous head an alternate.
     const before = row.member === currentHead && isHandedOver ? DelegateFunction.ALTERNATE : row.member!.function;
     if (before === row.function) continue;
-    const payload = {
-      delegationId: roster.id,
-      delegateId: idOf(row),
-      before,
-      function: row.function as DelegateFunction,
-    };
-    tx.publish(DelegateFunctionChangedEvent, topicIds, payload);
+    const change = { before: before as DelegateFunction, function: row.function as DelegateFunction };
+    tx.publish(DelegateFunctionChangedEvent, topicIds, { delegationId: roster.id, delegateId: idOf(row), ...change });
   }
 }
