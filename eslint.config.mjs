@@ -104,7 +104,7 @@ export default tseslint.config(
     files: ["**/*.ts"],
     ignores: ["clients/web/**"],
     extends: [...tseslint.configs.recommendedTypeChecked],
-    languageOptions: { parserOptions: { project: "./tsconfig.json", tsconfigRootDir: import.meta.dirname } },
+    languageOptions: { parserOptions: { project: "./tsconfig.source.json", tsconfigRootDir: import.meta.dirname } },
     rules: {
       "@typescript-eslint/no-floating-promises": "error",
       "@typescript-eslint/no-misused-promises": "error",
@@ -156,6 +156,7 @@ export default tseslint.config(
   },
   // A migration is its SQL, in one piece.
   { files: ["migrations/**"], rules: { "max-lines-per-function": "off" } },
+  { files: ["test/**/*.ts"], languageOptions: { parserOptions: { project: "./tsconfig.json" } } },
   {
     // These tests import modules of the web app, so they need the types of browsers and of Node.
     files: ["test/unit/web-shell-*.test.ts"],

@@ -1,20 +1,48 @@
 /** `npm run check`: runs all static checks in parallel, and prints the output of those that fail. */
 import { spawn } from "node:child_process";
 import { availableParallelism } from "node:os";
+import { delimiter } from "node:path";
 
+/** `npm ci` deletes this folder, so no cache outlives the tools that wrote it. */
+const CACHE = "node_modules/.cache";
+/** TypeScript 6, which the linters need, also has a program named tsc. */
+const TSC = "node_modules/typescript-7/bin/tsc";
+const SOURCE = "src clients bench scripts ormconfig.ts migrations";
+
+/**
+ * ESLint's cache skips a file whose text is unchanged, even if a type that it imports has changed. A finding that follows
+ * from such a type appears only without the cache: in CI, and with `npm run lint`.
+ * @param {string} name
+ * @param {string} files
+ * @returns {string}
+ */
+const lint = (name, files) =>
+  `eslint ${files} --max-warnings 0 --cache --cache-strategy content --cache-location ${CACHE}/eslint-${name}`;
+
+/** The longest come first, so that the cores finish together. Each run of ESLint loads only the types that it needs. */
 const CHECKS = [
-  ["format", "npx prettier --check --log-level warn ."],
-  ["lint", "npx eslint . --max-warnings 0 --cache --cache-location node_modules/.cache/eslint/"],
-  ["types", "npm run --silent typecheck"],
-  ["imports", "npx depcruise src clients bench scripts ormconfig.ts migrations --output-type err"],
-  ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
-  ["releases", "node dist/scripts/releases/check.js"],
+  ["lint of the tests", lint("tests", "test")],
+  ["lint of the source", lint("source", ". --ignore-pattern test/ --ignore-pattern clients/web/")],
+  ["format", "prettier --check --log-level warn --cache --cache-strategy content ."],
+  ["lint of the web app", lint("web", "clients/web")],
+  ["imports", `depcruise ${SOURCE} --output-type err --cache ${CACHE}/depcruise --cache-strategy content`],
+  ["types", `node ${TSC} -p tsconfig.source.json`],
   ["migrations", "node dist/scripts/check-migrations.js"],
+  ["releases", "node dist/scripts/releases/check.js"],
+  ["schema.graphql", "node dist/scripts/emit-schema.js --check"],
+  ["types of the web app", `node ${TSC} -p clients/web`],
 ];
+
+/** The tools create many short-lived objects. With more room for them, they collect garbage less often. */
+const env = {
+  ...process.env,
+  NODE_OPTIONS: `--max-semi-space-size=64 ${process.env.NODE_OPTIONS ?? ""}`,
+  PATH: `node_modules/.bin${delimiter}${process.env.PATH}`,
+};
 
 const run = (command) =>
   new Promise((resolve) => {
-    const child = spawn(command, { shell: true, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(command, { shell: true, env, stdio: ["ignore", "pipe", "pipe"] });
     let output = "";
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += chunk));
     child.on("close", (code) => resolve({ code, output }));
@@ -39,5 +67,5 @@ const worker = async () => {
     }
   }
 };
-await Promise.all(Array.from({ length: Math.min(2, availableParallelism()) }, worker));
+await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, worker));
 process.exit(failed === 0 ? 0 : 1);
