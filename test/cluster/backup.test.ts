@@ -11,6 +11,7 @@ import { buildConference } from "../support/conference.js";
 import { emptyDatabase } from "../support/database.mjs";
 import { query } from "../support/embedded-servers.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
+import { programFile } from "../support/quick.mjs";
 import { ballotsWithKeys, castSecretVotes, openSecretBallot, readBallot } from "../support/secret-ballots.js";
 import { type OpenServer, openServer } from "../support/server.js";
 import { databaseOnServer } from "../support/services.js";
@@ -106,7 +107,7 @@ function hasPrograms(): boolean {
     const target = { databaseUrl: older.url, keyDir: keys };
     expect(await runCommand(target, "restore", [file])).toMatchObject({ code: 0, err: "" });
     await expectCleanResults(target);
-    const rotunda = `${process.execPath} ${join(packageRoot(), "dist/src/cli/run.js")}`;
+    const rotunda = `${process.execPath} ${programFile("dist/src/cli/run.js")}`;
     const DATA_DIR = join(folder, "data");
     const env = { PATH: process.env["PATH"], KEY_DIR: keys, DATA_DIR };
     execSync(`DATABASE_URL=${older.url} ${rotunda} backup - | ${rotunda} restore -`, { env, stdio: "pipe" });

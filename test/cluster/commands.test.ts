@@ -20,6 +20,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { startEmbeddedServer } from "../../src/embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../../src/embedded-postgres/running-server.js";
 import { createTestDatabase, emptyDatabase, type TestDatabase } from "../support/database.mjs";
+import { programFile } from "../support/quick.mjs";
 
 const EXAMPLE = join(packageRoot(), "data/example-conference.json");
 const NOWHERE = "postgres://rotunda:very-secret-word@127.0.0.1:1/rotunda";
@@ -47,7 +48,7 @@ async function run(script: string, args: string[], environment: NodeJS.ProcessEn
     KEY_DIR: KEYS,
     ...environment,
   };
-  const child = spawn(process.execPath, [join(packageRoot(), "dist/src/cli/run.js"), script, ...args], {
+  const child = spawn(process.execPath, [programFile("dist/src/cli/run.js"), script, ...args], {
     env,
     cwd: scratch,
   });

@@ -1,4 +1,7 @@
-import { settings } from "../../jest.config.mjs";
+import { longSuite } from "../support/long-suite.mjs";
 
-/** The long timeout only ends tests that hang. They need much less, but not on a busy machine. */
-export default { ...settings, testTimeout: 180_000, testMatch: ["<rootDir>/test/{cluster,verification}/**/*.test.ts"] };
+export default {
+  ...longSuite,
+  testMatch: ["<rootDir>/test/{cluster,verification}/**/*.test.ts"],
+  maxWorkers: longSuite.maxWorkers + 1, // these tests often wait
+};

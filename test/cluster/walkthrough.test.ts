@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { programFile } from "../support/quick.mjs";
 import { openServer, useServer } from "../support/server.js";
 
 interface Outcome {
@@ -14,7 +15,7 @@ interface Outcome {
 
 /** Runs the compiled command without pauses between mutations. */
 async function walkthrough(args: string[], environment: NodeJS.ProcessEnv = {}): Promise<Outcome> {
-  const script = join(packageRoot(), "dist/src/cli/run.js");
+  const script = programFile("dist/src/cli/run.js");
   const child = spawn(process.execPath, [script, "walkthrough", "--pace", "0", ...args], {
     env: { PATH: process.env["PATH"], ...environment },
   });

@@ -1,4 +1,4 @@
-import { settings } from "../../jest.config.mjs";
+import { longSuite } from "../support/long-suite.mjs";
 
-/** The long timeout only ends tests that hang. They need much less, but not on a busy machine. */
-export default { ...settings, testTimeout: 180_000, testMatch: ["<rootDir>/test/soak/**/*.test.ts"] };
+/** Some of these tests compare durations, so they get no more workers than there are cores for. */
+export default { ...longSuite, testMatch: ["<rootDir>/test/soak/**/*.test.ts"] };

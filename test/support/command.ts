@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { programFile } from "./quick.mjs";
 import type { TestServer } from "./server.js";
 
 export interface CommandResult {
@@ -19,7 +19,7 @@ export async function runCommand(
   args: readonly string[],
   environment: Record<string, string> = {},
 ): Promise<CommandResult> {
-  const script = fileURLToPath(new URL("../../dist/src/cli/run.js", import.meta.url));
+  const script = programFile("dist/src/cli/run.js");
   const env = {
     PATH: process.env["PATH"],
     NODE_ENV: "test",

@@ -4,6 +4,9 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { isQuick, programFile } from "./quick.mjs";
+
+const MAIN = "dist/src/main.js";
 
 /** A server in its own process, started from dist/ like by `npm start`. */
 export interface ServerProcess {
@@ -31,7 +34,8 @@ export function spawnServer(environment: Record<string, string>, root = packageR
       ([name]) => !["NODE_ENV", "DATABASE_URL", "NODE_OPTIONS", "DEMO", "HOST", "PORT"].includes(name),
     ),
   );
-  const child: ChildProcess = spawn(process.execPath, ["--enable-source-maps", join(root, "dist", "src", "main.js")], {
+  const program = root === packageRoot() ? programFile(MAIN) : join(root, MAIN);
+  const child: ChildProcess = spawn(process.execPath, [...(isQuick ? [] : ["--enable-source-maps"]), program], {
     env: { DRAIN_SECONDS: "0", ...inherited, ...environment },
   });
   let printed = "";

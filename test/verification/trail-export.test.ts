@@ -4,13 +4,13 @@ import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import pg from "pg";
 import { begin, exportTrail } from "../../src/verification/trail/audit.js";
 import { sha256 } from "../../src/verification/trail/canonical.js";
 import { type VerificationResult, verifyExport } from "../../src/verification/trail/file.js";
 import { readHead } from "../../src/verification/trail/heads.js";
 import { linesOf } from "../../src/verification/trail/lines.js";
+import { programFile } from "../support/quick.mjs";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 import { type CommandResult, runCommand } from "../support/command.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -207,7 +207,7 @@ describe("docs/audit.md", () => {
     const commands = [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split("\n"));
     expect(commands.length).toBeGreaterThanOrEqual(4);
     const env = { PATH: process.env["PATH"], DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir };
-    const program = `${process.execPath} ${fileURLToPath(new URL("../../dist/src/cli/run.js", import.meta.url))} audit`;
+    const program = `${process.execPath} ${programFile("dist/src/cli/run.js")} audit`;
     const shell = (command: string): string => {
       const asRun = command.replace(/^npm run (--silent )?audit --/, program).replaceAll("HNCB/15", name);
       return execSync(asRun, { cwd: folder, env, encoding: "utf8", stdio: "pipe" }); // throws if the exit code is not 0

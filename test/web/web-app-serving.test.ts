@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { openServer, useServer } from "../support/server.js";
 
 describe("the web app", () => {
-  const server = useServer();
+  const server = useServer({});
   const get = (path: string, headers: Record<string, string> = {}, method = "GET"): Promise<Response> =>
     fetch(new URL(path, server.url), { headers, method, redirect: "manual" });
   const languageOf = async (response: Response): Promise<string | undefined> =>
