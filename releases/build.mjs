@@ -1,5 +1,14 @@
 import { execFile } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,11 +20,12 @@ const repository = fileURLToPath(new URL("..", import.meta.url));
  * Builds a commit of this repository with the packages of its own lock file, and returns its folder. The folder stays in
  * the user's cache, so only the first call for a commit takes time.
  * @param {string} commit the full hash
+ * @param {{ withPages?: boolean }} options without the web app and the playground, it needs a fraction of the time
  * @returns {Promise<string>}
  */
-export async function buildRelease(commit) {
+export async function buildRelease(commit, { withPages = true } = {}) {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "rotunda", "releases");
-  const folder = join(cache, commit);
+  const folder = join(cache, withPages ? commit : `${commit}-without-pages`);
   if (existsSync(folder)) return folder;
   mkdirSync(cache, { recursive: true });
   const draft = mkdtempSync(`${folder}.`);
@@ -27,10 +37,25 @@ export async function buildRelease(commit) {
   try {
     await run(repository, "git", "archive", "--output", join(draft, "source.tar"), commit);
     await run(draft, "tar", "-xf", "source.tar");
+    if (!withPages) removePages(draft);
     await run(draft, process.execPath, "scripts/prepare.mjs");
     if (!existsSync(folder)) renameSync(draft, folder); // another process may have built it in the meantime
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
   return folder;
+}
+
+/** Removes the builds of the pages, which the release then skips, and all development packages but the compiler. */
+function removePages(folder) {
+  const pages = ["clients/web", "clients/playground", "board", "playground"]; // the last two in release 0.0.1
+  for (const page of pages) rmSync(join(folder, page, "build.mjs"), { force: true });
+  const files = ["package.json", "package-lock.json"].map((name) => join(folder, name));
+  const [manifest, lock] = files.map((file) => JSON.parse(readFileSync(file, "utf8")));
+  manifest.devDependencies = { "@swc/core": manifest.devDependencies["@swc/core"] };
+  lock.packages[""].devDependencies = manifest.devDependencies;
+  for (const [path, { dev }] of Object.entries(lock.packages))
+    if (dev && !path.startsWith("node_modules/@swc/")) delete lock.packages[path];
+  writeFileSync(files[0], JSON.stringify(manifest));
+  writeFileSync(files[1], JSON.stringify(lock));
 }

@@ -16,7 +16,7 @@ describe.each(RELEASES)("the walkthrough of release %s", (version) => {
   it("runs against the current server, unchanged", async () => {
     const commit = readReleaseFile(version, "commit").trim();
     if (!hasCommit(commit)) return;
-    const release = await buildRelease(commit);
+    const release = await buildRelease(commit, { withPages: false });
     const cli = ["dist/src/cli/run.js", "dist/scripts/cli.js"].map((path) => join(release, path)).find(existsSync);
     const program = cli ? [cli, "walkthrough"] : [join(release, "dist/scripts/walkthrough.js")];
     const args = [...program, "--url", server.url, "--pace", "0"];

@@ -14,6 +14,7 @@ import { runCommand } from "../support/command.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
 import { isInstalled, ReverseProxy } from "../support/proxy.js";
+import { volume } from "../support/quick.mjs";
 import { eventsInLog, firstDifference, seqOf } from "../support/received-events.js";
 import { hasCommit, readReleaseFile, RELEASES, type RestoredRelease, restoreRelease } from "../support/releases.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
@@ -22,9 +23,9 @@ import { databaseOnServer } from "../support/services.js";
 import { step } from "../support/step.js";
 
 const VERSION = RELEASES.at(-1)!;
-const WRITES_PER_SECOND = 50;
+const WRITES_PER_SECOND = volume({ full: 50, quick: 15 });
 /** A phase lasts until each node has confirmed this many writes. */
-const WRITES_PER_PHASE = 40;
+const WRITES_PER_PHASE = volume({ full: 40, quick: 12 });
 const PATIENCE = 90_000;
 const COMMENT = "mutation ($input: PostCommentInput!) { postComment(input: $input) { __typename } }";
 const ROUND_TABLE =
@@ -43,7 +44,7 @@ beforeAll(async () => {
   const commit = readReleaseFile(VERSION, "commit").trim();
   database = isInstalled("nginx") && hasCommit(commit) ? await databaseOnServer() : null;
   if (!database) return;
-  oldCode = await buildRelease(commit);
+  oldCode = await buildRelease(commit, { withPages: false });
   release = await restoreRelease(VERSION, database.url);
   ports = [await freePort(), await freePort()];
   for (const index of [0, 1]) await startNode(index, oldCode);
@@ -209,7 +210,7 @@ function until(condition: () => boolean | Promise<boolean>, what: string): Promi
 }
 
 /**
- * People who together post 50 comments per second through the proxy, and never repeat a request. Each waits for the
+ * People who together post comments at a fixed rate through the proxy, and never repeat a request. Each waits for the
  * response and then catches up, so a slow machine lowers the rate instead of overloading the nodes.
  */
 class Writers {
