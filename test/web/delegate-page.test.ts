@@ -15,6 +15,7 @@ import {
   expectNoSidewaysScroll,
   expectText,
   expectValue,
+  languagesOn,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -200,30 +201,24 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     }
   });
 
-  it.each(["en", "fr", "es", "ar"] as const)(
-    "is accessible in %s, on a phone and on a wide screen",
-    async (language) => {
-      await openBallot();
-      for (const size of [
-        { width: 320, height: 800 },
-        { width: 1280, height: 800 },
-      ]) {
-        const { page, context } = await environment.visit("demo-delegate-zm", roundTable.path, { ...size, language });
-        await page.locator(".choice").first().waitFor();
-        await choose(page, "FOR");
-        const tabs = page.locator(".seat-tabs button");
-        const count = await tabs.count();
-        expect(count).toBe(size.width < 1024 ? TABS.phone : TABS.wide);
-        for (let place = 0; place < count; place += 1) {
-          await tabs.nth(place).click();
-          await page.locator(".room h2").first().waitFor();
-          await expectAccessible(page, `${language} ${size.width} tab ${place}`);
-          await expectNoSidewaysScroll(page, `${language} ${size.width} tab ${place}`);
-        }
-        await context.close();
+  it.each(languagesOn(320, 1280))("is accessible in %s at the widths %j", async (language, widths) => {
+    await openBallot();
+    for (const width of widths) {
+      const { page, context } = await environment.visit("demo-delegate-zm", roundTable.path, { width, language });
+      await page.locator(".choice").first().waitFor();
+      await choose(page, "FOR");
+      const tabs = page.locator(".seat-tabs button");
+      const count = await tabs.count();
+      expect(count).toBe(width < 1024 ? TABS.phone : TABS.wide);
+      for (let place = 0; place < count; place += 1) {
+        await tabs.nth(place).click();
+        await page.locator(".room h2").first().waitFor();
+        await expectAccessible(page, `${language} ${width} tab ${place}`);
+        await expectNoSidewaysScroll(page, `${language} ${width} tab ${place}`);
       }
-    },
-  );
+      await context.close();
+    }
+  });
 
   it("can be used with the keyboard alone and never loses the focus", async () => {
     await openBallot();

@@ -2,11 +2,15 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect } from "@jest/globals";
-import { type Browser, type BrowserContext, chromium, type Locator, type Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserType, Locator, Page } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
+import { volume } from "../support/quick.mjs";
 import { type OpenServer, openServer } from "../support/server.js";
 import { openNetwork, type Network } from "./network.js";
+
+declare const requireOnce: NodeJS.Require; // see test-environment.mjs
+const { chromium } = requireOnce("playwright-core") as { readonly chromium: BrowserType };
 
 /** Opens pages three times as fast as the complete browser, which also draws its toolbars for each window. */
 const HEADLESS_SHELL = "/usr/bin/chromium-headless-shell";
@@ -40,6 +44,19 @@ export interface Visit {
   readonly forcedColors?: "active" | "none";
   /** Other options for the browser context. */
   readonly context?: Parameters<Browser["newContext"]>[0];
+}
+
+const LANGUAGES = ["ar", "en", "fr", "es"] as const;
+
+/**
+ * Returns each language with the screens on which to check it: both, but in a quick run only one. Arabic and French then
+ * get the small screen, because they are the most likely not to fit.
+ */
+export function languagesOn<Screen>(small: Screen, large: Screen): [(typeof LANGUAGES)[number], Screen[]][] {
+  return LANGUAGES.map((language) => [
+    language,
+    volume({ full: [small, large], quick: [["ar", "fr"].includes(language) ? small : large] }),
+  ]);
 }
 
 /** One user in a browser context of their own, which shares nothing with others. */
@@ -80,8 +97,11 @@ export interface TestEnvironment extends Browsers {
   roundTableId(code: string): Promise<string>;
 }
 
+/** The short intervals of the API tests cost processor time, which the browser needs. */
+const INTERVALS = { closeDueBallots: 1_000, deleteBallotKeys: 1_000 };
+
 export async function openEnvironment(environment: Record<string, string> = {}): Promise<TestEnvironment> {
-  const server = await openServer({ DEMO: "on", ...environment });
+  const server = await openServer({ DEMO: "on", ...environment }, INTERVALS);
   const network = await openNetwork(Number(new URL(server.url).port));
   const browsers = await openBrowsers(network.origin);
   const people = new Map<string, Promise<Client>>();
@@ -198,15 +218,18 @@ export async function takePicture(page: Page, name: string): Promise<void> {
 }
 
 const AXE = readFileSync(new URL("../../node_modules/axe-core/axe.min.js", import.meta.url), "utf8");
-const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
+const AXE_OPTIONS = {
+  runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"],
+  resultTypes: ["violations"], // describing all elements that pass takes long
+};
 
 /** Expects that axe finds no violation of WCAG 2.2 AA. */
 export async function expectAccessible(page: Page, where: string): Promise<void> {
   // The Content-Security-Policy allows no other scripts, so axe runs through the debugging protocol.
   const session = await page.context().newCDPSession(page);
-  await session.send("Runtime.evaluate", { expression: AXE });
+  if (!(await page.evaluate("'axe' in window"))) await session.send("Runtime.evaluate", { expression: AXE });
   const { result, exceptionDetails } = await session.send("Runtime.evaluate", {
-    expression: `axe.run(document, { runOnly: ${JSON.stringify(TAGS)} }).then(({ violations }) => JSON.stringify(violations.map(({ id, nodes }) => [id, nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 200) + " | " + failureSummary)])))`,
+    expression: `axe.run(document, ${JSON.stringify(AXE_OPTIONS)}).then(({ violations }) => JSON.stringify(violations.map(({ id, nodes }) => [id, nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 200) + " | " + failureSummary)])))`,
     awaitPromise: true,
     returnByValue: true,
   });

@@ -10,6 +10,7 @@ import {
   expectText,
   expectTexts,
   expectValue,
+  languagesOn,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -326,8 +327,8 @@ describeInBrowser("the facilitator page", () => {
     const textId = await roundTable.propose(await item(), "ke", "For all to read");
     const ballotId = await roundTable.openBallot(textId, { tallyVisibility: "LIVE" });
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 4));
-    for (const language of ["ar", "en", "fr", "es"] as const)
-      for (const width of [360, 1440]) {
+    for (const [language, widths] of languagesOn(360, 1440))
+      for (const width of widths) {
         const { page, context } = await environment.visit("demo-facilitator-africa", path, { language, width });
         await page.locator(".ballot-panel .tally").waitFor();
         await expectAccessible(page, `facilitator ${language} ${width}, voting`);

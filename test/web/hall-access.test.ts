@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, it, expect } from "@jest/globals";
 import { type Plenary, openSitting, loadPlenary } from "./hall-plenary.js";
-import { describeInBrowser, expectAccessible, openEnvironment, type TestEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  languagesOn,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
 
 describeInBrowser("access to the hall screen", () => {
   let environment: TestEnvironment;
@@ -15,11 +21,8 @@ describeInBrowser("access to the hall screen", () => {
   afterAll(() => environment?.close());
 
   it("is accessible in four languages, on a large and a small screen", async () => {
-    for (const language of ["ar", "en", "fr", "es"] as const)
-      for (const [width, height] of [
-        [1920, 1080],
-        [1024, 768],
-      ] as const) {
+    for (const [language, screens] of languagesOn({ width: 1024, height: 768 }, { width: 1920, height: 1080 }))
+      for (const { width, height } of screens) {
         const { page, context } = await environment.visit("demo-observer", `/hall/${plenary.id}`, {
           language,
           width,

@@ -1,7 +1,3 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { readRoles } from "../../clients/playground/roles.mjs";
@@ -25,7 +21,6 @@ it("every role has four to seven different tabs, and the build fails without the
 });
 
 describeInBrowser("choosing a role in a browser", () => {
-  let directory: string;
   let server: PlaygroundServer;
   let browser: Browser;
   let page: Page;
@@ -33,9 +28,7 @@ describeInBrowser("choosing a role in a browser", () => {
   const errors: string[] = [];
 
   beforeAll(async () => {
-    directory = mkdtempSync(join(tmpdir(), "rotunda-playground-"));
-    execFileSync(process.execPath, ["clients/playground/build.mjs", directory]);
-    server = await startPlaygroundServer(directory);
+    server = await startPlaygroundServer("dist/clients/playground");
     browser = await launchBrowser();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     ide = new PlaygroundPage(page, server.origin);
@@ -45,7 +38,6 @@ describeInBrowser("choosing a role in a browser", () => {
   afterAll(async () => {
     await browser?.close();
     await server?.close();
-    rmSync(directory, { recursive: true, force: true });
   });
   beforeEach(() => {
     server.hasDemo = async () => true;

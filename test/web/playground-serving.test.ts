@@ -1,5 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -18,7 +17,7 @@ let script: string;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "rotunda-playground-"));
-  execFileSync(process.execPath, ["clients/playground/build.mjs", directory]);
+  cpSync("dist/clients/playground", directory, { recursive: true }); // some tests add files
   server = await startPlaygroundServer(directory);
   const page = await ask("/graphql", HTML);
   script = /src="(\/playground\/graphiql\.[^"]+)"/.exec(page.body.toString())![1]!;

@@ -1,7 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import { parse } from "graphql";
 import type { Browser, Page } from "playwright-core";
@@ -11,19 +8,13 @@ import { describeInBrowser, launchBrowser } from "./environment.js";
 
 const PATIENCE = 30_000;
 
-let directory: string;
 let server: PlaygroundServer;
 
 beforeAll(async () => {
-  directory = mkdtempSync(join(tmpdir(), "rotunda-playground-"));
-  execFileSync(process.execPath, ["clients/playground/build.mjs", directory]);
-  server = await startPlaygroundServer(directory);
+  server = await startPlaygroundServer("dist/clients/playground");
 }, PATIENCE);
 
-afterAll(async () => {
-  await server?.close();
-  rmSync(directory, { recursive: true, force: true });
-});
+afterAll(() => server?.close());
 
 describeInBrowser("the playground in a browser", () => {
   let browser: Browser;

@@ -3,6 +3,7 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  languagesOn,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -21,7 +22,7 @@ describeInBrowser("the secretariat page: accessibility", () => {
   });
   afterAll(() => environment?.close());
 
-  it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s at two widths, on every page", async (language) => {
+  it.each(languagesOn(360, 1280))("is accessible in %s at the widths %j, on every page", async (language, widths) => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}`, {
       language,
     });
@@ -31,7 +32,7 @@ describeInBrowser("the secretariat page: accessibility", () => {
       await page.locator("main h1").waitFor();
       // All rows of the long lists have the same structure, so a few are enough.
       if (path === "badges" || path === "delegations") await page.getByRole("searchbox").fill("zm");
-      for (const width of [1280, 360]) {
+      for (const width of widths) {
         await page.setViewportSize({ width, height: 800 });
         await expectAccessible(page, `${path} ${language} ${width}`);
       }
