@@ -13,6 +13,7 @@ import {
 } from "../support/demo-round-tables.js";
 import { Follower } from "../support/follower.js";
 import { DemoPeople, retry } from "../support/demo-people.js";
+import { volume } from "../support/quick.mjs";
 import { redisUrl } from "../support/services.js";
 import {
   asSeenByObserver,
@@ -23,9 +24,9 @@ import {
 } from "../support/received-events.js";
 
 /** How many subscriptions are ended over each transport. */
-const ENDS = Number(process.env["ADMISSION_ENDS"] ?? 150);
-const LANES = 20;
-const WITHDRAWN = 40;
+const ENDS = Number(process.env["ADMISSION_ENDS"] ?? volume({ full: 150, quick: 40 }));
+const LANES = volume({ full: 20, quick: 6 });
+const WITHDRAWN = volume({ full: 40, quick: 12 });
 const SECRETARIAT = "secretariat";
 const any = <T>(some: readonly T[]): T => some[Math.floor(Math.random() * some.length)]!;
 
@@ -140,6 +141,8 @@ describe.each(["postgres", "redis"])("revoked admissions on three nodes with an 
       ...lanes.map((person, place) => appointRepeatedly(person, place)),
       ...[0, 1, 2, 3].map((part) => withdraw(leaving.filter((_, index) => index % 4 === part))),
     ]);
+    const hasRolledBack = async () => (await readChaosCounts(cluster!.databaseUrl)).rolledBack > ENDS / 10;
+    await eventually(hasRolledBack, 60_000, "enough rollbacks");
     isPosting = false;
     await Promise.all(comments);
 
@@ -165,11 +168,11 @@ describe.each(["postgres", "redis"])("revoked admissions on three nodes with an 
       `${name}: ${ended.length} ends, ${exact.length} of them after all earlier events, ${refused} started too late, ${others.length} unaffected subscriptions,`,
       `${[...logs.values()].flat().length} events, ${chaos.rolledBack} mutations rolled back; of ${hints.sent} hints ${hints.dropped} dropped and ${hints.duplicated} duplicated`,
     );
+    // Shares vary more in a small sample.
     expect(ended.length).toBeGreaterThanOrEqual(ENDS);
-    expect(exact.length).toBeGreaterThan(ENDS * 0.95);
+    expect(exact.length).toBeGreaterThan(ENDS * volume({ full: 0.95, quick: 0.75 }));
     expect(ended.filter((one) => one.follower.events.length > 0).length).toBeGreaterThan(ENDS / 2);
-    expect(chaos.rolledBack).toBeGreaterThan(ENDS / 10);
-    expect(hints.dropped).toBeGreaterThan(hints.sent / 5);
+    expect(hints.dropped).toBeGreaterThan(hints.sent / volume({ full: 5, quick: 20 }));
   });
 
   it("completes every subscription on every node when a round table is cancelled", async () => {

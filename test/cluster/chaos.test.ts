@@ -6,6 +6,7 @@ import { type Cluster, startCluster } from "../support/cluster.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
 import { DemoPeople } from "../support/demo-people.js";
+import { volume } from "../support/quick.mjs";
 import { redisUrl } from "../support/services.js";
 import { eventsInLog, firstDifference, seqOf } from "../support/received-events.js";
 
@@ -80,7 +81,8 @@ describe.each(["postgres", "redis"])("three nodes with an unreliable %s transpor
   const breakConnections = async (movable: readonly Follower[]): Promise<void> => {
     const isEnough = (): boolean => resumes(movable) >= RECONNECTS && movable[0]!.events.length >= EVENTS;
     for (let turn = 0; !isEnough() && turn < 4_000; turn += 1) {
-      await sleep(10);
+      // Further reconnections take processor time from the writers, whose events the test still waits for.
+      await sleep(resumes(movable) < RECONNECTS ? 10 : volume({ full: 10, quick: 200 }));
       movable[turn % movable.length]!.disconnect();
     }
   };

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { packageRoot, packageVersion } from "../../src/platform/package-root.js";
 import { Client } from "../support/client.js";
 import { download } from "../support/files.js";
+import { volume } from "../support/quick.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "rotunda-package-"));
 chmodSync(folder, 0o755); // PostgreSQL does not run as root, and another user must be able to read its programs
@@ -123,10 +124,10 @@ describe("the npm package rotunda", () => {
       process.kill(-server.pid!, "SIGKILL"); // with its child processes
   });
 
-  it.each([
-    ["a git URL", newGitUrl],
-    ["the archive", () => archive],
-  ])(
+  const fromGit = ["a git URL", newGitUrl] as const;
+  const fromArchive = ["the archive", () => archive] as const;
+  // npm makes an archive of a git URL and installs that, and the next test installs the archive with npx.
+  it.each(volume({ full: [fromGit, fromArchive], quick: [fromGit] }))(
     "is installed from %s in an empty folder, starts the demo and plays the walkthrough",
     async (_title, source) => {
       const terminal = new Terminal(withPostgres);

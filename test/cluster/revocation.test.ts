@@ -5,9 +5,10 @@ import { appendEvents, Journal } from "../../src/event-log/journal.js";
 import { Transactions } from "../../src/event-log/transactions.js";
 import { startApp, type TestApp } from "../support/app.js";
 import { ChaosTransport, LocalNetwork } from "../support/chaos-transport.js";
+import { volume } from "../support/quick.mjs";
 import { HUB_OPTIONS, TestSubscriber } from "../support/test-subscriber.js";
 
-const ROUNDS = 1_000;
+const ROUNDS = volume({ full: 1_000, quick: 200 });
 const AT_ONCE = 50;
 
 describe("a revoked admission, on another node that receives only 70 % of the hints", () => {

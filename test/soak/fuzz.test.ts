@@ -11,6 +11,7 @@ import {
 } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { volume } from "../support/quick.mjs";
 import { bearer, post, RawSocket } from "../support/raw-requests.js";
 import { faultsLogged } from "../support/faults.js";
 import { hostileValues } from "../support/hostile-input.js";
@@ -20,7 +21,7 @@ import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open
 import { useServer } from "../support/server.js";
 
 /** How many documents are sent over HTTP. A fifth as many sockets send up to 25 messages each. */
-const DOCUMENTS = Number(process.env["FUZZ_DOCUMENTS"] ?? 1_500);
+const DOCUMENTS = Number(process.env["FUZZ_DOCUMENTS"] ?? volume({ full: 1_500, quick: 300 }));
 /** Another seed makes other documents. */
 const SEED = Number(process.env["FUZZ_SEED"] ?? 20_190_409);
 const TIMEOUT = 60_000 + DOCUMENTS * 100;

@@ -4,10 +4,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { buildConference } from "../support/conference.js";
+import { volume } from "../support/quick.mjs";
 import { RawSocket } from "../support/raw-requests.js";
 import { useServer } from "../support/server.js";
 
 const HOSTILE_ADDRESS = "203.0.113.7";
+const CONNECTIONS = volume({ full: 100, quick: 25 });
 
 describe.each([
   ["without signing in", false, 1_000],
@@ -30,9 +32,9 @@ describe.each([
   it.each([
     ["the same address", HOSTILE_ADDRESS],
     ["another address", "198.51.100.1"],
-  ])("a delegate from %s connects in time, 100 times out of 100", async (_, address) => {
+  ])(`a delegate from %s connects in time, ${CONNECTIONS} times in a row`, async (_, address) => {
     const slow: number[] = [];
-    for (let count = 0; count < 100; count += 1) {
+    for (let count = 0; count < CONNECTIONS; count += 1) {
       const startedAt = performance.now();
       const socket = await RawSocket.open(server, { token, headers: { "x-forwarded-for": address } });
       const milliseconds = performance.now() - startedAt;

@@ -1,13 +1,14 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { recountConference } from "../../../src/verification/recount/recount.js";
 import { startApp, type TestApp } from "../../support/app.js";
+import { volume } from "../../support/quick.mjs";
 import { verifiedTrail } from "../../support/verified-trail.js";
 import { SeededRandom } from "./seeded-random.js";
 import { createServices, openRandomConference } from "./random-conference.js";
 import { type ActionCounts, runRandomActions, UNAVAILABLE } from "./random-actions.js";
 import { compareWithReference } from "./reference-model.js";
 
-const CONFERENCES = Number(process.env["RANDOM_CONFERENCES"] ?? 60);
+const CONFERENCES = Number(process.env["RANDOM_CONFERENCES"] ?? volume({ full: 60, quick: 12 }));
 const WAVES = 30;
 /** This many conferences run at the same time and share the database connections. */
 const AT_ONCE = 4;
