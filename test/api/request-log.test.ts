@@ -82,10 +82,10 @@ describe("the request log", () => {
 
   it("shows the form of a path, but no path, no query string and at most 64 characters of a name", async () => {
     const secret = "s3cret".padEnd(32, "x");
-    const paths = [`/calendar/${secret}.ics`, `/calendar/${secret}`, `/fr/${secret}`, `/web/assets/${secret}.js`];
+    const paths = [`/calendar/${secret}.ics`, `/calendar/${secret}`];
     const routes = [];
     for (const path of [...paths, `/graphql?query={${secret}}`]) routes.push((await lineOf(await get(path)))["route"]);
-    expect(routes).toEqual(["/calendar/{secret}.ics", undefined, "/{language}/*", "/web/*", "/graphql"]);
+    expect(routes).toEqual(["/calendar/{secret}.ics", undefined, "/graphql"]);
     expect((await send(`query ${"N".repeat(5_000)} { serverTime }`))["operationName"]).toBe("N".repeat(64));
     expect(server.logged.join()).not.toContain("s3cret");
     expect(await (await get("/metrics")).text()).not.toMatch(/s3cret|NNN/);

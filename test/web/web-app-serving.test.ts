@@ -1,4 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
+import { waitForLine } from "../support/request-log.js";
 import { openServer, useServer } from "../support/server.js";
 
 describe("the web app", () => {
@@ -62,6 +63,16 @@ describe("the web app", () => {
       const etag = asset.headers.get("etag")!;
       expect((await get(path, { "accept-encoding": "br", "if-none-match": etag })).status).toBe(304);
     }
+  });
+
+  it.each([
+    ["/fr/s3cret", "/{language}/*"],
+    ["/web/assets/s3cret.js", "/web/*"],
+  ])("appears in the request log and the metrics with the form of its path only: %s", async (path, route) => {
+    const requestId = (await get(path)).headers.get("x-request-id");
+    expect(await waitForLine(server, { msg: "request", requestId })).toMatchObject({ route });
+    expect(server.logged.join()).not.toContain("s3cret");
+    expect(await (await get("/metrics")).text()).not.toContain("s3cret");
   });
 
   it("is not served with WEB=off", async () => {
