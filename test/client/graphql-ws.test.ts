@@ -57,7 +57,8 @@ describe("liveClientOptions", () => {
     jest.useFakeTimers();
     const waits = jest.spyOn(globalThis, "setTimeout");
     const options = settings(() => "token");
-    for (let turn = 0; turn < 200; turn += 1) void options.retryWait!(turn % 8);
+    // All 100 longest delays stay below seven seconds with a probability of (6.5 / 9.5)^100 = 3e-17.
+    for (let turn = 0; turn < 800; turn += 1) void options.retryWait!(turn % 8);
     const delays = waits.mock.calls.map(([, wait]) => wait!);
     const of = (retries: number) => delays.filter((_, index) => index % 8 === retries);
     jest.useRealTimers();
@@ -65,7 +66,7 @@ describe("liveClientOptions", () => {
     expect(Math.max(...of(0))).toBeLessThanOrEqual(1_000);
     expect(Math.max(...of(7))).toBeLessThanOrEqual(10_000);
     expect(Math.max(...of(7))).toBeGreaterThan(7_000);
-    expect(new Set(delays).size).toBeGreaterThan(150);
+    expect(new Set(delays).size).toBeGreaterThan(600);
   });
 
   it("numbers subscriptions from 1", () => {

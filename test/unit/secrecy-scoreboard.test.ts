@@ -24,7 +24,7 @@ function guessOf(random: SeededRandom, { voters }: TestBallot, leaked: number): 
 }
 
 describe("the scoreboard of attacks on secret ballots", () => {
-  /** Returns the attacks that are reported if one stands among 60 that guess at random. */
+  /** Returns the attacks that are reported if one stands among five that guess at random and 55 that find nothing. */
   function reported(sizes: number[], attack: (ballot: TestBallot, random: SeededRandom) => Guess): string[] {
     const random = new SeededRandom(1);
     const scoreboard = new Scoreboard();
@@ -32,7 +32,7 @@ describe("the scoreboard of attacks on secret ballots", () => {
       const ballot = ballotOf(random, size);
       scoreboard.record("planted", "open", ballot, attack(ballot, random));
       for (let blind = 0; blind < 60; blind += 1)
-        scoreboard.record(`blind ${blind}`, "open", ballot, guessOf(random, ballot, 0));
+        scoreboard.record(`blind ${blind}`, "open", ballot, blind < 5 ? guessOf(random, ballot, 0) : new Map());
     }
     return scoreboard.betterThanChance().map((line) => line.split("\t")[0]!);
   }

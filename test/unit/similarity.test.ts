@@ -106,9 +106,9 @@ describe("the similarity of paragraphs", () => {
   it("compares a text with two thousand paragraphs quickly", () => {
     const text = (seed: number): string =>
       Array.from({ length: 50 }, (_, at) => `word${(seed * 31 + at * 7) % 997}`).join(" ");
-    const started = performance.now();
+    const before = process.cpuUsage(); // unlike the clock, it does not count other work on the machine
     const rows = Array.from({ length: 2_000 }, (_, seed) => ({ shingles: shinglesOf(text(seed)) }));
     for (let seed = 0; seed < 20; seed += 1) mostSimilar(shinglesOf(text(seed)), rows, 5);
-    expect(performance.now() - started).toBeLessThan(5_000);
+    expect(process.cpuUsage(before).user / 1e6).toBeLessThan(5);
   });
 });
