@@ -10,6 +10,8 @@ const swc = (jsc) => [
 export const settings = {
   rootDir: fileURLToPath(new URL(".", import.meta.url)),
   testEnvironment: "<rootDir>/test/support/test-environment.mjs",
+  // Otherwise Jest marks all global objects before each file, to warn about their use after it.
+  testEnvironmentOptions: { globalsCleanup: "off" },
   extensionsToTreatAsEsm: [".ts", ".tsx"],
   moduleNameMapper: {
     // What only Vite has: words come from the files themselves, style is not looked at.
@@ -41,6 +43,7 @@ export const settings = {
 /** `npm test`: everything but the folders that have a command and a configuration of their own. */
 export default {
   ...settings,
+  moduleNameMapper: { "^(pg|ws)$": "<rootDir>/test/support/$1.cjs", ...settings.moduleNameMapper },
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   testPathIgnorePatterns: ["<rootDir>/test/(web|cluster|verification|soak)/"],
   globalTeardown: "<rootDir>/test/support/require-all-events.mjs",

@@ -25,8 +25,15 @@ export const contractOperations = definitions.filter(
   (one): one is OperationDefinitionNode => one.kind === Kind.OPERATION_DEFINITION,
 );
 
+const texts = new Map<string, string>();
+
 /** Returns the text of an operation and of the fragments that it needs. */
 export function contractOperation(name: string): string {
+  if (!texts.has(name)) texts.set(name, printOperation(name));
+  return texts.get(name)!;
+}
+
+function printOperation(name: string): string {
   const operation = contractOperations.find((one) => one.name?.value === name);
   if (!operation) throw new Error(`The contract has no ${name}`);
   const needed = new Set<string>();

@@ -21,6 +21,7 @@ export default async function globalSetup({ maxWorkers }) {
   if (!existsSync(dist("src/server/app.js")))
     throw new Error("dist/ is missing: run `node scripts/prepare.mjs` (`npm test` does) first.");
   state.prefix = `rotunda_test_${randomBytes(4).toString("hex")}`;
+  loadMigrations().catch(() => undefined); // while PostgreSQL starts; createTemplate() reports a failure
   state.admin = process.env.TEST_DATABASE_URL || (await startPostgres(maxWorkers));
   // Workers start after this and inherit the environment.
   process.env.ROTUNDA_TEST_ADMIN_URL = state.admin;
@@ -57,11 +58,12 @@ async function createTemplate(admin, name) {
     }
   };
   await run(admin, `CREATE DATABASE ${name} TEMPLATE template0 ENCODING 'UTF8'`);
-  await import("reflect-metadata");
-  const [{ dataSourceOptions }, { migrate }] = await Promise.all([
-    import(dist("ormconfig.js").href),
-    import(dist("src/platform/database/migrate.js").href),
-  ]);
+  const [{ dataSourceOptions }, { migrate }] = await loadMigrations();
   await migrate(dataSourceOptions(url.href));
   await run(url.href, CLOCK);
+}
+
+async function loadMigrations() {
+  await import("reflect-metadata");
+  return Promise.all([import(dist("ormconfig.js").href), import(dist("src/platform/database/migrate.js").href)]);
 }

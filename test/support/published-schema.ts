@@ -1,6 +1,4 @@
-import { readFileSync } from "node:fs";
 import {
-  buildSchema,
   getNamedType,
   getNullableType,
   type GraphQLField,
@@ -22,13 +20,13 @@ import {
   visitWithTypeInfo,
 } from "graphql";
 
+declare const requireOnce: NodeJS.Require; // see test-environment.mjs
+
 /**
  * The published schema. test/contract/schema.test.ts compares the file with the code, so API tests need not load the
  * code.
  */
-export const publishedSchema: GraphQLSchema = buildSchema(
-  readFileSync(new URL("../../schema/schema.graphql", import.meta.url), "utf8"),
-);
+export const { schema: publishedSchema } = requireOnce("./read-schema.mjs") as { readonly schema: GraphQLSchema };
 
 export type RootKind = "query" | "mutation" | "subscription";
 
