@@ -109,13 +109,15 @@ export class MeasuredServer {
   }
 }
 
+let measuredFrameBytes: Promise<number> | undefined;
+
 /**
  * Returns the size of Rotunda's frames, so that the simple loops can send as many bytes. If Rotunda cannot be measured,
  * the size is calculated.
  */
 export async function measureRotundaFrameBytes(sink: Child): Promise<number> {
   try {
-    return await readFrameBytes(sink);
+    return await (measuredFrameBytes ??= readFrameBytes(sink));
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     logProgress(`The size of Rotunda's frames is calculated, not measured: ${reason}`);

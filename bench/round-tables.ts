@@ -42,18 +42,20 @@ export async function openPlenary(client: pg.Client): Promise<VotingRoundTable[]
 }
 
 /**
- * Imports two more conferences and opens their 64 drafting groups. Each group has `seats` delegations, and each
+ * Imports up to two more conferences and opens their `groups` drafting groups, at most 64. Each group has `seats` delegations, and each
  * delegation belongs to several groups.
  */
 export async function createDraftingGroups(
   infrastructure: Infrastructure,
   client: pg.Client,
-  seats: number,
+  { groups, seats }: { readonly groups: number; readonly seats: number },
 ): Promise<VotingRoundTable[]> {
   const { transactions, codes } = infrastructure;
   const demo = JSON.parse(readFileSync(DEMO, "utf8")) as DemoFile;
-  const files = CONFERENCES.map((number, index) => {
-    const result = readConferenceFile(JSON.stringify(conferenceOf(demo, number, index * GROUPS_PER_CONFERENCE, seats)));
+  const files = CONFERENCES.slice(0, Math.ceil(groups / GROUPS_PER_CONFERENCE)).map((number, index) => {
+    const first = index * GROUPS_PER_CONFERENCE;
+    const count = Math.min(GROUPS_PER_CONFERENCE, groups - first);
+    const result = readConferenceFile(JSON.stringify(conferenceOf(demo, number, first, count, seats)));
     if (!result.ok) throw new Error(JSON.stringify(result.problems.slice(0, 3)));
     return result.file;
   });
@@ -70,13 +72,13 @@ export async function createDraftingGroups(
 }
 
 /** Returns a conference file with the delegations of the demo, drafting groups and Rotunda's default rules. */
-function conferenceOf(demo: DemoFile, number: number, firstGroup: number, seats: number): object {
+function conferenceOf(demo: DemoFile, number: number, firstGroup: number, groups: number, seats: number): object {
   const { ruleSet: _rules, ...rest } = demo as DemoFile & { ruleSet: unknown; conference: object };
   const delegations = demo.delegations.map((one) => ({
     ...one,
     delegates: [{ ref: `${one.ref}-head`, name: `Head, ${one.country}`, function: "HEAD" }],
   }));
-  const roundTables = Array.from({ length: GROUPS_PER_CONFERENCE }, (_, index) => {
+  const roundTables = Array.from({ length: groups }, (_, index) => {
     const refs = Array.from(
       { length: seats },
       (_, seat) => demo.delegations[((firstGroup + index) * seats + seat) % demo.delegations.length]!.ref,

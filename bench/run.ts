@@ -40,7 +40,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}
 
-  --short           checks that the scenarios work: small numbers, about 90 seconds for all, writes no files.
+  --short           checks that the scenarios work: small numbers, two scenarios at a time, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)
   --servers A,B     measures only these: raw, corked, stock, mercurius, yoga, rotunda, apollo, separate, bare
@@ -93,8 +93,15 @@ async function main(): Promise<number> {
   checkOpenFiles();
   installPackages();
   let failures = 0;
-  for (const scenario of scenarios)
-    failures += await runScenario(scenario, settings, !values.short && !values["no-write"]);
+  const runRemaining = async (): Promise<void> => {
+    for (let scenario = scenarios.shift(); scenario; scenario = scenarios.shift()) {
+      const errors = await runScenario(scenario, settings, !values.short && !values["no-write"]);
+      failures += errors;
+    }
+  };
+  // The figures of a short run mean nothing, so two scenarios may disturb each other.
+  const lanes = await Promise.allSettled(Array.from({ length: values.short ? 2 : 1 }, runRemaining));
+  for (const lane of lanes) if (lane.status === "rejected") throw lane.reason;
   return failures > 0 ? 1 : 0;
 }
 

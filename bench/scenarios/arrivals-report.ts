@@ -12,7 +12,8 @@ export interface Plan {
   readonly warmUpMilliseconds: number;
   /** The time in which all delegates vote. */
   readonly voteMilliseconds: number;
-  /** The number of seats at each round table of the growth steps. */
+  /** The round tables for the growth steps, and the seats at each. */
+  readonly groups: number;
   readonly seats: number;
   readonly growth: readonly GrowthStep[];
 }

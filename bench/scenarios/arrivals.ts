@@ -28,6 +28,7 @@ const FULL: Plan = {
   devices: 320,
   warmUpMilliseconds: 4_000,
   voteMilliseconds: 2_000,
+  groups: 64,
   seats: 194,
   growth: [
     { viewers: 50, roundTables: 1, languages: 1 },
@@ -43,6 +44,7 @@ const SHORT: Plan = {
   devices: 30,
   warmUpMilliseconds: 0,
   voteMilliseconds: 500,
+  groups: 2,
   seats: 8,
   growth: [
     { viewers: 10, roundTables: 1, languages: 4 },
@@ -73,6 +75,7 @@ interface Samples {
 
 async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
+  const servers = settings.short && settings.servers === null ? SERVERS.slice(1, 3) : SERVERS;
   const failures = new Failures();
   const samples: Samples = { arrivals: [], votes: [] };
   await withDemoDatabase((location) =>
@@ -83,7 +86,7 @@ async function run(settings: Settings): Promise<Outcome> {
       await start({ ...BARE, options: { compress: true } }, async (bareServer) => {
         const environment = { ...base, bareServer };
         for (let round = 0; round < (settings.rounds ?? plan.rounds); round += 1)
-          for (const definition of alternateOrder(selectServers(settings, SERVERS), round))
+          for (const definition of alternateOrder(selectServers(settings, servers), round))
             await failures.run(definition.name, () =>
               start(definition, (child) =>
                 measureServer(new ArrivalsBenchmark(child, environment), environment, definition, round, samples),
@@ -142,7 +145,7 @@ async function withEnvironment(
   const postgresCpu = await PostgresCpu.connect(infrastructure.databaseUrl);
   try {
     const [plenary] = await openPlenary(client);
-    const groups = await createDraftingGroups(infrastructure, client, plan.seats);
+    const groups = await createDraftingGroups(infrastructure, client, plan);
     await work({
       plan,
       infrastructure,

@@ -32,7 +32,7 @@ interface Sample {
 }
 
 const FULL: Plan = { rounds: 5, sizes: [100, 1_000, 5_000], bursts: [1, 4, 16], deliveries: 30_000 };
-const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 3_000 };
+const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 1_000 };
 const WARM_UP_BURST = 8;
 const { raw, corked, stock, mercurius, yoga, rotunda } = SERVERS;
 const ALL = [raw, rotunda, corked, stock, mercurius, yoga];

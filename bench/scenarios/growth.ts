@@ -33,7 +33,7 @@ const SHORT: Plan = {
   base: { conferences: 2, topics: 4, history: 100, eventsPerTopic: 10 },
   histories: [10],
   bursts: [
-    { burst: 1, ticks: 30 },
+    { burst: 1, ticks: 10 },
     { burst: 16, ticks: 10 },
   ],
   idleTopics: [20],

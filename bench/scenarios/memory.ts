@@ -12,7 +12,7 @@ interface Plan {
 }
 
 const FULL: Plan = { rounds: 3, idle: 3_000 };
-const SHORT: Plan = { rounds: 1, idle: 300 };
+const SHORT: Plan = { rounds: 1, idle: 100 };
 /** Subscribers that connect before the first measurement, so that code, caches and pools are loaded. */
 const WARM_UP_SUBSCRIBERS = 300;
 const { raw, rotunda, stock } = SERVERS;

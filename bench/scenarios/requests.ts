@@ -30,7 +30,7 @@ interface Sample {
 }
 
 const FULL: Plan = { rounds: 5, queries: { Room: 400, Conferences: 800 }, ballots: 6 };
-const SHORT: Plan = { rounds: 1, queries: { Room: 40, Conferences: 80 }, ballots: 1 };
+const SHORT: Plan = { rounds: 1, queries: { Room: 16, Conferences: 16 }, ballots: 1 };
 const CONCURRENCY = 16;
 const SERVERS = [
   { key: "rotunda", name: "Rotunda", file: "servers/requests/rotunda.js" },

@@ -16,8 +16,8 @@ import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, ratio, roundTo, type Row } from "../statistics.js";
 
-const FULL = { rounds: 7, seats: 24 };
-const SHORT = { rounds: 1, seats: 3 };
+const FULL = { rounds: 7, groups: 64, seats: 24 };
+const SHORT = { rounds: 1, groups: 3, seats: 3 };
 
 type Mode = "sequencer off" | "sequencer on";
 
@@ -43,7 +43,7 @@ async function run(settings: Settings): Promise<Outcome> {
     const client = new pg.Client({ connectionString: infrastructure.databaseUrl });
     await client.connect();
     try {
-      const roundTables = await createDraftingGroups(infrastructure, client, plan.seats);
+      const roundTables = await createDraftingGroups(infrastructure, client, plan);
       await new Sequencer(infrastructure.database, trailTerms(infrastructure.keys, "bench")).run();
       const rounds = settings.rounds ?? plan.rounds;
       // Round 0 is not counted, because its code is not compiled yet.
@@ -135,7 +135,10 @@ function tablesOf(results: readonly VotingResult[], verified: Row): Outcome["tab
       };
     },
   );
-  return { "Votes on 64 ballots, in the service layer": rows, "Verified entries, with log and tables": [verified] };
+  return {
+    "Votes on one ballot for each group, in the service layer": rows,
+    "Verified entries, with log and tables": [verified],
+  };
 }
 
 export const trail: Scenario = {

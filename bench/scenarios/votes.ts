@@ -23,11 +23,13 @@ interface Plan {
   readonly rounds: number;
   /** Adds a first round that is not counted, because its code is not compiled yet. */
   readonly warmUp: boolean;
-  /** Delegations at each of the 64 round tables. */
+  readonly flushes: readonly Rate["flush"][];
+  /** Round tables beside the plenary, and the delegations at each. */
+  readonly groups: number;
   readonly seats: number;
 }
-const FULL: Plan = { rounds: 5, warmUp: true, seats: 24 };
-const SHORT: Plan = { rounds: 1, warmUp: false, seats: 3 };
+const FULL: Plan = { rounds: 5, warmUp: true, flushes: ["normal", "1 ms longer"], groups: 64, seats: 24 };
+const SHORT: Plan = { rounds: 1, warmUp: false, flushes: ["normal"], groups: 6, seats: 3 };
 /** Parallel HTTP connections. Node's queue for new connections has 511 places. */
 const CONNECTIONS = 256;
 
@@ -57,7 +59,7 @@ async function run(settings: Settings): Promise<Outcome> {
   const rates: Rate[] = [];
   await withDemoDatabase(async (location) => {
     let setups: BallotSetup[] = [];
-    for (const flush of ["normal", "1 ms longer"] as const) {
+    for (const flush of plan.flushes) {
       if (flush === "1 ms longer" && !(await delayCommits(location))) {
         logProgress("flush: 1 ms longer: left out, because only a superuser may set commit_delay");
         continue;
@@ -78,14 +80,11 @@ async function run(settings: Settings): Promise<Outcome> {
   return { plan, tables: votesTables(rates), failures: [] };
 }
 
-async function createBallotSetups(
-  { infrastructure, client }: VotingEnvironment,
-  { seats }: Plan,
-): Promise<BallotSetup[]> {
+async function createBallotSetups({ infrastructure, client }: VotingEnvironment, plan: Plan): Promise<BallotSetup[]> {
   const rotunda: Method[] = ["service layer", "HTTP"];
   const plenary = await openPlenary(client);
-  const groups = await createDraftingGroups(infrastructure, client, seats);
-  return [
+  const groups = await createDraftingGroups(infrastructure, client, plan);
+  const setups: BallotSetup[] = [
     {
       name: "one ballot",
       roundTables: plenary,
@@ -102,6 +101,7 @@ async function createBallotSetups(
       methods: ["pgbench, 1 client", "pgbench, 16 clients", "pgbench, 32 clients", ...rotunda],
     },
   ];
+  return groups.length === 64 ? setups : setups.slice(0, 2);
 }
 
 /**
