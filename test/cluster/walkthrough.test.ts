@@ -2,8 +2,6 @@ import { describe, expect, it } from "@jest/globals";
 import { spawn } from "node:child_process";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
-import { packageRoot } from "../../src/platform/package-root.js";
 import { programFile } from "../support/quick.mjs";
 import { openServer, useServer } from "../support/server.js";
 
