@@ -23,7 +23,7 @@ const lint = (name, files) =>
 const CHECKS = [
   ["lint of the tests", lint("tests", "test")],
   ["lint of the source", lint("source", ". --ignore-pattern test/ --ignore-pattern clients/web/")],
-  ["format", "prettier --check --log-level warn --cache --cache-strategy content ."],
+  ["format", "prettier --experimental-cli --check --log-level warn ."], // with its cache, it is much faster than --cache
   ["lint of the web app", lint("web", "clients/web")],
   ["imports", `depcruise ${SOURCE} --output-type err --cache ${CACHE}/depcruise --cache-strategy content`],
   ["types", `node ${TSC} -p tsconfig.source.json`],
