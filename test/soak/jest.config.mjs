@@ -1,4 +1,5 @@
+import { settings } from "../../jest.config.mjs";
 import { longSuite } from "../support/long-suite.mjs";
 
-/** Some of these tests compare durations, so they get no more workers than there are cores for. */
-export default { ...longSuite, testMatch: ["<rootDir>/test/soak/**/*.test.ts"] };
+/** Some of these tests measure the server, so they use no bundle and get no further worker. */
+export default { ...longSuite, globalSetup: settings.globalSetup, testMatch: ["<rootDir>/test/soak/**/*.test.ts"] };

@@ -7,11 +7,11 @@ import { expect } from "@jest/globals";
 import pg from "pg";
 import { dataSourceOptions } from "../../../src/server/data-source.js";
 import { migrate } from "../../../src/platform/database/migrate.js";
+import { packageRoot } from "../../../src/platform/package-root.js";
 import { Client } from "../../support/client.js";
 import { runCommand } from "../../support/command.js";
 import { eventually } from "../../support/eventually.js";
 import { CLOCK } from "../../support/movable-clock.mjs";
-import { programFile } from "../../support/quick.mjs";
 import type { TestServer } from "../../support/server.js";
 import { freePort } from "../../support/server-process.js";
 import { waitForCompleteTrail } from "../../support/verified-trail.js";
@@ -71,7 +71,7 @@ export class Installation implements TestServer {
       PORT: String(port),
     };
     const clock = new URL("shifted-clock.mjs", import.meta.url).href;
-    const child = spawn(process.execPath, ["--import", clock, programFile("dist/src/main.js")], {
+    const child = spawn(process.execPath, ["--import", clock, join(packageRoot(), "dist/src/main.js")], {
       env: {
         ...settings,
         ...WEBHOOKS_ON,
