@@ -17,7 +17,7 @@ const dist = (path) => new URL(`../../dist/${path}`, import.meta.url);
 /** Read by global-teardown.mjs, which runs in the same process. */
 const state = (globalThis.__rotundaTestRun = { servers: [] });
 
-export default async function globalSetup({ maxWorkers }) {
+export default async function globalSetup({ maxWorkers, sharedServers = maxWorkers }) {
   if (!existsSync(dist("src/server/app.js")))
     throw new Error("dist/ is missing: run `node scripts/prepare.mjs` (`npm test` does) first.");
   state.prefix = `rotunda_test_${randomBytes(4).toString("hex")}`;
@@ -28,7 +28,7 @@ export default async function globalSetup({ maxWorkers }) {
   process.env.ROTUNDA_TEST_PREFIX = state.prefix;
   try {
     await createTemplate(state.admin, `${state.prefix}_template`);
-    const starting = Array.from({ length: maxWorkers }, async () => state.servers.push(await startTestServer()));
+    const starting = Array.from({ length: sharedServers }, async () => state.servers.push(await startTestServer()));
     const failure = (await Promise.allSettled(starting)).find(({ status }) => status === "rejected");
     if (failure) throw failure.reason;
     process.env.ROTUNDA_TEST_SERVERS = JSON.stringify(state.servers.map(({ connection }) => connection));

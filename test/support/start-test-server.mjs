@@ -2,8 +2,8 @@ import { fork } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { createTestDatabase } from "./database.mjs";
+import { programFile } from "./quick.mjs";
 
 /**
  * What a test needs to use a server and to read its database, keys and log.
@@ -34,7 +34,7 @@ export async function startTestServer(environment = {}, intervals = {}) {
     TEST_INTERVALS: JSON.stringify(intervals),
     ...environment,
   };
-  const child = fork(fileURLToPath(new URL("test-server.mjs", import.meta.url)), [], {
+  const child = fork(programFile("test/support/test-server.mjs"), [], {
     env: { PATH: process.env.PATH, HOME: process.env.HOME, ...settings }, // nothing else from the developer's environment
     execArgv: ["--enable-source-maps"],
     stdio: ["ignore", output, output, "ipc"],

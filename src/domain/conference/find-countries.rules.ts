@@ -6,8 +6,8 @@ const SMALL_WORDS = new Set("the of and la le les l de du des d et el los las de
 const ABBREVIATIONS: Readonly<Record<string, string>> = { st: "saint", ste: "sainte" };
 
 const CODES = new Map(COUNTRY_CODES.flatMap((code) => [code, alpha3(code)!].map((one) => [one, [code]])));
-const SHORT_NAMES = index((code) => Object.values(countryNames(code)));
-const OTHER_NAMES = index((code) => [...commonNames(code), ...(aliases().get(code) ?? [])]);
+/** Built at the first use, because it would slow down the start of every command. */
+let names: { readonly short: Map<string, string[]>; readonly other: Map<string, string[]> } | undefined;
 
 /**
  * Returns the alpha-2 codes of the countries that a text can mean, sorted: one code if the text is clear, several if it
@@ -16,9 +16,10 @@ const OTHER_NAMES = index((code) => [...commonNames(code), ...(aliases().get(cod
  * "Congo" means only CG.
  */
 export function findCountries(text: string): readonly string[] {
+  names ??= indexNames();
   const key = foldCountryName(text);
   return (
-    CODES.get(text.replace(/[\s\p{Cf}.]/gu, "").toUpperCase()) ?? SHORT_NAMES.get(key) ?? OTHER_NAMES.get(key) ?? []
+    CODES.get(text.replace(/[\s\p{Cf}.]/gu, "").toUpperCase()) ?? names.short.get(key) ?? names.other.get(key) ?? []
   );
 }
 
@@ -43,6 +44,14 @@ export function foldCountryName(text: string): string {
     .join(" ");
 }
 
+function indexNames(): NonNullable<typeof names> {
+  const listed = aliases();
+  return {
+    short: index((code) => Object.values(countryNames(code))),
+    other: index((code) => [...commonNames(code), ...(listed.get(code) ?? [])]),
+  };
+}
+
 /** The customary names in Unicode CLDR, which are part of Node, for example "Russia" and "UK". */
 function commonNames(code: string): string[] {
   return LANGUAGES.flatMap((tag) =>
@@ -51,12 +60,12 @@ function commonNames(code: string): string[] {
 }
 
 function aliases(): Map<string, string[]> {
-  const names = new Map<string, string[]>();
+  const byCode = new Map<string, string[]>();
   for (const line of COUNTRY_ALIASES.trim().split("\n")) {
     const [code, ...listed] = line.split("|") as [string, ...string[]];
-    names.set(code, [...(names.get(code) ?? []), ...listed]);
+    byCode.set(code, [...(byCode.get(code) ?? []), ...listed]);
   }
-  return names;
+  return byCode;
 }
 
 /** Maps each folded name to the codes of the countries that have it. */
