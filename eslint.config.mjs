@@ -59,9 +59,15 @@ const node = {
   AbortSignal: "readonly",
 };
 
+const spreadOfLiteral = {
+  selector: ":matches(ObjectExpression > SpreadElement, JSXSpreadAttribute) > ObjectExpression",
+  message: "Write the properties themselves instead of ...{ a, b }.",
+};
+
 export default tseslint.config(
   { ignores: ["dist/", "node_modules/", ".data/", "coverage/", "clients/web/src/api/generated/"] },
   { files: ["**/*.{js,mjs,cjs,ts,tsx}"], ...js.configs.recommended },
+  { files: ["**/*.{js,mjs,cjs,ts,tsx}"], rules: { "no-restricted-syntax": ["error", spreadOfLiteral] } },
   {
     files: ["schema/schema.graphql"],
     plugins: { "@graphql-eslint": graphql },
@@ -173,6 +179,7 @@ export default tseslint.config(
       "no-restricted-properties": "off",
       "no-restricted-syntax": [
         "error",
+        spreadOfLiteral,
         ...["Literal[value", "TemplateElement[value.raw"].map((text) => ({
           selector: `${text}=/FROM pg_(locks|stat_activity)(?![^]*(current_database|ANY \\(pg_blocking_pids))/]`,
           message:

@@ -9,8 +9,12 @@ const MODES = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"];
 const MAJORITIES = ["CONSENSUS", "SIMPLE", "TWO_THIRDS", "ABSOLUTE_OF_MEMBERS", "TWO_THIRDS_OF_MEMBERS", "UNANIMITY"];
 
 const rules = (languageGate: boolean): object => ({
-  ...{ mode: "RECORDED", majority: "SIMPLE", tallyVisibility: "LIVE", languageGate },
-  ...{ modes: MODES, majorities: MAJORITIES },
+  mode: "RECORDED",
+  majority: "SIMPLE",
+  tallyVisibility: "LIVE",
+  languageGate,
+  modes: MODES,
+  majorities: MAJORITIES,
 });
 
 /** When delegations can have bilateral meetings: the day, the start and the end. Nothing else takes place at these times. */
@@ -22,7 +26,9 @@ const MEETING_TIMES = [
 ] as const;
 
 const PRESENTATION_ITEM = {
-  ...{ title: PRESENTATION.title, kind: "INFORMATION", minutes: 30 },
+  title: PRESENTATION.title,
+  kind: "INFORMATION",
+  minutes: 30,
   presentation: { form: "INTERACTIVE", abstract: PRESENTATION.abstract, speakers: [PRESENTATION.speaker] },
 };
 
@@ -34,8 +40,13 @@ export function conferenceFile(script: Script, number: number, now: Date) {
     note: "Made by npm run rehearse. Everything in it is invented.",
     series: SERIES,
     conference: {
-      ...{ number, title: `Rehearsal ${number}`, city: "Lyon" },
-      ...{ startsOn: day(0), endsOn: day(1), timeZone: "UTC", workingLanguages: ["ar", "en", "fr", "es"] },
+      number,
+      title: `Rehearsal ${number}`,
+      city: "Lyon",
+      startsOn: day(0),
+      endsOn: day(1),
+      timeZone: "UTC",
+      workingLanguages: ["ar", "en", "fr", "es"],
     },
     ruleSet: {
       code: "REHEARSAL",
@@ -47,43 +58,72 @@ export function conferenceFile(script: Script, number: number, now: Date) {
     },
     regions: REGIONS.map(({ code, names }) => ({ code, names })),
     delegations: script.delegations.map(({ ref, country, region }) => ({
-      ...{ ref, country, region, credentials: script.pending.includes(ref) ? "PENDING" : "ACCEPTED" },
+      ref,
+      country,
+      region,
+      credentials: script.pending.includes(ref) ? "PENDING" : "ACCEPTED",
       delegates: [{ ref: `head-${ref}`, name: `Head of delegation, ${country}`, function: "HEAD" }],
     })),
     staff: [
       { ref: "secretariat", name: "Secretariat", roles: [{ role: "SECRETARIAT" }] },
       { ref: "credentials-officer", name: "Credentials officer", roles: [{ role: "CREDENTIALS_OFFICER" }] },
       ...[...script.tables, script.plenary].map(({ ref, code }) => ({
-        ...{ ref: `facilitator-${ref}`, name: `Facilitator, ${code}` },
+        ref: `facilitator-${ref}`,
+        name: `Facilitator, ${code}`,
         roles: [{ role: "FACILITATOR", roundTable: ref }],
       })),
     ],
-    roundTables: [
-      ...script.tables.map((roundTable, at) => ({
-        ...{ ref: roundTable.ref, code: roundTable.code, kind: "REGIONAL", region: REGIONS[at]!.code },
-        ...{ title: `Regional round table: ${REGIONS[at]!.names.en}`, seats: "REGION", agenda: agendaOf(roundTable) },
-      })),
-      {
-        ...{ ref: "plenary", code: script.plenary.code, kind: "PLENARY", title: "Plenary", seats: "ALL" },
-        agenda: [PRESENTATION_ITEM, ...agendaOf(script.plenary)],
-      },
-    ],
-    sittings: [
-      ...MEETING_TIMES.map(([on, from, until]) => ({
-        ...{ title: "Bilateral meetings", room: "Gallery", bilateralTables: Math.ceil(script.delegations.length / 8) },
-        ...{ startsAt: `${day(on)}T${from}:00Z`, endsAt: `${day(on)}T${until}:00Z` },
-      })),
-      ...script.tables.map(({ ref }, at) => ({
-        ...{ roundTable: ref, room: `Room ${at + 1}` },
-        ...{ startsAt: `${day(0)}T09:00:00Z`, endsAt: `${day(0)}T17:00:00Z` },
-      })),
-      { kind: "BREAK", title: "Lunch", startsAt: `${day(0)}T12:30:00Z`, endsAt: `${day(0)}T14:00:00Z` },
-      {
-        ...{ roundTable: "plenary", room: "Main hall", interpretation: ["ar", "en", "fr", "es"] },
-        ...{ startsAt: `${day(1)}T09:00:00Z`, endsAt: `${day(1)}T17:00:00Z` },
-      },
-    ],
+    roundTables: roundTablesOf(script),
+    sittings: sittingsOf(script, day),
   };
+}
+
+function roundTablesOf(script: Script) {
+  return [
+    ...script.tables.map((roundTable, at) => ({
+      ref: roundTable.ref,
+      code: roundTable.code,
+      kind: "REGIONAL",
+      region: REGIONS[at]!.code,
+      title: `Regional round table: ${REGIONS[at]!.names.en}`,
+      seats: "REGION",
+      agenda: agendaOf(roundTable),
+    })),
+    {
+      ref: "plenary",
+      code: script.plenary.code,
+      kind: "PLENARY",
+      title: "Plenary",
+      seats: "ALL",
+      agenda: [PRESENTATION_ITEM, ...agendaOf(script.plenary)],
+    },
+  ];
+}
+
+function sittingsOf(script: Script, day: (after: number) => string) {
+  return [
+    ...MEETING_TIMES.map(([on, from, until]) => ({
+      title: "Bilateral meetings",
+      room: "Gallery",
+      bilateralTables: Math.ceil(script.delegations.length / 8),
+      startsAt: `${day(on)}T${from}:00Z`,
+      endsAt: `${day(on)}T${until}:00Z`,
+    })),
+    ...script.tables.map(({ ref }, at) => ({
+      roundTable: ref,
+      room: `Room ${at + 1}`,
+      startsAt: `${day(0)}T09:00:00Z`,
+      endsAt: `${day(0)}T17:00:00Z`,
+    })),
+    { kind: "BREAK", title: "Lunch", startsAt: `${day(0)}T12:30:00Z`, endsAt: `${day(0)}T14:00:00Z` },
+    {
+      roundTable: "plenary",
+      room: "Main hall",
+      interpretation: ["ar", "en", "fr", "es"],
+      startsAt: `${day(1)}T09:00:00Z`,
+      endsAt: `${day(1)}T17:00:00Z`,
+    },
+  ];
 }
 
 /** Returns the smallest valid file of the series. It is enough to check whether a number is free. */
@@ -91,8 +131,13 @@ export function emptyConferenceFile(number: number, now: Date): string {
   const today = now.toISOString().slice(0, 10);
   const dates = { startsOn: today, endsOn: today, timeZone: "UTC", workingLanguages: ["en"] };
   return JSON.stringify({
-    ...{ format: "rotunda-conference/1", series: SERIES, conference: { number, title: "?", city: "?", ...dates } },
-    ...{ regions: [], delegations: [], staff: [], roundTables: [] },
+    format: "rotunda-conference/1",
+    series: SERIES,
+    conference: { number, title: "?", city: "?", ...dates },
+    regions: [],
+    delegations: [],
+    staff: [],
+    roundTables: [],
   });
 }
 

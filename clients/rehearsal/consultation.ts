@@ -52,7 +52,9 @@ export async function playConsultation(
   }));
   // Nobody else changes the consultation, and only filing themes increases its version.
   const filed = await simulation.mutate<ChangedConsultation>(secretariat, "FileThemes", {
-    ...{ consultationId, expectedVersion: 1, themes },
+    consultationId,
+    expectedVersion: 1,
+    themes,
   });
   if (!filed) return;
   const { version: expectedVersion } = filed.consultation;
@@ -69,7 +71,9 @@ async function openConsultation(
   const secretariat = simulation.person("secretariat");
   const options = subjects.map((subject) => ({ text: agendaTitle(subject), translations: translationsOf(subject) }));
   const prepared = await simulation.mutate<ChangedConsultation>(secretariat, "PrepareConsultation", {
-    ...{ conferenceId, expectedVersion: 0, title: "Rehearsal: what should this conference discuss?" },
+    conferenceId,
+    expectedVersion: 0,
+    title: "Rehearsal: what should this conference discuss?",
     closesAt: new Date(Date.now() + OPEN_FOR_MS).toISOString(),
     questions: [
       { kind: "CHOICE", text: "Which subject is the most important one for your bureau?", options },

@@ -49,7 +49,9 @@ export function readOptions(args: string[]): Command | null {
     speed: wholeNumber("speed", values.speed, 1, 50),
     seed: wholeNumber("seed", values.seed, 0, 2_147_483_647),
     rounds: wholeNumber("rounds", values.rounds, 1, SUBJECTS.length),
-    ...{ only, url, administratorCode: values["admin-code"] },
+    only,
+    url,
+    administratorCode: values["admin-code"],
     minutes: values.minutes === undefined ? null : wholeNumber("minutes", values.minutes, 1, 1_440),
   };
 }

@@ -200,7 +200,10 @@ class Rehearsal {
   private report(isNews: boolean): void {
     this.reportedAt = performance.now();
     this.options.onProgress?.({
-      ...{ ...this.last, isNews, mutations: this.statistics.mutations, share: Math.min(1, this.done / this.total) },
+      ...this.last,
+      isNews,
+      mutations: this.statistics.mutations,
+      share: Math.min(1, this.done / this.total),
       conferenceId: this.conference?.conferenceId ?? null,
       roundTables: Object.fromEntries(this.roundTables.map(({ code, id }) => [code, id])),
       access: this.conference?.access ?? [],

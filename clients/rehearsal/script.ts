@@ -66,7 +66,10 @@ function members(at: number, size: number, random: SeededRandom): Delegation[] {
   const chosen = countries.slice(0, size);
   const free = size >= 2 ? random.pick(chosen) : null;
   return chosen.map((country) => ({
-    ...{ ref: country.toLowerCase(), country, region: code, table: roundTableRef },
+    ref: country.toLowerCase(),
+    country,
+    region: code,
+    table: roundTableRef,
     isFree: country === free,
   }));
 }

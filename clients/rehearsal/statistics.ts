@@ -48,7 +48,12 @@ export class Statistics {
       seconds: rounded(seconds),
       requests: sorted.length,
       requestsPerSecond: rounded(sorted.length / seconds),
-      ...{ p50: at(0.5), p95: at(0.95), mutations, votes, ballots, events },
+      p50: at(0.5),
+      p95: at(0.95),
+      mutations,
+      votes,
+      ballots,
+      events,
       refusals: Object.fromEntries([...this.refusals].sort()),
       errors: Object.fromEntries(this.errors),
     };

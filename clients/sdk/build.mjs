@@ -18,9 +18,16 @@ const files = readdirSync(source).filter((file) => file.endsWith(".ts"));
 const program = ts.createProgram(
   files.map((file) => join(source, file)),
   {
-    ...{ target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, lib: ["lib.es2022.d.ts", "lib.dom.d.ts"] },
-    ...{ moduleResolution: ts.ModuleResolutionKind.Bundler, types: [], skipLibCheck: true, strict: true },
-    ...{ declaration: true, outDir: output, rootDir: source },
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.ESNext,
+    lib: ["lib.es2022.d.ts", "lib.dom.d.ts"],
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    types: [],
+    skipLibCheck: true,
+    strict: true,
+    declaration: true,
+    outDir: output,
+    rootDir: source,
   },
 );
 const { diagnostics } = program.emit();

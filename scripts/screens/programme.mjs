@@ -15,23 +15,35 @@ export async function planSittings(secretariat, conferenceId) {
   const ofRoundTables = conference.sittings
     .filter(({ roundTable }) => roundTable)
     .map(({ id, roundTable }, index) => ({
-      ...{ id, roundTableId: roundTable.id, interpretation: LANGUAGES },
+      id,
+      roundTableId: roundTable.id,
+      interpretation: LANGUAGES,
       ...(roundTable.kind === "PLENARY"
         ? { room: "Main hall", ...between(24, 27) }
         : { room: `Room ${index + 1}`, ...between(0, 2) }),
     }));
   const common = [
     {
-      ...{ kind: "CEREMONY", title: "Opening ceremony", room: "Main hall", interpretation: LANGUAGES },
+      kind: "CEREMONY",
+      title: "Opening ceremony",
+      room: "Main hall",
+      interpretation: LANGUAGES,
       ...between(-2, -1),
       titleTranslations: inOtherLanguages("Cérémonie d’ouverture", "Ceremonia de apertura", "حفل الافتتاح"),
     },
     {
-      ...{ kind: "BREAK", title: "Lunch", room: "Restaurant", ...between(2, 3.5) },
+      kind: "BREAK",
+      title: "Lunch",
+      room: "Restaurant",
+      ...between(2, 3.5),
       titleTranslations: inOtherLanguages("Déjeuner", "Almuerzo", "الغداء"),
     },
     {
-      ...{ kind: "RECEPTION", title: "Reception", room: "City hall", isCancelled: true, ...between(8, 10) },
+      kind: "RECEPTION",
+      title: "Reception",
+      room: "City hall",
+      isCancelled: true,
+      ...between(8, 10),
       titleTranslations: inOtherLanguages("Réception", "Recepción", "حفل استقبال"),
     },
   ];

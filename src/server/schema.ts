@@ -34,6 +34,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
       .filter((Class) => Class.prototype instanceof RoundTableEvent),
     pubSub: UNUSED_PUB_SUB as never,
     validate: false,
+    skipCheck: true, // Apollo validates the finished schema
   });
   acceptFormerInputFields(schema);
   enforcePolicies(schema);

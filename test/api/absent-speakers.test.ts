@@ -21,7 +21,10 @@ let itemId: string | undefined;
 beforeAll(async () => {
   const rules = rulesWith({ code: "ABSENT", speaking });
   conference = await buildConference(server, {
-    ...{ africanDelegations: 4, furtherDelegates: ["ALTERNATE"], furtherItems: 12, rules },
+    africanDelegations: 4,
+    furtherDelegates: ["ALTERNATE"],
+    furtherItems: 12,
+    rules,
   });
   roundTable = await openRoundTable(conference);
   const { data } = await roundTable.chair.run("Room", { roundTableId: roundTable.id });

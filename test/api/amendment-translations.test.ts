@@ -48,7 +48,11 @@ const amended = (texts: Texts, ...changes: Texts[]): Texts =>
 
 const file = (id: string, version: number, locale: string, paragraphs: object[], isConformed = true) =>
   secretariat.mutate("fileTranslation", {
-    ...{ recommendationId: id, expectedVersion: version, locale, paragraphs, isConformed },
+    recommendationId: id,
+    expectedVersion: version,
+    locale,
+    paragraphs,
+    isConformed,
   });
 
 interface Target {

@@ -34,7 +34,9 @@ describe("the audit trail of a conference", () => {
     const { payload, protectedHeader } = await compactVerify(head.jws, await importJWK(data.trailKey, "EdDSA"));
     expect(protectedHeader).toMatchObject({ typ: "rotunda-head+jws", alg: "EdDSA" });
     expect(JSON.parse(Buffer.from(payload).toString())).toMatchObject({
-      ...{ scope: conference.id, number: head.number, hash: head.hash },
+      scope: conference.id,
+      number: head.number,
+      hash: head.hash,
     });
     expect(head.short.replaceAll(" ", "")).toBe(head.hash.slice(0, 16));
     expect(lagSeconds).toBe(0);

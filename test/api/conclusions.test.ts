@@ -319,7 +319,11 @@ describe("the list of adopted texts of a closed conference", () => {
       ["AR", true],
     ] as const)
       await secretariat.mutate("fileTranslation", {
-        ...{ recommendationId: id, expectedVersion: 1, locale, text: `${locale} text`, isConformed },
+        recommendationId: id,
+        expectedVersion: 1,
+        locale,
+        text: `${locale} text`,
+        isConformed,
       });
     await server.sql("UPDATE recommendation SET state = 'ADOPTED' WHERE id = $1", [id]);
     await server.sql("UPDATE conference SET state = 'CLOSED' WHERE id = $1", [conference.id]);

@@ -74,9 +74,17 @@ describe("conference files through the API", () => {
     const code = seriesCode("PREVIEW");
     const { preview: shown } = await preview(file((of) => (of.series.code = code)));
     expect(shown).toEqual({
-      ...{ seriesCode: code, seriesTitle: EXAMPLE.series.title, seriesExists: false, editionExists: false },
-      ...{ number: 3, title: EXAMPLE.conference.title, city: "Ljubljana" },
-      ...{ startsOn: "2027-05-11", endsOn: "2027-05-12", workingLanguages: ["EN", "FR"], state: "PLANNED" },
+      seriesCode: code,
+      seriesTitle: EXAMPLE.series.title,
+      seriesExists: false,
+      editionExists: false,
+      number: 3,
+      title: EXAMPLE.conference.title,
+      city: "Ljubljana",
+      startsOn: "2027-05-11",
+      endsOn: "2027-05-12",
+      workingLanguages: ["EN", "FR"],
+      state: "PLANNED",
       delegationCount: EXAMPLE.delegations.length,
       personCount: EXAMPLE.delegations.flatMap((one: any) => one.delegates).length + EXAMPLE.staff.length,
       roundTableCount: 3,
@@ -105,7 +113,8 @@ describe("conference files through the API", () => {
       of.conference.citty = "Lyon";
     });
     const rejected = {
-      ...{ __typename: "ConferenceFileRejected", code: "CONFERENCE_FILE_REJECTED" },
+      __typename: "ConferenceFileRejected",
+      code: "CONFERENCE_FILE_REJECTED",
       message: "The conference file has 2 problems. Nothing was loaded.",
       problems: expect.arrayContaining([
         { path: "/delegations/1/country", message: "This is not an ISO 3166-1 alpha-2 code such as ZM." },
@@ -124,7 +133,7 @@ describe("conference files through the API", () => {
     const { __typename, conference: imported, access } = await load({ file: future });
     expect([__typename, imported]).toEqual([
       "ImportConferenceSuccess",
-      { ...{ id: imported.id, number: 10, state: "PLANNED", series: { code: SERIES } }, title: expect.any(String) },
+      { id: imported.id, number: 10, state: "PLANNED", series: { code: SERIES }, title: expect.any(String) },
     ]);
     expect(access).toMatchObject([{ ref: "secretariat", name: "Secretariat", role: "Secretariat" }]);
     const [secretariat] = access;

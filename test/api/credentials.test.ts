@@ -262,8 +262,11 @@ describe("the suspension of voting rights", () => {
       });
     for (const client of [roundTable.chair, roundTable.heads.get("head-ke")!, await conference.as("observer-africa")])
       expect(await read(client)).toEqual({
-        ...{ id: idOf("zm"), credentials: "ACCEPTED", mayVote: true },
-        ...{ credentialDecisions: null, votingRightRecords: null },
+        id: idOf("zm"),
+        credentials: "ACCEPTED",
+        mayVote: true,
+        credentialDecisions: null,
+        votingRightRecords: null,
       });
   });
 

@@ -131,7 +131,7 @@ describe("a majority that the rule set defines", () => {
     const rule = MAJORITIES.find(({ name }) => name === majorityName)!;
     expect(ballot).toMatchObject({
       majority: "OTHER",
-      majorityRule: { ...{ name: rule.name, numerator: rule.numerator, base: rule.base }, isStrict: rule.strict },
+      majorityRule: { name: rule.name, numerator: rule.numerator, base: rule.base, isStrict: rule.strict },
       decision: expected,
     });
     expect(ballot.decision.citation).toContain(`Majority: ${rule.citation}`);

@@ -98,7 +98,11 @@ describe("a list of delegates", () => {
     expect(result.rows).toEqual([
       { number: 1, action: "ADD", before: null, ...noProblem, delegation, delegate: null },
       {
-        ...{ number: 2, action: "CHANGE_FUNCTION", before: "ADVISER", ...noProblem, delegation },
+        number: 2,
+        action: "CHANGE_FUNCTION",
+        before: "ADVISER",
+        ...noProblem,
+        delegation,
         delegate: {
           id: expect.any(String),
           function: "ADVISER",
@@ -107,8 +111,13 @@ describe("a list of delegates", () => {
       },
       expect.objectContaining({ number: 3, action: "UNCHANGED", before: "HEAD" }),
       {
-        ...{ number: 4, action: "PROBLEM", before: null, delegation: null, delegate: null },
-        ...{ field: "country", message: expect.stringMatching(/^No deleg/) },
+        number: 4,
+        action: "PROBLEM",
+        before: null,
+        delegation: null,
+        delegate: null,
+        field: "country",
+        message: expect.stringMatching(/^No deleg/),
       },
     ]);
     expect(await readTables()).toEqual(before);

@@ -25,7 +25,9 @@ describe("the follow-up of conclusions", () => {
     const options = { series: "ACTION", furtherDelegates: ["ALTERNATE", "ADVISER"] };
     fifteenth = await buildConference(server, {
       ...options,
-      ...{ number: 15, africanDelegations: 11, organisation: "River Watch" },
+      number: 15,
+      africanDelegations: 11,
+      organisation: "River Watch",
     });
     sixteenth = await buildConference(server, { ...options, number: 16, africanDelegations: 2 });
     const africa = await openRoundTable(fifteenth);

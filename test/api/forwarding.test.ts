@@ -116,7 +116,11 @@ describe("forwarding a text to the plenary", () => {
       ["ES", false],
     ] as const)
       await viewers.as.secretariat.mutate("fileTranslation", {
-        ...{ recommendationId: id, expectedVersion: 1, locale, text: "a\n\nb\n\nc", isConformed },
+        recommendationId: id,
+        expectedVersion: 1,
+        locale,
+        text: "a\n\nb\n\nc",
+        isConformed,
         title: `A desk, ${locale}`,
       });
     await adopt(regions.africa, id);

@@ -344,7 +344,7 @@ describe("importing a conference file", () => {
     );
     const { participationId, accessCode } = access[0]!;
     expect(access).toEqual([
-      { ...{ participationId, accessCode, ref: "secretariat" }, name: "Secretariat", role: "Secretariat" },
+      { participationId, accessCode, ref: "secretariat", name: "Secretariat", role: "Secretariat" },
     ]);
     const secretariat = await server.signIn(accessCode);
     const query = `query P($id: ID!) { viewer { isAdmin participations { id } }
@@ -620,7 +620,9 @@ describe("importing a conference file", () => {
     const { id } = await load(newSeries(), (file) => {
       const delegates = Array.from({ length: 50 }, (_, index) => ({ name: `Delegate ${index}`, function: "DELEGATE" }));
       file.delegations = Array.from({ length: 400 }, (_, index) => ({
-        ...{ ref: `org-${index}`, organisation: `Organisation ${index}`, kind: "OBSERVER" },
+        ref: `org-${index}`,
+        organisation: `Organisation ${index}`,
+        kind: "OBSERVER",
         delegates: index === 0 ? delegates : [],
       }));
       const seats = file.delegations.map(({ ref }: { ref: string }) => ref);

@@ -135,7 +135,9 @@ describe("what a new conference starts from", () => {
       [conclusionId],
     );
     const unfinished = {
-      ...{ title: conclusion!.title, titles: {}, kind: "DISCUSSION" },
+      title: conclusion!.title,
+      titles: {},
+      kind: "DISCUSSION",
       earlierConclusions: [conclusion!.symbol],
     };
     const training = { title: "Training for officers", titles: { fr: "Formation" }, kind: "DISCUSSION" };

@@ -166,7 +166,9 @@ describe("amendments to one paragraph", () => {
     const { target, months, weeks, own } = await contradicting();
     await adopt(target.id, months);
     expect(await stateOf(weeks, `state text suggestion ${CONTRADICTIONS}`)).toEqual({
-      ...{ state: "IN_ORDER", text: own, suggestion: "LAPSE" },
+      state: "IN_ORDER",
+      text: own,
+      suggestion: "LAPSE",
       contradictions: [contradiction(months)],
     });
     expect(await zambia!.mutate("acceptAmendment", { amendmentId: weeks })).toMatchObject({
@@ -338,7 +340,9 @@ describe("amendments to one paragraph", () => {
       await adopt(target.id, months);
       await annul(rejected);
       expect(await stateOf(weeks, `state text suggestion ${CONTRADICTIONS}`)).toEqual({
-        ...{ state: "IN_ORDER", text: own, suggestion: "LAPSE" },
+        state: "IN_ORDER",
+        text: own,
+        suggestion: "LAPSE",
         contradictions: [contradiction(months)],
       });
     });
@@ -375,7 +379,8 @@ describe("amendments to one paragraph", () => {
     const [first, second] = [await move(two), await move(three)];
     await adopt(target.id, first);
     expect(await stateOf(second, `state suggestion ${CONTRADICTIONS}`)).toEqual({
-      ...{ state: "IN_ORDER", suggestion: "LAPSE" },
+      state: "IN_ORDER",
+      suggestion: "LAPSE",
       contradictions: [{ adopted: { id: first }, phrase: null, reason: "A.1 moves the paragraph to another place." }],
     });
     expect(await rule(second, "LAPSE")).toMatchObject({ amendment: { state: "LAPSED" } });

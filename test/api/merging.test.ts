@@ -46,7 +46,10 @@ const paragraphIdsOf = async (id: string): Promise<string[]> => {
 
 const translate = (recommendationId: string, locale: string, isConformed = true): Promise<any> =>
   viewers.as.secretariat.mutate("fileTranslation", {
-    ...{ recommendationId, expectedVersion: 1, locale, isConformed },
+    recommendationId,
+    expectedVersion: 1,
+    locale,
+    isConformed,
     text: `${locale} a\n\n${locale} b\n\n${locale} c`,
   });
 

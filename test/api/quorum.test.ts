@@ -25,7 +25,11 @@ describe("the quorum of a round table", () => {
     const roundTable = await openRoundTable(conference, "africa", ["head-zm", "head-ke"]);
     expect(await quorumIn(roundTable)).toEqual({
       basis: "MEMBERS",
-      ...{ baseCount: 6, requiredCount: 4, presentCount: 2, margin: -2, isMet: false },
+      baseCount: 6,
+      requiredCount: 4,
+      presentCount: 2,
+      margin: -2,
+      isMet: false,
       message: "Quorum: 2 of 6 present, 4 required. Two more delegations must check in.",
     });
     const nigeria = await conference.as("head-ng");

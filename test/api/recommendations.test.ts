@@ -101,7 +101,9 @@ describe("a text", () => {
   ])("is rejected %s", async (_case, input, field, messagePart) => {
     const proposal = { agendaItemId: roundTable.agendaItemId, title: "T", ...input };
     expect(await errorOf(zambia!, "proposeRecommendation", proposal)).toEqual({
-      ...{ code: "INVALID_INPUT", field, message: expect.stringContaining(messagePart) },
+      code: "INVALID_INPUT",
+      field,
+      message: expect.stringContaining(messagePart),
     });
   });
 

@@ -37,10 +37,20 @@ describe("the request log", () => {
   it("has one line for a request, with the id of the response and nothing about the client", async () => {
     const line = await send("query Time { serverTime }", { ...bearer(token), "x-request-id": "of-the-proxy" });
     expect(line).toEqual({
-      ...{ level: 30, msg: "request", time: expect.any(Number), pid: expect.any(Number), hostname: expect.any(String) },
-      ...{ requestId: expect.stringMatching(/^[\da-f-]{36}$/), durationMs: expect.any(Number), outcome: "ok" },
-      ...{ transport: "http", method: "POST", route: "/graphql", status: 200 },
-      ...{ operationType: "query", operationName: "Time" },
+      level: 30,
+      msg: "request",
+      time: expect.any(Number),
+      pid: expect.any(Number),
+      hostname: expect.any(String),
+      requestId: expect.stringMatching(/^[\da-f-]{36}$/),
+      durationMs: expect.any(Number),
+      outcome: "ok",
+      transport: "http",
+      method: "POST",
+      route: "/graphql",
+      status: 200,
+      operationType: "query",
+      operationName: "Time",
     });
     expect(linesWith(server, { requestId: line["requestId"] })).toHaveLength(1);
   });

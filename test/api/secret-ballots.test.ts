@@ -49,7 +49,10 @@ describe("a secret ballot", () => {
     // A person who kept the request of a vote must not find out what its optionId meant.
     expect(after.options).toBeNull();
     expect(after.decision).toMatchObject({
-      ...{ outcome: "ADOPTED", tally: null, threshold: null, margin: null },
+      outcome: "ADOPTED",
+      tally: null,
+      threshold: null,
+      margin: null,
       paperCount: heads.length,
       proof: { isIntact: true, evaluated: null },
     });

@@ -45,11 +45,13 @@ describe("a secret ballot", () => {
     const shown = await declare(ballotId);
     expect(shown.tally).toEqual({ for: 7, against: 3, abstain: 1 });
     expect(shown.decision).toMatchObject({
-      ...{ outcome: "ADOPTED", tally: { for: 7, against: 3, abstain: 1 }, paperCount: 11, threshold: 6, margin: 1 },
-      ...{
-        proof: { isIntact: true, evaluated: "14 > 10; 7 > 3", silentCount: 3 },
-        recount: { isConsistent: true, findings: [] },
-      },
+      outcome: "ADOPTED",
+      tally: { for: 7, against: 3, abstain: 1 },
+      paperCount: 11,
+      threshold: 6,
+      margin: 1,
+      proof: { isIntact: true, evaluated: "14 > 10; 7 > 3", silentCount: 3 },
+      recount: { isConsistent: true, findings: [] },
     });
     const roll = JSON.parse(shown.provenRoll);
     expect(roll.filter((line: { voted: boolean }) => line.voted)).toHaveLength(11);
@@ -70,8 +72,12 @@ describe("a secret ballot", () => {
     const shown = await declare(ballotId);
     expect(shown.tally).toBeNull();
     expect(shown.decision).toMatchObject({
-      ...{ outcome: "ADOPTED", tally: null, threshold: null, margin: null },
-      ...{ paperCount: given.length, recount: { isConsistent: true } },
+      outcome: "ADOPTED",
+      tally: null,
+      threshold: null,
+      margin: null,
+      paperCount: given.length,
+      recount: { isConsistent: true },
     });
     const [row] = await server.sql("SELECT * FROM decision WHERE ballot_id = $1", [ballotId]);
     expect(row).toMatchObject({
@@ -292,7 +298,11 @@ describe("a secret ballot", () => {
     await roundTable.chair.mutate("cancelBallot", { ballotId, reason: "another way" });
     const recorded = await openBallot({ ...roundTable, recommendationId }, { mode: "RECORDED" });
     expect(await readBallot(head(0), recorded)).toMatchObject({
-      ...{ options: null, box: null, disclosure: null, receipt: null, hasVoted: null },
+      options: null,
+      box: null,
+      disclosure: null,
+      receipt: null,
+      hasVoted: null,
     });
   });
 });

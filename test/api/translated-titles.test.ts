@@ -124,7 +124,10 @@ describe("the question of a ballot", () => {
     const opened = await chair.mutate("openBallot", { recommendationId: recommendation.id, ...terms }, "ballot { id }");
     const original = "Do we agree?";
     expect(await readQuestion(opened.ballot.id)).toEqual({
-      ...{ question: original, EN: original, AR: original, ES: original },
+      question: original,
+      EN: original,
+      AR: original,
+      ES: original,
       FR: french.text,
     });
   });

@@ -368,7 +368,8 @@ describe("migrations", () => {
     expect(await stateOf(years)).toEqual({ ...pending, text: merged.replace("every year", "every two years") });
     expect(await stateOf(sub)).toEqual({ ...pending, text: merged.replace("every year", "every three years") });
     expect(await stateOf(weeks)).toEqual({
-      ...{ ...pending, text: text.replace("six months", "six weeks") },
+      ...pending,
+      text: text.replace("six months", "six weeks"),
       contradictions: [{ phrase: { proposed: "six weeks" } }],
     });
     expect(await stateOf(same)).toMatchObject({ state: "LAPSED", reason: "Operative paragraph 1 already reads so." });

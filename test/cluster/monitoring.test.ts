@@ -40,7 +40,10 @@ describe("traces", () => {
     const report = `import Module from "node:module";
       process.on("exit", () => console.log("SDK loaded:", Object.keys(Module._cache).some((file) => file.includes("sdk-trace"))))`;
     server = await startServer({
-      ...{ DATABASE_URL: database.url, DATA_DIR: directory, DEMO: "off", PORT: String(await freePort()) },
+      DATABASE_URL: database.url,
+      DATA_DIR: directory,
+      DEMO: "off",
+      PORT: String(await freePort()),
       LOG_LEVEL: "info",
       OTEL_EXPORTER_OTLP_HEADERS: "authorization=Bearer%20TOKEN",
       NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(report)}`,

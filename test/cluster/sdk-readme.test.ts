@@ -56,10 +56,20 @@ describe("the folder clients/sdk/", () => {
     const program = ts.createProgram(
       files.map((file) => join(root, "clients/sdk", file)),
       {
-        ...{ target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, lib: ["lib.es2022.d.ts", "lib.dom.d.ts"] },
-        ...{ moduleResolution: ts.ModuleResolutionKind.Bundler, types: [], skipLibCheck: true, noEmit: true },
-        ...{ strict: true, noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true, isolatedModules: true },
-        ...{ noImplicitOverride: true, noPropertyAccessFromIndexSignature: true, verbatimModuleSyntax: true },
+        target: ts.ScriptTarget.ES2022,
+        module: ts.ModuleKind.ESNext,
+        lib: ["lib.es2022.d.ts", "lib.dom.d.ts"],
+        moduleResolution: ts.ModuleResolutionKind.Bundler,
+        types: [],
+        skipLibCheck: true,
+        noEmit: true,
+        strict: true,
+        noUncheckedIndexedAccess: true,
+        exactOptionalPropertyTypes: true,
+        isolatedModules: true,
+        noImplicitOverride: true,
+        noPropertyAccessFromIndexSignature: true,
+        verbatimModuleSyntax: true,
       },
     );
     const errors = ts.getPreEmitDiagnostics(program).map(({ file, messageText }) => {

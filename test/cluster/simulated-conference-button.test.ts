@@ -53,7 +53,8 @@ describe("startRehearsal and stopRehearsal", () => {
     ["agendaItemsPerRoundTable", 9],
   ])("reject %s = %i with an explanation", async (field, value) => {
     expect(await send(admin, "StartRehearsal", { ...SMALL, [field]: value })).toMatchObject({
-      ...{ code: "INVALID_INPUT", message: expect.stringContaining(`${field} must be a whole number from`) },
+      code: "INVALID_INPUT",
+      message: expect.stringContaining(`${field} must be a whole number from`),
     });
     expect(await send(admin, "Rehearsal")).toBeNull();
   });

@@ -27,7 +27,9 @@ const SERVER = `
 it("a simulated conference fails if its process cannot be started, and the server keeps running", async () => {
   const run = promisify(execFile)(process.execPath, ["--input-type=module", "--eval", SERVER], { timeout: 20_000 });
   expect(JSON.parse((await run).stdout)).toEqual({
-    ...{ isSame: true, state: "FAILED", hasEnded: true },
+    isSame: true,
+    state: "FAILED",
+    hasEnded: true,
     message: expect.stringContaining("could not be started"),
   });
 });

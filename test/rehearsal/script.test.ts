@@ -134,8 +134,14 @@ describe("the texts of a simulated conference", () => {
 describe("the options of npm run rehearse", () => {
   it("have defaults", () => {
     expect(readOptions([])).toEqual({
-      ...{ delegations: 50, speed: 10, seed: 1, rounds: 3, only: "all", minutes: null },
-      ...{ url: "http://127.0.0.1:4000/graphql", administratorCode: "demo-admin" },
+      delegations: 50,
+      speed: 10,
+      seed: 1,
+      rounds: 3,
+      only: "all",
+      minutes: null,
+      url: "http://127.0.0.1:4000/graphql",
+      administratorCode: "demo-admin",
     });
     expect(readOptions(["--help"])).toBeNull();
   });

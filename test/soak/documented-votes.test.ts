@@ -27,8 +27,11 @@ it("decides like UNESCO in 2015: two thirds, 92 for, 50 against, 29 abstaining",
   );
   for (const { __typename } of await Promise.all(votes)) expect(__typename).toBe("CastVoteSuccess");
   expect(await decisionOf(roundTable, ballotId)).toMatchObject({
-    ...{ outcome: "NOT_ADOPTED", threshold: 95, margin: -3 },
-    ...{ proof: { isIntact: true }, recount: { isConsistent: true } },
+    outcome: "NOT_ADOPTED",
+    threshold: 95,
+    margin: -3,
+    proof: { isIntact: true },
+    recount: { isConsistent: true },
   });
 });
 
@@ -37,7 +40,11 @@ it("decides like INTERPOL in 2017: secret, two thirds, 75 for, 24 against, 34 ab
   const ballotId = await openBallot(roundTable, { mode: "SECRET", majority: "TWO_THIRDS" });
   await castSecretVotes(roundTable, ballotId, choicesOf({ FOR: 75, AGAINST: 24, ABSTAIN: 34 }));
   expect(await decisionOf(roundTable, ballotId)).toMatchObject({
-    ...{ outcome: "ADOPTED", tally: { for: 75, against: 24 }, threshold: 66, margin: 9 },
-    ...{ proof: { isIntact: true }, recount: { isConsistent: true } },
+    outcome: "ADOPTED",
+    tally: { for: 75, against: 24 },
+    threshold: 66,
+    margin: 9,
+    proof: { isIntact: true },
+    recount: { isConsistent: true },
   });
 });

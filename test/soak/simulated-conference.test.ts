@@ -20,7 +20,12 @@ describe("a simulated conference of ten delegations", () => {
   const rehearse = async (change: Partial<RehearsalOptions> = {}): Promise<SimulationRun> => {
     const reports: Progress[] = [];
     const outcome = await play({
-      ...{ url: server.url, delegations: 10, speed: 500, seed: 10, rounds: 1, only: "all" },
+      url: server.url,
+      delegations: 10,
+      speed: 500,
+      seed: 10,
+      rounds: 1,
+      only: "all",
       administratorCode: "demo-admin",
       onProgress: (progress) => reports.push(progress),
       ...change,
@@ -55,7 +60,8 @@ describe("a simulated conference of ten delegations", () => {
     expect(messagesByRoundTable(second)).toEqual(messagesByRoundTable(first));
     expect(Object.keys(messagesByRoundTable(first)).sort()).toEqual(["", "AFR", "AME", "ASP", "EUR", "MENA", "PLEN"]);
     expect(second.outcome.summary).toMatchObject({
-      ...{ votes: first.outcome.summary.votes, ballots: first.outcome.summary.ballots },
+      votes: first.outcome.summary.votes,
+      ballots: first.outcome.summary.ballots,
     });
   });
 

@@ -52,15 +52,22 @@ function file(): object {
     format: "rotunda-conference/1",
     series: { code: seriesCode("STORY"), title: "Story" },
     conference: {
-      ...{ number: 1, title: "A story", city: "Lyon", startsOn: "2019-04-09", endsOn: "2019-04-11" },
-      ...{ timeZone: "Europe/Paris", workingLanguages: ["ar", "en", "fr", "es"] },
+      number: 1,
+      title: "A story",
+      city: "Lyon",
+      startsOn: "2019-04-09",
+      endsOn: "2019-04-11",
+      timeZone: "Europe/Paris",
+      workingLanguages: ["ar", "en", "fr", "es"],
     },
     ruleSet: "ROTUNDA-HNCB",
     regions: REGIONS.map(({ code }) => ({ code, names: names(code) })),
     delegations: [
       ...REGIONS.flatMap(({ code, countries }) =>
         countries.map((country) => ({
-          ...{ ref: country.toLowerCase(), country, region: code },
+          ref: country.toLowerCase(),
+          country,
+          region: code,
           // Nigeria's credentials are accepted later.
           credentials: country === "NG" ? "PENDING" : "ACCEPTED",
           delegates: ["HEAD", "ADVISER"].map((one) => ({
@@ -71,7 +78,10 @@ function file(): object {
         })),
       ),
       {
-        ...{ ref: "org", organisation: "Observer organisation", kind: "OBSERVER", credentials: "ACCEPTED" },
+        ref: "org",
+        organisation: "Observer organisation",
+        kind: "OBSERVER",
+        credentials: "ACCEPTED",
         delegates: [{ ref: "head-org", name: "Observer", function: "HEAD" }],
       },
     ],
@@ -94,8 +104,13 @@ function file(): object {
     ],
     roundTables: [
       ...REGIONS.map(({ table, code }) => ({
-        ...{ ref: table.toLowerCase(), code: table, kind: "REGIONAL", region: code, title: `Round table ${table}` },
-        ...{ seats: "REGION", agenda },
+        ref: table.toLowerCase(),
+        code: table,
+        kind: "REGIONAL",
+        region: code,
+        title: `Round table ${table}`,
+        seats: "REGION",
+        agenda,
       })),
       { ref: "pl", code: "PL", kind: "PLENARY", title: "Plenary", seats: [...MEMBERS, "org"], agenda },
     ],

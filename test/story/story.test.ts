@@ -469,7 +469,11 @@ describe("from a first draft to a published conclusion", () => {
               text: `${locale}: ${one.text}`,
             }));
             await mutate("secretariat", "fileTranslation", {
-              ...{ recommendationId, expectedVersion: currentVersion.number, locale, paragraphs, isConformed: true },
+              recommendationId,
+              expectedVersion: currentVersion.number,
+              locale,
+              paragraphs,
+              isConformed: true,
             });
           }
           expect(await decide("chair-pl", { recommendationId }, {})).toBe("ADOPTED");

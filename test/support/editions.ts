@@ -24,8 +24,12 @@ export interface Edition {
 }
 
 const body = {
-  ...{ mode: "RECORDED", majority: "SIMPLE", tallyVisibility: "LIVE", languageGate: false },
-  ...{ modes: ["RECORDED", "ROLL_CALL"], majorities: ["SIMPLE"] },
+  mode: "RECORDED",
+  majority: "SIMPLE",
+  tallyVisibility: "LIVE",
+  languageGate: false,
+  modes: ["RECORDED", "ROLL_CALL"],
+  majorities: ["SIMPLE"],
 };
 
 /**
@@ -47,18 +51,29 @@ export async function importEdition(
     state: "IN_SESSION",
     series: { code: seriesCode("NAMES"), title: "Conferences that call countries by name" },
     conference: {
-      ...{ number: (editions += 1), title: "Conference", city: "Lyon", timeZone: "Europe/Paris" },
-      ...{ startsOn: "2019-04-09", endsOn: "2019-04-11", workingLanguages },
+      number: (editions += 1),
+      title: "Conference",
+      city: "Lyon",
+      timeZone: "Europe/Paris",
+      startsOn: "2019-04-09",
+      endsOn: "2019-04-11",
+      workingLanguages,
     },
     ruleSet: {
-      ...{ code: "NAMES", title: "Rules", citation: "Made for a test", allowVoteChange: true },
+      code: "NAMES",
+      title: "Rules",
+      citation: "Made for a test",
+      allowVoteChange: true,
       quorum: { numerator: 1, denominator: 100, strict: false },
       bodies: { REGIONAL: body, PLENARY: body },
       ...(alphabeticalOrder ? { alphabeticalOrder } : {}),
     },
     regions: [{ code: "EUROPE", names: regionNames }],
     delegations: delegations.map((one, index) => ({
-      ...{ ...one, ref: refs[index], region: "EUROPE", credentials: "ACCEPTED" },
+      ...one,
+      ref: refs[index],
+      region: "EUROPE",
+      credentials: "ACCEPTED",
       delegates: [{ ref: `head-${refs[index]}`, name: `Head ${index}`, function: "HEAD" }],
     })),
     staff: [
@@ -67,10 +82,16 @@ export async function importEdition(
     ],
     roundTables: [
       {
-        ...{ ref: "table", code: "EUR", kind: "REGIONAL", region: "EUROPE", title: "Europe", seats: refs },
+        ref: "table",
+        code: "EUR",
+        kind: "REGIONAL",
+        region: "EUROPE",
+        title: "Europe",
+        seats: refs,
         agenda: [
           {
-            ...{ title: "Names", kind: "DECISION" },
+            title: "Names",
+            kind: "DECISION",
             recommendations: [{ title: "Text", texts: { [workingLanguages[0]!]: "Text." }, proposedBy: refs[0] }],
           },
         ],
@@ -79,7 +100,10 @@ export async function importEdition(
   });
   const [roundTable] = await server.sql<{ id: string }>("SELECT id FROM round_table WHERE conference_id = $1", [id]);
   return {
-    ...{ id, codes, series: seriesCode("NAMES"), africanHeads: ["head-d0"] },
+    id,
+    codes,
+    series: seriesCode("NAMES"),
+    africanHeads: ["head-d0"],
     roundTableIds: new Map([["table", roundTable!.id]]),
     as: (ref) => server.signIn(codes.get(ref)!),
   };

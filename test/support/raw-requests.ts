@@ -104,7 +104,9 @@ export class RawSocket {
   static async open(app: Pick<TestApp, "url">, options: SocketOptions = {}): Promise<RawSocket> {
     const { token, origin, protocols = ["graphql-transport-ws"], init = true, ...clientOptions } = options;
     const ws = new WebSocket(app.url.replace(/^http/, "ws"), protocols, {
-      ...{ perMessageDeflate: false, headers: ADDRESS, ...clientOptions },
+      perMessageDeflate: false,
+      headers: ADDRESS,
+      ...clientOptions,
       ...(origin === undefined ? {} : { origin }),
     });
     const socket = new RawSocket(ws);

@@ -71,7 +71,9 @@ function toChange({ paragraphs, pending }: AmendedText, one: Proposal, number: n
   const isPlaced = one.kind === AmendmentKind.ADD || one.kind === AmendmentKind.MOVE;
   const change = {
     ...common,
-    ...{ kind: one.kind, paragraphId, paragraphKind: one.kind === AmendmentKind.ADD ? one.paragraphKind : null },
+    kind: one.kind,
+    paragraphId,
+    paragraphKind: one.kind === AmendmentKind.ADD ? one.paragraphKind : null,
     text: one.kind === AmendmentKind.ADD || one.kind === AmendmentKind.REPLACE ? one.text : null,
     edits: one.kind === AmendmentKind.REPLACE ? editsOf(own.text, null) : null,
     place: isPlaced

@@ -20,7 +20,10 @@ import { diffWords, wordsOf } from "../../src/domain/recommendation/word-diff.ru
 
 const { PREAMBULAR, OPERATIVE } = ParagraphKind;
 const paragraph = (id: string, place: number, text = `Text of ${id}.`, kind = OPERATIVE): Paragraph => ({
-  ...{ id, kind, text, place: [place] },
+  id,
+  kind,
+  text,
+  place: [place],
 });
 /** Recalling (preambular), then a, b, c (operative 1 to 3). */
 const TEXT = [paragraph("r", 1, "Recalling,", PREAMBULAR), paragraph("a", 2), paragraph("b", 3), paragraph("c", 4)];
@@ -45,7 +48,9 @@ const move = (number: number, paragraphId: string, after: string | null) =>
   change(number, AmendmentKind.MOVE, { paragraphId, after });
 const sub = (number: number, parent: AmendmentChange, text: string) =>
   change(number, AmendmentKind.REPLACE, {
-    ...{ parentId: parent.id, text, edits: editsBetween(parent.text!, text, parent.number + number / 1_000) },
+    parentId: parent.id,
+    text,
+    edits: editsBetween(parent.text!, text, parent.number + number / 1_000),
   });
 const textOf = (id: string): string => TEXT.find((one) => one.id === id)!.text;
 const ids = (paragraphs: readonly Paragraph[]) => paragraphs.map(({ id }) => id).join(" ");

@@ -14,7 +14,11 @@ const { PREAMBULAR, OPERATIVE } = ParagraphKind;
 function source(name: string, paragraphs: [ParagraphKind, Record<string, string>][], drafts: string[] = []): Source {
   const locales = new Set(paragraphs.flatMap(([, texts]) => Object.keys(texts)));
   return {
-    ...{ recommendationId: name, symbol: `T/1/PL/${name}`, versionId: `${name}-v1`, title: name, locale: "EN" },
+    recommendationId: name,
+    symbol: `T/1/PL/${name}`,
+    versionId: `${name}-v1`,
+    title: name,
+    locale: "EN",
     languages: [...locales]
       .filter((locale) => paragraphs.every(([, texts]) => locale in texts))
       .map((locale) => ({ locale, isReliable: !drafts.includes(locale), filedById: `filer-${name}` })),

@@ -141,9 +141,16 @@ describe("a decision whose counts are withheld", () => {
         fc.pre(same.abstain >= 0);
         const [first, second] = [one, same].map((given) => {
           const input: DecisionInput = {
-            ...{ majority: rule, tally: given, objections: null, members: 150, quorumBase: 150, eligible: 150 },
-            ...{ presentAtOpen: 150, presentAtClose: present ? 150 : 3 },
-            ...{ quorum: { ...QUORUM, measure }, eligiblePresent: 150 },
+            majority: rule,
+            tally: given,
+            objections: null,
+            members: 150,
+            quorumBase: 150,
+            eligible: 150,
+            presentAtOpen: 150,
+            presentAtClose: present ? 150 : 3,
+            quorum: { ...QUORUM, measure },
+            eligiblePresent: 150,
           };
           return { input, decision: decide(input) };
         });
@@ -155,8 +162,16 @@ describe("a decision whose counts are withheld", () => {
 
   it("contains the outcome and the number of votes", () => {
     const input: DecisionInput = {
-      ...{ majority: standard("SIMPLE"), tally: tally(7, 0, 0), objections: null, members: 12, quorumBase: 12 },
-      ...{ eligible: 11, presentAtOpen: 10, presentAtClose: 9, eligiblePresent: 9, quorum: QUORUM },
+      majority: standard("SIMPLE"),
+      tally: tally(7, 0, 0),
+      objections: null,
+      members: 12,
+      quorumBase: 12,
+      eligible: 11,
+      presentAtOpen: 10,
+      presentAtClose: 9,
+      eligiblePresent: 9,
+      quorum: QUORUM,
     };
     const decision = withoutCounts(input, decide(input));
     expect(decision.outcome).toBe(Outcome.ADOPTED);

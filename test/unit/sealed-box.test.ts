@@ -164,16 +164,20 @@ describe("the key store", () => {
 
 describe("database settings for secret ballots", () => {
   const DEFAULTS: Record<string, string> = {
-    ...{ log_statement: "none", log_parameter_max_length: "-1", log_parameter_max_length_on_error: "0" },
-    ...{ log_min_duration_statement: "-1", log_min_duration_sample: "-1", log_transaction_sample_rate: "0" },
-    ...{ track_commit_timestamp: "off", shared_preload_libraries: "pg_stat_statements", session_preload_libraries: "" },
-    ...{
-      local_preload_libraries: "",
-      "settings of auto_explain or pgaudit": "no",
-      fsync: "on",
-      synchronous_commit: "on",
-      full_page_writes: "on",
-    },
+    log_statement: "none",
+    log_parameter_max_length: "-1",
+    log_parameter_max_length_on_error: "0",
+    log_min_duration_statement: "-1",
+    log_min_duration_sample: "-1",
+    log_transaction_sample_rate: "0",
+    track_commit_timestamp: "off",
+    shared_preload_libraries: "pg_stat_statements",
+    session_preload_libraries: "",
+    local_preload_libraries: "",
+    "settings of auto_explain or pgaudit": "no",
+    fsync: "on",
+    synchronous_commit: "on",
+    full_page_writes: "on",
   };
   const problems = (over: Record<string, string>, isDurable = true): string[] =>
     settingsProblems(new Map(Object.entries({ ...DEFAULTS, ...over })), isDurable);

@@ -285,9 +285,11 @@ describe("the cache of the web app", () => {
   it("keeps the names that one country has at two conferences", async () => {
     const country = (name: string) => ({ __typename: "Country", code: "SZ", name });
     const viewer = {
-      ...{ __typename: "Viewer", id: "v1" },
+      __typename: "Viewer",
+      id: "v1",
       participations: ["Swaziland", "Eswatini"].map((name) => ({
-        ...{ __typename: "Participation", id: name },
+        __typename: "Participation",
+        id: name,
         delegation: { ...delegation(`d ${name}`), country: country(name) },
       })),
     };

@@ -51,7 +51,11 @@ it("rebase() keeps the user's values and takes over those that only others have 
 
 describe("rebaseAgenda()", () => {
   const item = (id: string, minutes: number | null = null): ItemValues => ({
-    ...{ id, titles: { EN: id }, kind: "DISCUSSION", minutes, sittingId: null },
+    id,
+    titles: { EN: id },
+    kind: "DISCUSSION",
+    minutes,
+    sittingId: null,
   });
   const seen = ["a", "b", "c"].map((id) => item(id));
   const rebased = (items: ItemValues[], present: ItemValues[]): AgendaDraft =>
@@ -92,8 +96,15 @@ describe("a new sitting whose save had no response", () => {
   const title = { originalTitle: "Lunch", ar: "Lunch", en: "Lunch", fr: "Lunch", es: "Lunch" };
   const sitting = (id: string) =>
     ({
-      ...{ id, ...title, roundTable: null, kind: "BREAK", room: null, startsAt: null, endsAt: null },
-      ...{ interpretation: [], isCancelled: false },
+      id,
+      ...title,
+      roundTable: null,
+      kind: "BREAK",
+      room: null,
+      startsAt: null,
+      endsAt: null,
+      interpretation: [],
+      isCancelled: false,
     }) as unknown as Plan["sittings"][number];
   const plan = (...ids: string[]): Plan => ({ roundTables: [], sittings: ids.map(sitting) }) as unknown as Plan;
   const values = valuesOf(sitting("a"), plan());

@@ -16,12 +16,19 @@ const rowsOf = (text: Text, from: Locale, to: Locale, typed: TypedTranslation, i
 /** A text with two paragraphs, the first of which has a French translation. */
 function textWith(second = "Recommend one calendar;", languages: object[] = TITLED): Text {
   return {
-    ...{ id: "text", state: "PROPOSED" },
+    id: "text",
+    state: "PROPOSED",
     currentVersion: {
-      ...{ id: "version", number: 1, title: "Calendar", originalLocale: "EN", languages },
+      id: "version",
+      number: 1,
+      title: "Calendar",
+      originalLocale: "EN",
+      languages,
       paragraphs: [
         {
-          ...{ paragraphId: "a", kind: "PREAMBULAR", number: null },
+          paragraphId: "a",
+          kind: "PREAMBULAR",
+          number: null,
           texts: [
             { locale: "EN", text: "The Heads," },
             { locale: "FR", text: FRENCH },

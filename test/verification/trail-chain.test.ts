@@ -13,32 +13,28 @@ const { publicKey } = generateKeyPairSync("ed25519");
 const AT = "2026-01-01T00:00:00.000000Z";
 
 const first = (body: JsonObject = {}): JsonObject => ({
-  ...{
-    scope: SCOPE,
-    number: 0,
-    topic: null,
-    topicNumber: null,
-    omitted: 0,
-    kind: "TRAIL_BEGUN",
-    at: AT,
-    by: null,
-    record: null,
-  },
+  scope: SCOPE,
+  number: 0,
+  topic: null,
+  topicNumber: null,
+  omitted: 0,
+  kind: "TRAIL_BEGUN",
+  at: AT,
+  by: null,
+  record: null,
   body: { format: "rotunda-trail/1", key: publicKey.export({ format: "jwk" }) as JsonObject, omitted: [], ...body },
 });
 const entry = (number: number, topicNumber: number, change: JsonObject = {}): JsonObject => ({
-  ...{
-    scope: SCOPE,
-    number,
-    topic: TOPIC,
-    topicNumber,
-    omitted: 0,
-    kind: "EVENT",
-    at: AT,
-    by: null,
-    body: {},
-    record: null,
-  },
+  scope: SCOPE,
+  number,
+  topic: TOPIC,
+  topicNumber,
+  omitted: 0,
+  kind: "EVENT",
+  at: AT,
+  by: null,
+  body: {},
+  record: null,
   ...change,
 });
 

@@ -438,7 +438,11 @@ describe("a text that existed before the audit trail", () => {
     await waitForCompleteTrail(server, other.id);
     const secretariat = await other.as("secretariat");
     const filed = await secretariat.mutate("fileTranslation", {
-      ...{ recommendationId: text.id, locale: "FR", text: "Après.", isConformed: false, expectedVersion: 1 },
+      recommendationId: text.id,
+      locale: "FR",
+      text: "Après.",
+      isConformed: false,
+      expectedVersion: 1,
     });
     expect(filed).toEqual({ __typename: "FileTranslationSuccess" });
     await waitForCompleteTrail(server, other.id);

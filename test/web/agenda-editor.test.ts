@@ -51,7 +51,9 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
     await page.getByText("The agenda is saved.", { exact: false }).waitFor();
     const { agendaItems } = await readAgenda();
     expect(agendaItems[1]).toMatchObject({
-      ...{ title: "Opening of the round table", french: "Ouverture de la table ronde", plannedMinutes: 15 },
+      title: "Opening of the round table",
+      french: "Ouverture de la table ronde",
+      plannedMinutes: 15,
     });
     expect(await titles()).toEqual([
       second,
@@ -156,7 +158,9 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
 
   it("fits on a phone in Arabic", async () => {
     const phone = await environment.visit("demo-secretariat", `/table/${roundTableId}/agenda`, {
-      ...{ language: "ar", width: 360, height: 640 },
+      language: "ar",
+      width: 360,
+      height: 640,
       context: { colorScheme: "dark" },
     });
     await phone.page.locator(".agenda-items").waitFor();

@@ -136,7 +136,9 @@ describeInBrowser("the programme on the secretariat page", () => {
 
   it("fits on a phone, in Arabic and in dark colours", async () => {
     const phone = await environment.visit("demo-secretariat", programme.path, {
-      ...{ language: "ar", width: 360, height: 640 },
+      language: "ar",
+      width: 360,
+      height: 640,
       context: { colorScheme: "dark" },
     });
     await phone.page.locator(".sitting .button").first().click();

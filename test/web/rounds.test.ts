@@ -13,7 +13,9 @@ describeInBrowser("the facilitator page with rules of its own", () => {
   beforeAll(async () => {
     environment = await openEnvironment();
     const rules = rulesWith({
-      ...{ code: "ROUNDS", majorities: [MAJORITY], rounds: { maximum: 2, after: ["TIE"] } },
+      code: "ROUNDS",
+      majorities: [MAJORITY],
+      rounds: { maximum: 2, after: ["TIE"] },
     }) as any;
     rules.bodies.REGIONAL.majorities.push(MAJORITY.name);
     const conference = await buildConference(environment.server, { rules });

@@ -189,21 +189,20 @@ const TEXT_KINDS: readonly ActionKind[] = [
 
 /** The relative frequency of each action by name. Default: 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
-  ...{
-    open: 6,
-    propose: 3,
-    cast: 8,
-    "all cast": 6,
-    "cast secretly": 3,
-    "all cast secretly": 3,
-    call: 8,
-    "check in": 8,
-    declare: 3,
-    change: 2,
-    close: 2,
-    lock: 2,
-  },
-  ...{ object: 3, rule: 3 },
+  open: 6,
+  propose: 3,
+  cast: 8,
+  "all cast": 6,
+  "cast secretly": 3,
+  "all cast secretly": 3,
+  call: 8,
+  "check in": 8,
+  declare: 3,
+  change: 2,
+  close: 2,
+  lock: 2,
+  object: 3,
+  rule: 3,
 };
 const weighted = (kinds: readonly ActionKind[]): ActionKind[] =>
   kinds.flatMap((kind) => Array.from({ length: WEIGHTS[kind[0]] ?? 1 }, () => kind));

@@ -36,7 +36,9 @@ export function createServices({ database, transactions, keys, keyStore }: Infra
   const sealing = new SealingService(transactions, keyStore, () => undefined, false);
   const [closing, roll] = [new BallotClosingService(transactions, sealing), new RollCallVoteService(transactions)];
   return {
-    ...{ closing, roll, opening: new BallotOpeningService(transactions, sealing) },
+    closing,
+    roll,
+    opening: new BallotOpeningService(transactions, sealing),
     casting: new VotingService(transactions),
     secretly: new SecretVotingService(transactions, keys, sealing),
     optionsOf: async (ballotId: string): Promise<string[]> => {
@@ -93,7 +95,9 @@ function randomRules(random: SeededRandom, number: number): Record<string, any> 
     return { numerator: part, denominator: whole, strict: part < whole && random.maybe() };
   };
   const majorities = ["CAST", "CAST_WITH_ABSTENTIONS", "PRESENT", "MEMBERS"].map((base) => ({
-    ...{ name: `SHARE_OF_${base}`, base, citation: "Drawn by lot." },
+    name: `SHARE_OF_${base}`,
+    base,
+    citation: "Drawn by lot.",
     ...fraction(),
   }));
   const body = {
@@ -161,8 +165,14 @@ export async function openRandomConference(
   );
   const { item: itemId, table: tableId } = rows[0]!;
   const conference: RandomConference = {
-    ...{ conferenceId, tableId, itemId, rules },
-    ...{ chair: as("Chair"), vice: as("Vice-chair"), secretary: as("Secretary"), officer: as("Officer") },
+    conferenceId,
+    tableId,
+    itemId,
+    rules,
+    chair: as("Chair"),
+    vice: as("Vice-chair"),
+    secretary: as("Secretary"),
+    officer: as("Officer"),
     delegations: await readDelegations(infrastructure, conferenceId),
   };
   for (const delegation of conference.delegations)
@@ -199,7 +209,9 @@ async function readDelegations({ database }: Infrastructure, conferenceId: strin
 
 function fileOf(random: SeededRandom, countries: readonly string[], rules: object, number: number): object {
   const delegations = countries.map((country, index) => ({
-    ...{ ref: country.toLowerCase(), country, region: "AFRICA" },
+    ref: country.toLowerCase(),
+    country,
+    region: "AFRICA",
     credentials:
       index < 2 || random.maybe(0.8) ? random.pick(["ACCEPTED", "PROVISIONAL"]) : random.pick(["PENDING", "REJECTED"]),
     delegates: ["HEAD", "ALTERNATE", "ADVISER"]
@@ -210,8 +222,13 @@ function fileOf(random: SeededRandom, countries: readonly string[], rules: objec
     format: "rotunda-conference/1",
     series: { code: "RANDOM", title: "Random conferences" },
     conference: {
-      ...{ number, title: `Random ${number}`, city: "Lyon", startsOn: "2019-04-09", endsOn: "2019-04-11" },
-      ...{ timeZone: "Europe/Paris", workingLanguages: ["en"] },
+      number,
+      title: `Random ${number}`,
+      city: "Lyon",
+      startsOn: "2019-04-09",
+      endsOn: "2019-04-11",
+      timeZone: "Europe/Paris",
+      workingLanguages: ["en"],
     },
     ruleSet: rules,
     regions: [{ code: "AFRICA", names: { en: "Africa" } }],
@@ -224,7 +241,12 @@ function fileOf(random: SeededRandom, countries: readonly string[], rules: objec
     ],
     roundTables: [
       {
-        ...{ ref: "africa", code: "AFR", kind: "REGIONAL", region: "AFRICA", title: "Africa", seats: "REGION" },
+        ref: "africa",
+        code: "AFR",
+        kind: "REGIONAL",
+        region: "AFRICA",
+        title: "Africa",
+        seats: "REGION",
         agenda: [{ title: "Borders", kind: "DECISION", recommendations: [] }],
       },
     ],

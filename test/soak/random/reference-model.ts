@@ -61,7 +61,10 @@ function adopts(row: BallotRow, model: BallotModel, rules: Record<string, any>):
   const { for: y, against: n, abstain } = model.tally();
   if (row.mode === "CONSENSUS") return model.objections === 0;
   const bases: Record<string, number> = {
-    ...{ CAST: y + n, CAST_WITH_ABSTENTIONS: y + n + abstain, PRESENT: row.eligible_present, MEMBERS: row.members },
+    CAST: y + n,
+    CAST_WITH_ABSTENTIONS: y + n + abstain,
+    PRESENT: row.eligible_present,
+    MEMBERS: row.members,
   };
   const defined = (rules["majorities"] as any[]).find(({ name }) => name === row.majority_name);
   const [numerator, denominator, whole, strict] = (

@@ -180,7 +180,8 @@ async function finish(ballotId: string, all: readonly IntendedVote[]): Promise<v
   }
   const tally = tallyOf(all.map(({ choice }) => choice));
   expect((await shown(ballotId)).decision).toMatchObject({
-    ...{ tally: { for: tally.FOR, against: tally.AGAINST, abstain: tally.ABSTAIN }, paperCount: SEATS },
+    tally: { for: tally.FOR, against: tally.AGAINST, abstain: tally.ABSTAIN },
+    paperCount: SEATS,
   });
   expect((await inBox(ballotId)).papers).toBe(0);
   expect(keysOnDisk().filter(isKeyOf(ballotId))).toEqual([]);

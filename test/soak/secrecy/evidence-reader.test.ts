@@ -3,7 +3,8 @@ import type { TestBallot } from "./test-ballot.js";
 import { EvidenceReader } from "./evidence-reader.js";
 
 const ballot: TestBallot = {
-  ...{ id: "b0b0b0b0-0000-4000-8000-000000000001", name: "one" },
+  id: "b0b0b0b0-0000-4000-8000-000000000001",
+  name: "one",
   voters: [],
   optionIds: {
     FOR: "b0b0b0b0-0000-4000-8000-000000000002",

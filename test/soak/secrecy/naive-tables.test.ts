@@ -65,7 +65,8 @@ function createBallot(size: number): TestBallot {
   });
   const ids = CHOICES.map((choice) => [choice, randomUUID()] as const);
   return {
-    ...{ id: randomUUID(), name: `${size}` },
+    id: randomUUID(),
+    name: `${size}`,
     voters,
     optionIds: Object.fromEntries(ids) as TestBallot["optionIds"],
     decryptedPapers: new Map(),

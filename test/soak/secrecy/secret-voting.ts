@@ -93,7 +93,9 @@ export class SecretVoting {
     const refs = shuffled(random, [...this.roundTable.heads.keys()]).slice(0, size);
     const choices = shuffled(random, randomChoices(random, size));
     const voters = refs.map((ref, place) => ({
-      ...{ ...this.voterIds.get(ref)!, ref, choice: choices[place]! },
+      ...this.voterIds.get(ref)!,
+      ref,
+      choice: choices[place]!,
       // Some clients use idempotency keys that an attacker can guess.
       clientKey: place % 3 === 0 ? "vote-1" : randomUUID(),
     }));

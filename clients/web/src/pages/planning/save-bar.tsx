@@ -28,7 +28,10 @@ export function SaveBar({ plan, changes, action, isSaved, onDiscard, onSaved, on
   const send = async (dryRun: boolean, acceptClashes: boolean): Promise<readonly Clash[] | null> => {
     if (!dryRun) onSend();
     const input = {
-      ...{ conferenceId: plan.id, expectedVersion: plan.programmeVersion!, dryRun, acceptClashes },
+      conferenceId: plan.id,
+      expectedVersion: plan.programmeVersion!,
+      dryRun,
+      acceptClashes,
       sittings: changes.map(toInput),
     };
     const outcome = await action.run({ input, locale: locale() });

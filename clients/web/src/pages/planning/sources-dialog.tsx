@@ -35,8 +35,10 @@ export function SourcesDialog({ roundTable, item, name, onClose, reload }: Sourc
     options.flatMap(({ id }) => (chosen.includes(id) ? [id] : []));
   const save = async (): Promise<void> => {
     const input = {
-      ...{ agendaItemId: item.id, expectedVersion: roundTable.agendaVersion },
-      ...{ themeIds: chosenOf(themes), conclusionIds: chosenOf(conclusions) },
+      agendaItemId: item.id,
+      expectedVersion: roundTable.agendaVersion,
+      themeIds: chosenOf(themes),
+      conclusionIds: chosenOf(conclusions),
     };
     const outcome = await action.run({ input });
     reload();

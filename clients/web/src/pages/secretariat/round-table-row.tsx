@@ -134,7 +134,8 @@ function sittingOf(roundTable: RoundTable, translations: SecretariatTranslations
     untranslated: texts
       .filter(({ state }) => state === "PROPOSED" || state === "UNDER_CONSIDERATION")
       .map(({ id, title, currentVersion: { languages } }) => ({
-        ...{ id, title },
+        id,
+        title,
         missing: languages
           .filter((one) => one.conformity === null || one.conformity === "DRAFT")
           .map((one) => one.locale),

@@ -58,7 +58,11 @@ export function useDelegateList(id: string) {
     if (questions.length > 0) return { file, answers, list, questions, lines: null };
     const names = new Map(delegations.map((one) => [valueOf(one), nameOf(one)]));
     const people = list.people.map(({ line: number, name, country, function: place }) => ({
-      ...{ number, name, country: country!, delegation: names.get(country!) ?? country!, function: place! },
+      number,
+      name,
+      country: country!,
+      delegation: names.get(country!) ?? country!,
+      function: place!,
       result: null,
     }));
     const lines = people.length > 0 ? await enrol(people, true) : people;
