@@ -68,12 +68,9 @@ describeInBrowser("names of countries in the web app", () => {
       );
 
       const roundTable = await openRoundTable(conference, "table", ["head-d0", "head-d1"]);
-      const ballotId = await openBallot(roundTable);
+      await openBallot(roundTable); // during a vote the hall shows the names all the time, afterwards only in turns
       const screen = await roundTable.chair.mutate("openHallScreen", { roundTableId: roundTable.id }, "accessCode");
-      await roundTable.chair.mutate("closeBallot", { ballotId });
-      await roundTable.chair.mutate("declareDecision", { ballotId });
       const hall = await environment.visit(screen.accessCode as string, `/hall/${roundTable.id}`, { width: 1920 });
-      await hall.page.locator(".hall-seats bdi").first().waitFor();
       await expectTexts(hall.page.locator(".hall-seats bdi"), names);
       for (const page of [chair, delegate, hall.page]) await page.context().close();
     }
