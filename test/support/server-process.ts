@@ -34,7 +34,8 @@ export function spawnServer(environment: Record<string, string>, root = packageR
       ([name]) => !["NODE_ENV", "DATABASE_URL", "NODE_OPTIONS", "DEMO", "HOST", "PORT"].includes(name),
     ),
   );
-  const program = root === packageRoot() ? programFile(MAIN) : join(root, MAIN);
+  // Code that NODE_OPTIONS loads into the server looks at its modules, which a bundle hides.
+  const program = root === packageRoot() && !environment["NODE_OPTIONS"] ? programFile(MAIN) : join(root, MAIN);
   const child: ChildProcess = spawn(process.execPath, [...(isQuick ? [] : ["--enable-source-maps"]), program], {
     env: { DRAIN_SECONDS: "0", ...inherited, ...environment },
   });
