@@ -161,6 +161,19 @@ export default tseslint.config(
     files: ["src/main.ts", "src/cli/**", "scripts/**", "ormconfig.ts", "src/embedded-postgres/guard.ts"],
     rules: { "no-restricted-properties": "off" },
   },
+  {
+    files: ["src/domain/**", "src/cli/**", "src/server/**"],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        spreadOfLiteral,
+        {
+          selector: "MemberExpression[object.name='tx'][property.name='append']",
+          message: "Declare the event and use tx.publish(), which checks its payload.",
+        },
+      ],
+    },
+  },
   // A migration is its SQL, in one piece.
   { files: ["migrations/**"], rules: { "max-lines-per-function": "off" } },
   { files: ["test/**/*.ts"], languageOptions: { parserOptions: { project: "./tsconfig.json" } } },
