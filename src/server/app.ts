@@ -22,6 +22,7 @@ import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
 import { startApollo } from "../platform/http/apollo.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../platform/http/limits.js";
+import { GracefulStop } from "../platform/http/graceful-stop.js";
 import { HttpConnections } from "../platform/http/http-connections.js";
 import { clientAddressReader, originCheck } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
@@ -44,7 +45,7 @@ export interface App {
   readonly server: Server;
   readonly hub: Hub;
   readonly trail: Sequencer;
-  /** Makes /readyz respond with 503, so that load balancers send no more requests. Everything keeps working. */
+  /** Makes /readyz respond with 503, and each response close its connection. Everything keeps working. */
   drain(): void;
   /** Stops accepting requests, finishes running ones and closes all sockets. The infrastructure stays open. */
   close(): Promise<void>;
@@ -91,11 +92,17 @@ export async function createApp(
   let isDraining = false;
   const readiness = readinessCheck(database);
   const server = createHttpServer(intervals);
+  const connections = new HttpConnections(server, config.maxSockets);
+  const http = new GracefulStop(server, connections);
+  const drain = (): void => {
+    isDraining = true;
+    http.endKeepAlive();
+  };
   const handle = requestHandler({
     ...common,
     apollo,
     ...pagesAndFiles(config, infrastructure, services, common),
-    connections: new HttpConnections(server, config.maxSockets),
+    connections,
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
     metrics: monitoring.metricsOf({ live: hub.counters, sockets, sharedReads, trail: sequencer }),
     readiness: async () => (isDraining ? "unavailable" : readiness()),
@@ -108,16 +115,16 @@ export async function createApp(
     server,
     hub,
     trail: sequencer,
-    drain: () => void (isDraining = true),
+    drain,
     close: async () => {
-      isDraining = true;
+      drain();
       await simulation?.stop();
       await Promise.all(jobs.map((job) => job.stop()));
-      const closed = stopListening(server);
-      await apollo.stop();
+      const closed = http.stop(intervals);
       await sockets.close(intervals.closeSockets);
       await hub.close();
       await closed;
+      await apollo.stop(); // not earlier, because it fails all requests from then on
       // No further events can occur, so the audit trail can be completed and signed.
       await Promise.all([sequencer.stop(), monitoring.close()]);
     },
@@ -141,15 +148,6 @@ function pagesAndFiles(
     webApp: config.web ? loadWebApp(join(built, "web")) : null,
     playground: config.playground ? loadPlayground(join(built, "playground"), () => hasDemo(database)) : null,
   };
-}
-
-/** Accepts no more connections and resolves when all have ended. Closes the remaining ones after twelve seconds. */
-async function stopListening(server: Server): Promise<void> {
-  if (!server.listening) return;
-  const closed = new Promise((resolve) => server.close(resolve));
-  server.closeIdleConnections();
-  setTimeout(() => server.closeAllConnections(), 12_000).unref();
-  await closed;
 }
 
 /** Starts the background jobs. */

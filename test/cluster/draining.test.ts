@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, describe, expect, it } from "@jest/globals";
 import { Client } from "../support/client.js";
+import { eventually } from "../support/eventually.js";
+import { isListening, KeepAliveConnection } from "../support/keep-alive.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 
@@ -45,6 +47,29 @@ describe("a server that receives SIGTERM", () => {
     expect(await before.ended).toMatchObject({ code: 1012 });
     expect(await server.exited).toBe(0);
     await Promise.all([chair.close(), newcomer.close()]);
+  });
+
+  it("answers the requests of open connections and closes these, while it drains and after it has stopped listening", async () => {
+    const { readiness } = await start(300);
+    const port = Number(new URL(server.url).port);
+    const open = (): Promise<KeepAliveConnection> => KeepAliveConnection.open(port);
+    const [idle, draining] = [await open(), await open()];
+    for (const connection of [idle, draining]) await connection.send("GET /healthz");
+    expect(idle.received).toContain("Connection: keep-alive");
+    server.signal("SIGTERM");
+    await eventually(async () => (await readiness()) === 503);
+    draining.received = "";
+    await draining.send("GET /single-sign-on");
+    expect(draining.received).toMatch(/^HTTP\/1.1 200 [^]*Connection: close/);
+
+    const late = await open();
+    const sendBody = await late.beginPost("/graphql", { query: "{ __typename }" });
+    server.signal("SIGINT");
+    await eventually(async () => !(await isListening(port)));
+    sendBody();
+    expect(await late.closed).toMatch(/^HTTP\/1.1 200 [^]*Connection: close[^]*{"data":{"__typename":"Query"}}/);
+    await Promise.all([idle.closed, draining.closed]);
+    expect(await server.exited).toBe(0);
   });
 
   it.each(["SIGTERM", "SIGINT"] as const)(

@@ -7,6 +7,7 @@ import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { recordOf } from "../../platform/http/request-records.js";
 import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
+import { sendJson } from "../../platform/http/send-json.js";
 import { FairQueue } from "../../platform/kernel/fair-queue.js";
 import { offerParticipations } from "./offer-participations.js";
 
@@ -69,12 +70,7 @@ function jsonRoute(
     access: "public",
     // With a limit here, a few clients that send slowly could keep all others waiting.
     parallelRequests: Infinity,
-    handle: async (request, response) => {
-      const body = JSON.stringify(await respond(request));
-      response
-        .writeHead(200, { "Content-Type": "application/json; charset=utf-8", "Cache-Control": "no-store" })
-        .end(body);
-    },
+    handle: async (request, response) => sendJson(response, 200, await respond(request)),
   };
 }
 

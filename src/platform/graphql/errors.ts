@@ -25,6 +25,9 @@ export type ErrorCode = (typeof ERROR_CODES)[number];
 
 export const UNAVAILABLE_MESSAGE = "The server could not do this right now. Send it again in a moment.";
 
+/** Different for each client, so that they do not all come back at the same moment. */
+export const retryAfterSeconds = (): number => randomInt(2, 6);
+
 /** An error of the request. The client receives its message and details, so they must not contain secrets. */
 export class RequestError extends GraphQLError {
   constructor(code: ErrorCode, message: string, details: Record<string, unknown> = {}) {
@@ -96,9 +99,8 @@ function masked(formatted: GraphQLFormattedError, original: unknown, options: Ma
   options.log(withoutParameters(original), errorId);
   if (isTemporary(original)) {
     const message = UNAVAILABLE_MESSAGE;
-    // Different for each client, so that they do not all come back at the same moment.
-    const retryAfterSeconds = randomInt(2, 6);
-    return { ...locationOf(formatted), message, extensions: { code: "UNAVAILABLE", errorId, retryAfterSeconds } };
+    const extensions = { code: "UNAVAILABLE", errorId, retryAfterSeconds: retryAfterSeconds() };
+    return { ...locationOf(formatted), message, extensions };
   }
   const message = `Something went wrong on the server. Report the id ${errorId} to the secretariat.`;
   return { ...locationOf(formatted), message, extensions: { code: "INTERNAL_SERVER_ERROR", errorId } };

@@ -35,6 +35,10 @@ export const CONNECTION_INTERVALS = {
    * server closed them first, a request could arrive at the same moment and fail.
    */
   keepAliveTimeout: 65_000,
+  /** When the server stops, it closes a connection that has been idle for this time. A request may be on its way. */
+  idleAtStop: 500,
+  /** When the server stops, requests that have no response after this time get UNAVAILABLE. */
+  finishRequests: 12_000,
   /** How often Node checks for requests that took too long. */
   checkRequests: 1_000,
   /** A socket is closed if the client does not send `connection_init` within this time. */

@@ -5,7 +5,7 @@ import { type ApolloServer, HeaderMap } from "@apollo/server";
 import type { FormattedExecutionResult, GraphQLSchema } from "graphql";
 import { LIMITS } from "../graphql/limits.js";
 import type { Context, Principal } from "../graphql/context.js";
-import { invalidToken, UNAVAILABLE_MESSAGE } from "../graphql/errors.js";
+import { invalidToken } from "../graphql/errors.js";
 import { bearerToken } from "../auth/tokens.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
 import type { RequestObserver, RequestRecord } from "../monitoring/request-record.js";
@@ -15,6 +15,7 @@ import type { Playground } from "./playground.js";
 import { finishWithResponse, noteRejectedToken, recordOf, startRecord } from "./request-records.js";
 import { type HttpRoute, routeHandler } from "./routes.js";
 import { sendSchema } from "./schema-file.js";
+import { sendJson, sendUnavailable } from "./send-json.js";
 
 /**
  * With a full disk, /readyz still responds with 200. It affects all servers alike, and without any server people could not even
@@ -236,7 +237,7 @@ async function readBody(
     chunks.push(chunk);
   }
   if (maximum === null) {
-    sendJson(response, 503, { errors: [{ message: UNAVAILABLE_MESSAGE, extensions: { code: "UNAVAILABLE" } }] });
+    sendUnavailable(response);
     return rejected;
   }
   // Apollo rejects requests with other content types.
@@ -264,10 +265,4 @@ async function maximumBytesOf(options: RequestHandlerOptions, request: IncomingM
     options.log("could not check the token of a large request", error);
     return null;
   }
-}
-
-function sendJson(response: ServerResponse, status: number, body: unknown): void {
-  response
-    .writeHead(status, { "Content-Type": "application/json; charset=utf-8", "Cache-Control": "no-store" })
-    .end(JSON.stringify(body));
 }

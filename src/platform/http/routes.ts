@@ -9,6 +9,7 @@ import { FairQueue } from "../kernel/fair-queue.js";
 import { Semaphore } from "../kernel/semaphore.js";
 import type { HttpConnections } from "./http-connections.js";
 import { noteRejectedToken, recordOf } from "./request-records.js";
+import { sendJson } from "./send-json.js";
 import { requireScope } from "../graphql/scopes.js";
 
 /** An address outside of GraphQL, for example for files. A module of the domain declares it and handles its requests. */
@@ -130,7 +131,5 @@ function errorFor(error: unknown): { readonly code: string; readonly message: st
 }
 
 function sendError(response: ServerResponse, { code, message }: ReturnType<typeof errorFor>): void {
-  response
-    .writeHead(STATUS[code] ?? 409, { "Content-Type": "application/json; charset=utf-8", "Cache-Control": "no-store" })
-    .end(JSON.stringify({ errors: [{ message, extensions: { code } }] }));
+  sendJson(response, STATUS[code] ?? 409, { errors: [{ message, extensions: { code } }] });
 }
