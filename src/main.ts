@@ -1,23 +1,28 @@
-import { withoutParameters } from "./platform/database/errors.js";
 import "reflect-metadata";
-import { pino } from "pino";
 import { type App, createApp } from "./server/app.js";
 import { readConfig } from "./config.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
 import { logDestination } from "./platform/log-destination.js";
+import { createLog } from "./platform/monitoring/log.js";
+import { loggableError } from "./platform/monitoring/loggable-error.js";
 import { stopAfterDraining } from "./server/drain.js";
 import { secretariatNotices } from "./server/secretariat-notices.js";
 import { explainStartupError, listen } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
 
+// Node itself would print all properties of the error.
+process.on("uncaughtException", (error) => {
+  console.error("Rotunda stops because of an unexpected error:", loggableError(error));
+  process.exit(1);
+});
+
 const startedAt = Date.now();
 try {
   const config = readConfig(process.env);
-  const log = pino({ level: config.logLevel }, logDestination());
+  const log = createLog(config.logLevel, logDestination());
   const infrastructure = await openInfrastructure(config, {
-    log: (message, error) =>
-      error === undefined ? log.debug(message) : log.warn({ err: withoutParameters(error) }, message),
+    log: (message, error) => (error === undefined ? log.debug(message) : log.warn({ err: error }, message)),
   });
   let demo: boolean;
   let app: App;

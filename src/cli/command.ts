@@ -6,6 +6,7 @@ import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../confi
 import { startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
 import { sqlState } from "../platform/database/errors.js";
+import { loggableError } from "../platform/monitoring/loggable-error.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import type { Reader } from "../platform/database/database.js";
 
@@ -34,7 +35,7 @@ export function reportFailure(error: unknown): void {
     return;
   }
   process.stderr.write(`${messageOf(error)}\n`);
-  if (/^(debug|trace)$/.test(process.env["LOG_LEVEL"] ?? "")) console.error(error);
+  if (/^(debug|trace)$/.test(process.env["LOG_LEVEL"] ?? "")) console.error(loggableError(error));
   process.exitCode = error instanceof UsageError ? 2 : 1;
 }
 

@@ -16,7 +16,6 @@ import { subscribeToEvents } from "../event-log/subscribe.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
 import type { Database } from "../platform/database/database.js";
-import { withoutParameters } from "../platform/database/errors.js";
 import { Context, type Principal, type Services } from "../platform/graphql/context.js";
 import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
@@ -76,7 +75,7 @@ export async function createApp(
   log: Logger,
   intervals: Intervals = INTERVALS,
 ): Promise<App> {
-  const report = (message: string, error?: unknown): void => log.error({ err: withoutParameters(error) }, message);
+  const report = (message: string, error?: unknown): void => log.error({ err: error }, message);
   const simulation = (await hasDemo(infrastructure.database)) ? new RehearsalProcess(() => server) : null;
   const services = createServices(infrastructure, report, simulation, intervals);
   await services.prepare();
@@ -206,7 +205,7 @@ function makeHub({ journal, transport }: Infrastructure, services: Services, log
     maxCatchUps: 8,
     maxRenderedBytes: 32 * 1024 * 1024,
     recheck: (requests) => feed.recheck(requests),
-    onError: (error) => log.error({ err: withoutParameters(error) }, "reading the event log failed; retrying"),
+    onError: (error) => log.error({ err: error }, "reading the event log failed; retrying"),
   });
 }
 
@@ -249,7 +248,7 @@ function commonOptions(
     makeContext: (principal, clientAddress, record) => new Context(serverContext, principal, clientAddress, record),
     clientAddressOf: clientAddressReader(config.trustProxy),
     mask: (formatted, thrown) => maskError(formatted, thrown, { revealSchema: introspection, log: report }),
-    log: (message, error, ids) => log.error({ err: withoutParameters(error), ...ids }, message),
+    log: (message, error, ids) => log.error({ err: error, ...ids }, message),
   };
 }
 

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pg from "pg";
-import { pino } from "pino";
+import { createLog } from "../../src/platform/monitoring/log.js";
 import { type App, createApp, INTERVALS } from "../../src/server/app.js";
 import { type Config, readConfig } from "../../src/config.js";
 import { type Infrastructure, openInfrastructure } from "../../src/server/infrastructure.js";
@@ -39,7 +39,7 @@ export async function startApp(environment: Record<string, string> = {}): Promis
     LOG_LEVEL: "trace",
     ...environment,
   });
-  const log = pino({ level: config.logLevel }, { write: (line: string) => void logged.push(line) });
+  const log = createLog(config.logLevel, { write: (line: string) => void logged.push(line) });
   const infrastructure = await openInfrastructure(config, { log: (message) => void logged.push(message) });
   const app = await createApp(config, infrastructure, log, { ...INTERVALS, closeSockets: 0 });
   await new Promise<void>((resolve) => app.server.listen(0, "127.0.0.1", resolve));

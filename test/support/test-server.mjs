@@ -8,7 +8,7 @@ import { rmSync } from "node:fs";
 import { pino } from "pino";
 import { createApp, INTERVALS } from "../../dist/src/server/app.js";
 import { readConfig } from "../../dist/src/config.js";
-import { withoutParameters } from "../../dist/src/platform/database/errors.js";
+import { createLog } from "../../dist/src/platform/monitoring/log.js";
 import { loadDemoIfWanted } from "../../dist/src/server/demo-data.js";
 import { openInfrastructure } from "../../dist/src/server/infrastructure.js";
 import { listen } from "../../dist/src/server/startup-errors.js";
@@ -22,9 +22,9 @@ process.once("disconnect", () => {
 });
 // The log is written synchronously. When a test gets a response, it also finds everything that the server logged
 // before.
-const log = pino({ level: config.logLevel }, pino.destination({ dest: 2, sync: true }));
+const log = createLog(config.logLevel, pino.destination({ dest: 2, sync: true }));
 const infrastructure = await openInfrastructure(config, {
-  log: (message, error) => log.debug({ err: withoutParameters(error) }, message),
+  log: (message, error) => log.debug({ err: error }, message),
 });
 await loadDemoIfWanted(config, infrastructure);
 const app = await createApp(config, infrastructure, log, {

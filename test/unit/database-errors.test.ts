@@ -1,7 +1,6 @@
-import { inspect } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import pg from "pg";
-import { isTemporary, withoutParameters } from "../../src/platform/database/errors.js";
+import { isTemporary } from "../../src/platform/database/errors.js";
 import { createTestDatabase } from "../support/database.mjs";
 
 describe("isTemporary", () => {
@@ -17,27 +16,5 @@ describe("isTemporary", () => {
 
   it("is false for an unknown error", () => {
     expect(isTemporary(new Error("something else"))).toBe(false);
-  });
-});
-
-describe("withoutParameters", () => {
-  const failedStatement = (): Error =>
-    Object.assign(new Error("insert failed"), {
-      query: "INSERT INTO vote VALUES ($1)",
-      parameters: ["AGAINST"],
-      driverError: { detail: "Key (choice)=(AGAINST)", where: "AGAINST", parameters: ["AGAINST"], code: "23505" },
-    });
-
-  it.each([
-    ["an error", failedStatement()],
-    ["an error among others", new AggregateError([failedStatement(), new Error("another")], "two")],
-  ])("removes the parameters from %s, and keeps the statement", (_, error) => {
-    const text = inspect(withoutParameters(error), { depth: 9 });
-    expect(text).toContain("INSERT INTO vote");
-    expect(text).not.toContain("AGAINST");
-  });
-
-  it("accepts null", () => {
-    expect(withoutParameters(null)).toBeNull();
   });
 });

@@ -32,17 +32,3 @@ export function isTemporary(error: unknown): boolean {
 export function isDiskFull(error: unknown): boolean {
   return /^(53100|ENOSPC|EDQUOT)$/.test(sqlState(error) ?? "");
 }
-
-/**
- * Removes the parameters and details of a failed statement from an error, and returns the error. They may contain
- * votes, texts or hashes of access codes. Call it before logging any error.
- */
-export function withoutParameters(error: unknown): unknown {
-  const failed = error as { driverError?: unknown; errors?: unknown } | null | undefined;
-  if (Array.isArray(failed?.errors)) failed.errors.forEach(withoutParameters);
-  for (const one of [failed, failed?.driverError]) {
-    if (typeof one !== "object" || one === null) continue;
-    for (const key of ["parameters", "detail", "where"]) if (key in one) Object.assign(one, { [key]: undefined });
-  }
-  return error;
-}

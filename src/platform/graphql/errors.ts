@@ -1,6 +1,6 @@
 import { randomInt } from "node:crypto";
 import { GraphQLError, type GraphQLFormattedError } from "graphql";
-import { isTemporary, withoutParameters } from "../database/errors.js";
+import { isTemporary } from "../database/errors.js";
 import { uuidv4 } from "../kernel/ids.js";
 
 /** All values of `extensions.code`. A test compares the table in docs/errors.md with this list. */
@@ -96,7 +96,7 @@ function codeOf(formatted: GraphQLFormattedError, thrown: unknown): ErrorCode | 
 
 function masked(formatted: GraphQLFormattedError, original: unknown, options: MaskOptions): GraphQLFormattedError {
   const errorId = uuidv4();
-  options.log(withoutParameters(original), errorId);
+  options.log(original, errorId);
   if (isTemporary(original)) {
     const message = UNAVAILABLE_MESSAGE;
     const extensions = { code: "UNAVAILABLE", errorId, retryAfterSeconds: retryAfterSeconds() };
