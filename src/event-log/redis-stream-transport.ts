@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { setTimeout as pause } from "node:timers/promises";
 import type { ChainableCommander, Redis, RedisOptions } from "ioredis";
 import type { LiveEvent, TopicHead } from "./live-event.js";
+import { tlsOptionsFor } from "./redis-tls.js";
 import { InProcessTransport, type Transport } from "./transport.js";
 
 export interface RedisStreamOptions {
@@ -290,6 +291,7 @@ export class RedisStreamTransport implements Transport {
 /** While Redis is unreachable, commands fail immediately and are not sent again. */
 function connection(options: Required<RedisStreamOptions>, role: string): RedisOptions {
   return {
+    ...tlsOptionsFor(options.url),
     connectionName: `${options.prefix}:${role}`,
     disableClientInfo: true,
     enableOfflineQueue: false,

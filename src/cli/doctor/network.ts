@@ -1,7 +1,9 @@
 import { createServer } from "node:http";
 import { Redis } from "ioredis";
 import type { Config } from "../../config.js";
+import { tlsOptionsFor } from "../../event-log/redis-tls.js";
 import { discoverProvider } from "../../platform/auth/identity-provider.js";
+import { loggableError } from "../../platform/monitoring/loggable-error.js";
 import { listen, PortBusy } from "../../server/startup-errors.js";
 import { type AsyncFindings, error, ok, warning } from "./finding.js";
 
@@ -38,7 +40,12 @@ export async function* checkRedis({ redisUrl, transport }: Config): AsyncFinding
   if (redisUrl === null) return;
   if (transport !== "redis") return yield warning("REDIS_URL", `It is not used, because TRANSPORT is ${transport}.`);
   const timeouts = { connectTimeout: TIMEOUT_MS, commandTimeout: TIMEOUT_MS };
-  const redis = new Redis(redisUrl, { ...timeouts, lazyConnect: true, retryStrategy: () => null });
+  const redis = new Redis(redisUrl, {
+    ...timeouts,
+    ...tlsOptionsFor(redisUrl),
+    lazyConnect: true,
+    retryStrategy: () => null,
+  });
   let firstError: Error | undefined; // `connect` itself says only that the connection is closed
   redis.on("error", (cause: Error) => (firstError ??= cause));
   try {
@@ -51,7 +58,7 @@ export async function* checkRedis({ redisUrl, transport }: Config): AsyncFinding
       ? ok("REDIS_URL", `Redis ${version} responds.`)
       : error("REDIS_URL", `Redis ${version} responds, but Rotunda needs a single server of version 6.2 or newer.`);
   } catch (cause) {
-    const reason = firstError?.message || (cause as Error).message;
+    const reason = loggableError(firstError?.message ? firstError : cause).message;
     yield error("REDIS_URL", `Redis cannot be used (${reason}). Check the address and the password.`);
   } finally {
     redis.disconnect();
