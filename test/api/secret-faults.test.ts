@@ -158,7 +158,9 @@ describe("the key of a secret ballot", () => {
       __typename: "CastVoteSuccess",
     });
     restore();
-    await eventually(async () => (await boxOf(ballotId)).fault === null);
+    const gone = "SELECT FROM live_event WHERE topic_id = $1 AND kind = 'SEAL_FAULT_GONE'";
+    await eventually(async () => (await server.sql(gone, [ballotId])).length > 0);
+    expect(await boxOf(ballotId)).toMatchObject({ state: "SEALED", fault: null });
     expect(await castSecretVote(head(1), ballotId, options.FOR)).toMatchObject({ __typename: "CastSecretVoteSuccess" });
     expect(await close(ballotId)).toMatchObject({ __typename: "CloseBallotSuccess" });
     expect((await readBallot(roundTable.chair, ballotId)).decision).toMatchObject({

@@ -10,7 +10,7 @@ import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, 
 import { migrationState } from "../migration-state.js";
 import { findPrograms, serverVersion } from "../postgresql-programs.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
-import { queriesOf, requireKeysOfDatabase } from "./keys.js";
+import { checkBallotKeys, queriesOf, requireKeysOfDatabase } from "./keys.js";
 
 const SUBJECT = "DATABASE_URL";
 /** Far more than machines with NTP differ. docs/faults.md lists the effects of a wrong clock. */
@@ -113,6 +113,7 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
   } catch (cause) {
     if (cause instanceof WrongKeys) yield error("KEY_DIR", cause.message); // `checkKeys` reports the other causes
   }
+  if (pending.length === 0) yield* checkBallotKeys(config, client);
 }
 
 async function checkSecretariats(client: Client): Promise<Finding[]> {

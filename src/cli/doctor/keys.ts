@@ -2,12 +2,13 @@ import { accessSync, constants, existsSync, statfsSync, statSync } from "node:fs
 import { dirname, join } from "node:path";
 import type { Client } from "pg";
 import type { Config } from "../../config.js";
+import { foreignKeyNotice, isOwnKey } from "../../domain/ballot/secret/ballot-keys.js";
 import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys, notPrivate } from "../../platform/auth/keys.js";
 import { commandLine } from "../../platform/package-root.js";
 import { isPrivateFile } from "../../platform/sealing/durable-files.js";
-import { directoryIdOf, readMaster } from "../../platform/sealing/key-store.js";
-import { error, type Findings, ok } from "./finding.js";
+import { directoryIdOf, listKeys, readMaster } from "../../platform/sealing/key-store.js";
+import { type AsyncFindings, error, type Findings, ok, warning } from "./finding.js";
 
 const NO_SECRET_BALLOTS = "Secret ballots are not possible.";
 
@@ -40,6 +41,25 @@ function problemOfFolder(folder: string): string | null {
     return `This user cannot write to ${existing}.`;
   }
   return statfsSync(existing).bavail === 0 ? `The disk of ${existing} is full.` : null;
+}
+
+/** Compares the keys in BALLOT_KEY_DIR with the secret ballots in the database. */
+export async function* checkBallotKeys({ ballotKeyDir }: Config, client: Client): AsyncFindings {
+  // The folder is read before and after the query, because ballots can open and close meanwhile.
+  const before = listKeys(ballotKeyDir);
+  const { rows: ballots } = await client.query<{ id: string; isOpen: boolean }>(
+    `SELECT b.id, b.closed_at IS NULL AS "isOpen" FROM ballot b JOIN ballot_seal s ON s.ballot_id = b.id`,
+  );
+  const withKey = new Set([...before, ...listKeys(ballotKeyDir)].map(({ id }) => id));
+  for (const { id } of ballots.filter((ballot) => ballot.isOpen && !withKey.has(ballot.id)))
+    yield error(
+      "BALLOT_KEY_DIR",
+      `The key of the open secret ballot ${id} is missing in ${ballotKeyDir}. Give all servers the same folder, restore the file, or cancel the ballot.`,
+    );
+  const { rows } = await client.query<{ identity: string }>("SELECT identity FROM live_incarnation");
+  for (const key of before)
+    if (!ballots.some(({ id }) => id === key.id) && !isOwnKey(key, rows[0]?.identity ?? null))
+      yield warning("BALLOT_KEY_DIR", foreignKeyNotice(key));
 }
 
 /** Throws `KeysMissing` if KEY_DIR has no usable keys, and `WrongKeys` if they are not those of the database. */

@@ -191,13 +191,14 @@ export class BallotClosingService {
     const due: { id: string }[] = await this.transactions.read((tx) =>
       tx.query(
         `SELECT id FROM ballot b WHERE closed_at IS NULL AND closes_at <= clock_timestamp()
-           AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault IS NOT NULL)
+           AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault <> 'KEY_MISSING')
          ORDER BY closes_at LIMIT 200`,
       ),
     );
     let closed = 0;
     const failures: unknown[] = [];
     for (const { id } of due) {
+      if (this.secrecy.missingKeys.includes(id)) continue; // a server with the key closes it
       const closing = this.transactions.run(null, async (tx) => {
         const ballot = await lockBallot(tx, id);
         // The ballot may have been extended while this transaction waited for the lock.

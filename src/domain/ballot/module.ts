@@ -63,6 +63,7 @@ export const ballotModule: DomainModule = {
     const voting = new VotingService(transactions);
     const secretVoting = new SecretVotingService(transactions, keys, sealing);
     const keyCleanup = new KeyCleanupService(transactions, keyStore, log);
+    const checkKeys = (): Promise<void> => sealing.missingKeys.check().then(() => keyCleanup.cleanUp());
     return {
       resolvers: [
         new BallotMutations(new BallotOpeningService(transactions, sealing), voting, closing),
@@ -94,10 +95,10 @@ export const ballotModule: DomainModule = {
       ],
       jobs: [
         { name: "closeDueBallots", interval: 1_000, run: () => closing.closeDue() },
-        { name: "deleteBallotKeys", interval: 60_000, run: () => keyCleanup.cleanUp() },
+        { name: "deleteBallotKeys", interval: 60_000, run: checkKeys },
       ],
       async prepare() {
-        await keyCleanup.cleanUp(); // a crash can leave keys behind
+        await checkKeys(); // a crash can leave keys behind
         const problem = await transactions.read((tx) => sealing.findProblem(tx));
         if (problem) log(`secret ballots are not possible on this server: ${problem}`);
       },

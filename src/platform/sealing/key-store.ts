@@ -21,6 +21,7 @@ export interface StoredKey {
   /** The database that the key was created for. */
   readonly owner: string;
   readonly id: string;
+  readonly fileName: string;
   /** The time of the file, in milliseconds. */
   readonly madeAt: number;
 }
@@ -29,6 +30,8 @@ export interface StoredKey {
 export interface KeyStore {
   /** Identifies the directory. Servers that share it have the same id. */
   readonly directoryId: string;
+  /** Does not create a folder that has vanished: it may be a shared file system that is no longer mounted. */
+  isWritable(): boolean;
   /** Creates a key pair, stores the private key on the disk and returns the public key (32 bytes). */
   createKeyPair(owner: string, id: string): Buffer;
   /** Returns the private key; null if it is missing or damaged. */
@@ -63,7 +66,18 @@ export function openKeyStore(
 ): KeyStore | null {
   if (create && !existsSync(join(directory, MASTER))) makeMaster(directory);
   const master = readMaster(directory);
-  return master && isWritable(ballotDirectory) ? new FileKeyStore(ballotDirectory, master) : null;
+  return master && makeFolder(ballotDirectory) && isWritable(ballotDirectory)
+    ? new FileKeyStore(ballotDirectory, master)
+    : null;
+}
+
+/** Returns the keys in the folder for the keys of ballots; none if there is no such folder. */
+export function listKeys(folder: string): StoredKey[] {
+  return namesIn(folder).flatMap((fileName) => {
+    const [, owner, id] = NAME.exec(fileName) ?? [];
+    const stat = owner && id ? unlessMissing(() => statSync(join(folder, fileName))) : null;
+    return stat ? [{ owner: owner!, id: id!, fileName, madeAt: stat.mtimeMs }] : [];
+  });
 }
 
 /** Returns the master key; null if it is missing, damaged or readable by other users. */
@@ -80,12 +94,20 @@ export function directoryIdOf(master: Buffer): string {
   return id.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, "$1-$2-$3-$4-$5");
 }
 
-/** Creates the folder if necessary and returns whether it is writable. Key directories may be mounted read-only. */
-function isWritable(folder: string): boolean {
+/** Returns false if the folder is missing and cannot be created. Key directories may be mounted read-only. */
+function makeFolder(folder: string): boolean {
   try {
     if (mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined) syncDirectory(dirname(folder));
-    accessSync(folder, constants.W_OK);
     return true;
+  } catch {
+    return false;
+  }
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return statSync(folder).isDirectory();
   } catch {
     return false;
   }
@@ -107,6 +129,10 @@ class FileKeyStore implements KeyStore {
   ) {
     this.directoryId = directoryIdOf(master);
     this.secret = master.subarray(16);
+  }
+
+  isWritable(): boolean {
+    return isWritable(this.directory);
   }
 
   createKeyPair(owner: string, id: string): Buffer {
@@ -145,11 +171,7 @@ class FileKeyStore implements KeyStore {
   }
 
   list(): StoredKey[] {
-    return readdirSync(this.directory).flatMap((name) => {
-      const [, owner, id] = NAME.exec(name) ?? [];
-      const stat = owner && id ? statSync(join(this.directory, name), { throwIfNoEntry: false }) : undefined;
-      return stat ? [{ owner: owner!, id: id!, madeAt: stat.mtimeMs }] : [];
-    });
+    return listKeys(this.directory);
   }
 
   pin(id: string, hash: Buffer): boolean {
@@ -176,7 +198,7 @@ class FileKeyStore implements KeyStore {
 
   /** Ids are unique, so the database that the key was created for does not matter here. */
   private pathsOf(id: string): string[] {
-    const names = readdirSync(this.directory).filter((name) => NAME.exec(name)?.[2] === id);
+    const names = namesIn(this.directory).filter((name) => NAME.exec(name)?.[2] === id);
     return names.map((name) => join(this.directory, name));
   }
 
@@ -187,15 +209,19 @@ class FileKeyStore implements KeyStore {
 
 const NAME = /^([^.]+)\.([^.]+)\.key$/;
 
+const namesIn = (folder: string): string[] => unlessMissing(() => readdirSync(folder)) ?? [];
+const readIfThere = (path: string): Buffer | null => unlessMissing(() => readFileSync(path));
+
 /**
- * Returns null only if the file does not exist. Other errors are thrown, because they do not prove that a key is
- * missing.
+ * Returns null only if the file or its folder does not exist. Other errors are thrown, because they do not prove that a
+ * key is missing.
  */
-function readIfThere(path: string): Buffer | null {
+function unlessMissing<T>(read: () => T): T | null {
   try {
-    return readFileSync(path);
+    return read();
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR") return null;
     throw error;
   }
 }

@@ -12,8 +12,10 @@ import { BallotSealFaulty } from "../ballot.errors.js";
 import { SealFault, VoteChoice } from "../ballot.enums.js";
 import type { Tally } from "../majority.rules.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
+import { lockKey, ownerOf } from "./ballot-keys.js";
 import { countDifferingVoters, mayDisclose, MAX_DISCLOSED } from "./disclosure.rules.js";
 import { eligibleIds, lockDisclosure, voterIds, votersOfDisclosedBallots } from "./earlier-ballots.js";
+import { MissingKeysService } from "./missing-keys.service.js";
 import { BallotSeal } from "./secret.entity.js";
 import { recordSealFault } from "./seal-faults.js";
 
@@ -38,17 +40,21 @@ export interface SecretCount {
 
 /** Seals the votes of secret ballots, and opens and counts them at the close. */
 export class SealingService {
+  readonly missingKeys: MissingKeysService;
+
   constructor(
     private readonly transactions: Transactions,
     private readonly store: KeyStore | null,
     private readonly log: (message: string, error?: unknown) => void,
     /** If true, secret ballots are not available while the settings of the database risk losing committed votes. */
     private readonly isDurable = true,
-  ) {}
+  ) {
+    this.missingKeys = new MissingKeysService(transactions, store, log);
+  }
 
   /** Returns a sentence that says why this server cannot open secret ballots; null if it can. */
   async findProblem(tx: EntityManager): Promise<string | null> {
-    if (!this.store) return NO_KEY;
+    if (!this.store?.isWritable()) return NO_KEY;
     if ((await storedFingerprints(tx)).sealingKey !== this.store.directoryId) return REPLACED_KEY;
     const [fault] = await secrecyProblems(tx, this.isDurable);
     return fault ? `The settings of the database could reveal or lose votes: ${fault}.` : null;
@@ -63,11 +69,18 @@ export class SealingService {
     return this.warnings(tx, ballot);
   }
 
-  /** Returns why this server cannot accept votes in a ballot; null if it can. */
+  /** Returns why this server cannot accept votes in a ballot; null if it can, provided that it has `optionIds()`. */
   faultOf({ ballotId, directoryId, fault }: BallotSeal): SealFault | null {
-    if (fault) return fault;
+    if (isFaultOfPapers(fault)) return fault;
     if (directoryId !== this.store?.directoryId) return SealFault.SEALED_ELSEWHERE;
     return this.store.isPinned(ballotId) ? SealFault.COUNT_BEGUN : null;
+  }
+
+  /** Returns the fault that this server shows for an open ballot. It does not show that another server lacks the key. */
+  shownFault(ballotSeal: BallotSeal): SealFault | null {
+    const { ballotId, fault } = ballotSeal;
+    if (fault === null) return this.missingKeys.includes(ballotId) ? SealFault.KEY_MISSING : null;
+    return isFaultOfPapers(fault) || !this.hasKey(ballotSeal) ? fault : null;
   }
 
   /**
@@ -120,7 +133,7 @@ export class SealingService {
   async isFaulty(tx: EntityManager, ballotId: string): Promise<boolean> {
     const ballotSeal = await tx.findOneBy(BallotSeal, { ballotId });
     if (!ballotSeal) return false;
-    return ballotSeal.fault !== null || ballotSeal.directoryId !== this.store?.directoryId;
+    return isFaultOfPapers(ballotSeal.fault) || !this.hasKey(ballotSeal);
   }
 
   /**
@@ -132,8 +145,9 @@ export class SealingService {
     if (fault === null) return false;
     // The ballot itself is not faulty: a server that has the key directory can count it.
     if (fault === SealFault.SEALED_ELSEWHERE) return true;
-    const isNew = await this.transactions.run(null, (tx) => recordSealFault(tx, ballotId, fault));
-    if (isNew) this.log(`the secret ballot ${ballotId} cannot be counted: ${fault}`);
+    if (fault === SealFault.KEY_MISSING) await this.missingKeys.report(ballotId);
+    else if (await this.transactions.run(null, (tx) => recordSealFault(tx, ballotId, fault)))
+      this.log(`the secret ballot ${ballotId} cannot be counted: ${fault}`);
     return true;
   }
 
@@ -142,6 +156,10 @@ export class SealingService {
     await tx.query("DELETE FROM sealed_paper WHERE ballot_id = $1", [id]);
     // If the server crashes before this runs, KeyCleanupService destroys the key at the next start or within a minute.
     tx.afterCommit(() => this.destroy(id));
+  }
+
+  private hasKey({ ballotId, directoryId }: BallotSeal): boolean {
+    return directoryId === this.store?.directoryId && this.store.read(ballotId) !== null;
   }
 
   private destroy(ballotId: string): void {
@@ -199,17 +217,9 @@ export class SealingService {
   }
 }
 
-/**
- * Returns the name of the database for key files. It is made from the identity of the database server, which a restored
- * dump does not share; "unknown" if the identity cannot be read.
- */
-export function ownerOf(identity: string | null): string {
-  return identity === null ? "unknown" : createHash("sha256").update(identity).digest("hex").slice(0, 32);
-}
-
-/** Locks the key of a ballot until the commit. The transaction that opens the ballot holds this lock before the key exists. */
-export async function lockKey(tx: EntityManager, ballotId: string): Promise<void> {
-  await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('ballot key ' || $1::text, 0))", [ballotId]);
+/** Of the stored faults, only these hold for all servers. */
+function isFaultOfPapers(fault: SealFault | null): boolean {
+  return fault !== null && fault !== SealFault.KEY_MISSING;
 }
 
 function bytesOf(uuid: string): Buffer {

@@ -18,7 +18,7 @@ export class BallotSeal {
   @Column({ type: "bytea" })
   publicKey!: Buffer;
 
-  /** Why the ballot cannot be counted; null if no fault is known. */
+  /** Why the ballot cannot be counted; null if no fault is known. KEY_MISSING may hold for only one server. */
   @Column({ type: "text", nullable: true })
   fault!: SealFault | null;
 }

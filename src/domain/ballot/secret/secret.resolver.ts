@@ -100,7 +100,7 @@ export class SecretBallotResolver {
   async box(@Root() ballot: Ballot, @Ctx() context: Context): Promise<SealedBox | null> {
     const ballotSeal = await context.load(sealOf, ballot.id);
     if (!ballotSeal) return null;
-    const fault = ballot.closedAt ? null : ballotSeal.fault;
+    const fault = ballot.closedAt ? null : this.sealing.shownFault(ballotSeal);
     const state = ballot.closedAt ? SealState.DESTROYED : fault ? SealState.FAULTY : SealState.SEALED;
     return { state, fault, publicKey: ballotSeal.publicKey.toString("hex") };
   }
