@@ -43,6 +43,11 @@ export const Environment = z.object({
   OIDC_CLIENT_ID: z.string().optional(),
   OIDC_CLIENT_SECRET: z.string().optional(),
   OIDC_CLIENT_SECRET_FILE: z.string().optional(),
+  OIDC_CLIENT_AUTH: z.enum(["auto", "client_secret_post", "client_secret_basic"]).default("auto"),
+  OIDC_SUBJECT_CLAIM: z
+    .string()
+    .regex(/^[!-~]+$/, "must be the name of one claim, such as oid")
+    .default("sub"),
   OIDC_REDIRECT_URI: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   OIDC_NAME: z.string().max(60, "must have at most 60 characters").optional(),
   INTROSPECTION: flag.optional(),
@@ -274,6 +279,8 @@ function providerSettings(env: Variables): ProviderSettings | null {
     issuer: issuer.href,
     clientId: env.OIDC_CLIENT_ID!,
     clientSecret: env.OIDC_CLIENT_SECRET!,
+    clientAuth: env.OIDC_CLIENT_AUTH,
+    subjectClaim: env.OIDC_SUBJECT_CLAIM,
     redirectUri: new URL(env.OIDC_REDIRECT_URI!).href,
     name: env.OIDC_NAME ?? issuer.hostname,
   };

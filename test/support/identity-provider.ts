@@ -13,8 +13,8 @@ const newKey = () => ({
 
 /** A real OpenID Connect provider on this machine. Its login page accepts any subject without a password. */
 export class TestProvider {
-  /** The claims about email addresses, by subject. */
-  readonly accounts = new Map<string, { email: string; email_verified?: unknown }>();
+  /** The claims, by subject. As with Entra ID, `oid` is in the ID token if the client asks for the scope `profile`. */
+  readonly accounts = new Map<string, { email?: string; email_verified?: unknown; oid?: unknown }>();
   /** All access tokens and ID tokens that were issued. */
   readonly tokens: string[] = [];
   /** Simulates faults. If it returns true, the provider does not see the request. */
@@ -32,11 +32,18 @@ export class TestProvider {
       clients: [{ ...CLIENT, redirect_uris: [this.redirectUri] }],
       jwks: { keys: [newKey()] },
       cookies: { keys: ["a key for cookies"] },
-      claims: { email: ["email", "email_verified"] },
+      claims: { email: ["email", "email_verified"], profile: ["oid"] },
+      conformIdTokenClaims: false,
       pkce: { required: () => true },
       features: { devInteractions: { enabled: false } },
       ttl: { AccessToken: 600, AuthorizationCode: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
-      findAccount: (_context, sub) => ({ accountId: sub, claims: () => ({ sub, ...this.accounts.get(sub) }) }),
+      findAccount: (_context, sub) => ({
+        accountId: sub,
+        claims: (use) => {
+          const { oid, ...email } = this.accounts.get(sub) ?? {};
+          return use === "id_token" ? { sub, oid } : { sub, ...email };
+        },
+      }),
     });
     provider.on("grant.success", ({ body }: any) => this.tokens.push(body.access_token, body.id_token));
     const handle = provider.callback();
@@ -89,7 +96,7 @@ async function logIn(provider: Provider, request: IncomingMessage, response: Ser
   if (accountId === null) return void response.setHeader("content-type", "text/html").end(LOGIN_PAGE);
   if (accountId === "") return provider.interactionFinished(request, response, { error: "access_denied" });
   const grant = new provider.Grant({ accountId, clientId: CLIENT.client_id });
-  grant.addOIDCScope("openid email");
+  grant.addOIDCScope("openid email profile");
   await provider.interactionFinished(request, response, {
     login: { accountId },
     consent: { grantId: await grant.save() },

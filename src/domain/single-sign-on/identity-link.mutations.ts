@@ -17,7 +17,11 @@ class IdentityLinkInput {
   })
   email?: string | null;
 
-  @Field(() => String, { nullable: true, description: "The claim `sub` of the provider. Capitals matter." })
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The claim `sub` of the provider, or the claim that the operator has set with OIDC_SUBJECT_CLAIM. Capitals matter.",
+  })
   subject?: string | null;
 }
 

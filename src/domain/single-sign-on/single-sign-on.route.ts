@@ -9,7 +9,7 @@ import { recordOf } from "../../platform/http/request-records.js";
 import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
 import { sendJson } from "../../platform/http/send-json.js";
 import { FairQueue } from "../../platform/kernel/fair-queue.js";
-import { offerParticipations } from "./offer-participations.js";
+import { hasLinksByEmail, offerParticipations } from "./offer-participations.js";
 
 interface Dependencies {
   readonly database: Database;
@@ -37,7 +37,9 @@ export function singleSignOnRoutes(
   const status = jsonRoute("GET", "/single-sign-on", async () => ({ provider: provider?.settings.name ?? null }));
   if (!provider) return [status];
   const queue = new FairQueue({ limitFor: () => PARALLEL_PER_ADDRESS, hasPriorityWork: () => false });
-  const fail = failureHandler(log);
+  const logOnce = withoutRepetitions(log);
+  const fail = failureHandler(logOnce);
+  const warn: Log = (message) => logOnce(`single sign-on: ${message}`);
   return [
     status,
     jsonRoute("POST", "/single-sign-on/start", () => provider.start().catch(fail)),
@@ -46,13 +48,17 @@ export function singleSignOnRoutes(
       const { secret, query } = await readFinishRequest(message);
       const noteFailure = (): void => recordOf(message).noteFailedSignIn("single_sign_on", clientAddress);
       const identity = await queue.run(clientAddress, socket, () =>
-        provider.finish(secret, query).catch((error: unknown) => {
+        provider.finish(secret, query, warn).catch((error: unknown) => {
           if (error instanceof ResponseRejected) noteFailure();
           return fail(error);
         }),
       );
       const participations = await database.transaction((tx) => offerParticipations(tx, keys, identity));
-      if (participations.length === 0) noteFailure();
+      if (participations.length === 0) {
+        if (identity.isEmailUnknown && (await database.read((tx) => hasLinksByEmail(tx, identity.issuer))))
+          fail(new ProviderUnavailable("a link may need the email address, but userinfo is not available"));
+        noteFailure();
+      }
       return { subject: identity.subject, email: identity.email, participations };
     }),
   ];
@@ -92,17 +98,22 @@ async function* limited(message: IncomingMessage): AsyncIterable<Buffer> {
   }
 }
 
-/** Returns a function that throws the error for the client. Anybody can cause failures, so it logs each cause once a minute. */
-function failureHandler(log: Log): (error: unknown) => never {
+/** Anybody can cause failures, so the log gets each message only once a minute. */
+function withoutRepetitions(log: Log): Log {
   const logged = new Set<string>();
+  return (message) => {
+    if (logged.has(message)) return;
+    logged.add(message);
+    setTimeout(() => logged.delete(message), LOG_PAUSE_MS).unref();
+    log(message);
+  };
+}
+
+/** Returns a function that logs the cause and throws the error for the client. */
+function failureHandler(log: Log): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof ProviderUnavailable) && !(error instanceof ResponseRejected)) throw error;
-    const { message } = error;
-    if (!logged.has(message)) {
-      logged.add(message);
-      setTimeout(() => logged.delete(message), LOG_PAUSE_MS).unref();
-      log(`single sign-on failed: ${message}`);
-    }
+    log(`single sign-on failed: ${error.message}`);
     throw error instanceof ProviderUnavailable
       ? new RequestError(
           "UNAVAILABLE",
