@@ -71,6 +71,25 @@ describe("the calendar of a person", () => {
     expect([cancelled.uid, statusOf(cancelled)]).toEqual([before.uid, "CANCELLED"]);
   });
 
+  it("follows RFC 5545 without sittings, and with punctuation in its name", async () => {
+    const { id: conferenceId, as } = await buildConference(server, { africanDelegations: 2 });
+    await server.sql("UPDATE conference SET title = $2 WHERE id = $1", [conferenceId, "Rivers; lakes, seas \\ more"]);
+    await server.sql("UPDATE sitting SET starts_at = NULL, ends_at = NULL WHERE conference_id = $1", [conferenceId]);
+    const { path } = await (await as("head-zm")).mutate("createCalendar", { conferenceId, locale: "EN" }, "path");
+    const text = await (await load(path)).text();
+    const components = new ICAL.Component(ICAL.parse(text) as unknown[]).getAllSubcomponents();
+    expect({
+      components: components.map(({ name }) => name),
+      names: text.split("\r\n").filter((line) => line.includes("NAME:")),
+      end: text.slice(-17),
+    }).toEqual({
+      components: ["vtimezone"],
+      names: ["NAME", "X-WR-CALNAME"].map((name) => String.raw`${name}:Rivers\; lakes\, seas \\ more`),
+      end: "\r\nEND:VCALENDAR\r\n",
+    });
+    expect(await (await load(await create(delegate))).text()).toMatch(/END:VEVENT\r\nEND:VCALENDAR\r\n$/);
+  });
+
   it("has one address at a time, which can be deleted", async () => {
     const hasCalendar = async (): Promise<boolean> =>
       (await delegate.send("{ viewer { hasCalendar } }")).data.viewer.hasCalendar;
