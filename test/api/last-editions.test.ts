@@ -5,6 +5,7 @@ import { buildConference, importConference, seriesCode } from "../support/confer
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { delegationsOf } from "../support/delegations.js";
 import { closeWithConclusion, planAction } from "../support/follow-up.js";
+import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { people, signInViewers } from "../support/viewers.js";
@@ -23,6 +24,11 @@ describe("what a new conference starts from", () => {
     expect(errors).toBeUndefined();
     return data.lastEditions?.map((file: string) => JSON.parse(file)) ?? null;
   };
+
+  const close = (id: string): Promise<unknown> =>
+    server.sql("UPDATE conference SET state = 'CLOSED' WHERE id = $1", [id]);
+  const nextOf = async (series: string): Promise<any> =>
+    (await lastEditions(administrator))!.find((file) => file.series.code === series);
 
   it("is empty on a server without conferences", async () => {
     expect(await lastEditions(administrator)).toEqual([]);
@@ -51,9 +57,9 @@ describe("what a new conference starts from", () => {
         title: "Confidential",
       });
       file.ruleSet.bodies.PANEL = file.ruleSet.bodies.PLENARY;
-      await importConference(server, file);
+      await close((await importConference(server, file)).id);
     }
-    await buildConference(server);
+    await close((await buildConference(server)).id);
     const files = (await lastEditions(administrator))!;
     const today = (await administrator.send("{ serverTime }")).data.serverTime.slice(0, 10);
     const moved = files.map(({ conference: { startsOn, number } }, index) => {
@@ -127,9 +133,7 @@ describe("what a new conference starts from", () => {
 
     const agendasOf = (file: any): any =>
       Object.fromEntries(file.roundTables.map((one: any) => [one.code, one.agenda]));
-    const next = async (): Promise<any> =>
-      (await lastEditions(administrator))!.find(({ series }) => series.code === last.series);
-    const file = await next();
+    const file = await nextOf(last.series);
     const [conclusion] = await server.sql<{ symbol: string; title: string }>(
       "SELECT symbol, title FROM recommendation WHERE id = $1",
       [conclusionId],
@@ -152,7 +156,7 @@ describe("what a new conference starts from", () => {
        WHERE r.round_table_id = $2 AND p.conference_id = $3 ORDER BY r.number LIMIT 1`,
       [conclusionId, last.roundTableIds.get("africa"), last.id],
     );
-    const regional = await next();
+    const regional = await nextOf(last.series);
     expect(agendasOf(regional).AFR.slice(1)).toEqual([unfinished, training]);
     await expectImportable(regional);
     const unknown = JSON.stringify(regional).replace(conclusion!.symbol, "HNCB/1/PLEN/R.1");
@@ -174,6 +178,33 @@ describe("what a new conference starts from", () => {
     expect(imported.conference.earlierConclusions).toEqual([{ symbol: conclusion!.symbol }]);
     const africa = imported.conference.roundTables.find(({ code }: any) => code === "AFR");
     expect(africa.agendaItems.map(({ earlierConclusions }: any) => earlierConclusions)).toEqual([[], [conclusion], []]);
+  });
+
+  it("copies only a conference that is closed, and continues the numbers of the others", async () => {
+    const first = await buildConference(server, { series: "ENDED", canary: "Finished" });
+    const running = await buildConference(server, { series: "ENDED", canary: "Private" });
+    await openRoundTable(running, "africa", []);
+    expect(await nextOf(first.series)).toBeUndefined();
+    await close(first.id);
+    const file = await nextOf(first.series);
+    expect(file.conference.number).toBe(3);
+    expect(JSON.stringify(file).match(/Finished|Private/g)).toContain("Finished");
+    expect(JSON.stringify(file)).not.toContain("Private");
+    await expectImportable(file);
+  });
+
+  // PostgreSQL knows the first only with the legacy zones of its system, and takes CET for a fixed offset.
+  it.each([
+    ["Asia/Calcutta", "+05:30", "2041-03-26T03:30:00.000Z"],
+    ["CET", "+02:00", "2041-03-26T08:00:00.000Z"],
+  ])("keeps the time of day in the zone %s, also if the clocks change in between", async (timeZone, offset, moved) => {
+    const file = structuredClone(EXAMPLE);
+    file.series.code = seriesCode(`Z${timeZone.slice(0, 3).toUpperCase()}`);
+    Object.assign(file.conference, { timeZone, startsOn: "2040-03-27", endsOn: "2040-03-28" });
+    for (const roundTable of file.roundTables) delete roundTable.startsAt;
+    file.roundTables[0].startsAt = `2040-03-27T09:00:00${offset}`;
+    await close((await importConference(server, file)).id);
+    expect((await nextOf(file.series.code)).roundTables[0].startsAt).toBe(moved);
   });
 
   it("contains no people, texts and confidential round tables", async () => {

@@ -145,7 +145,8 @@ describeInBrowser("a new conference", () => {
     await delegate.getByRole("link", { name: /^(?!Programme).*Africa/ }).waitFor();
   });
 
-  it("offers the conference as the start of its next edition", async () => {
+  it("offers the conference as the start of its next edition, once it is closed", async () => {
+    await server.sql("UPDATE conference SET state = 'CLOSED'");
     const { page } = await browsers.visit(server.adminCode, "/conference/new");
     await page.getByRole("radio", { name: /The next edition/ }).waitFor();
     await expectValue(() => page.getByLabel("Edition number").inputValue(), "2");

@@ -28,7 +28,7 @@ export class ConferenceImportResolver {
   @Query(() => [String], {
     nullable: true,
     description:
-      "A conference file for the next edition of each series, the latest first. At most 5. The files can be imported as they are. They have the next number, dates in the future on the same weekdays, and the delegations, rules, regional round tables and plenary of the last edition, but no people and no texts. The agendas also have an item for each conclusion that a country has not finished, and for each published theme that no agenda item named. Only for administrators of the server; null for others.",
+      "A conference file for the next edition of each series that has a closed conference, the latest first. At most 5. The files can be imported as they are. They have the next number, dates in the future on the same weekdays, and the delegations, rules, regional round tables and plenary of the last closed edition, but no people and no texts. The agendas also have an item for each conclusion that a country has not finished, and for each published theme that no agenda item named. Only for administrators of the server; null for others.",
   })
   async lastEditions(@Ctx() context: Context, @Info() info: GraphQLResolveInfo): Promise<string[] | null> {
     if (!viewerOf(context).isAdmin) return null;

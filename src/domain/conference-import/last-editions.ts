@@ -7,27 +7,30 @@ import { Series } from "../conference/series.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { nextAgendas, titlesIn, toLine } from "./next-agendas.js";
-import { addDays, nextTitle } from "./next-edition.rules.js";
+import { addDays, dayOf, nextTitle, sameTimeLater } from "./next-edition.rules.js";
 
 /** Maximum number of series. A server has one, or a few. */
 const MAX_SERIES = 5;
 
 /**
  * Returns a conference file for the next edition of each series, that with the latest conference first. It can be imported as it is.
- * It takes over what the last edition had, with only the first sitting of each round table. People, texts, abstracts, decisions on
- * credentials, and panels and drafting groups, which may be confidential, are left out.
+ * It takes over what the last closed edition had, with only the first sitting of each round table. An administrator is admitted to no
+ * round table, so nothing comes from a conference that has not ended. People, texts, abstracts, decisions on credentials, and panels and
+ * drafting groups, which may be confidential, are left out.
  */
 export async function lastEditions(tx: EntityManager): Promise<string[]> {
-  const rows: { id: string }[] = await tx.query(
-    `SELECT id FROM (SELECT DISTINCT ON (series_id) id, starts_on FROM conference ORDER BY series_id, number DESC) last
+  const rows: { id: string; next: number }[] = await tx.query(
+    `SELECT id, (SELECT max(number) + 1 FROM conference WHERE series_id = last.series_id) AS next
+     FROM (SELECT DISTINCT ON (series_id) id, series_id, starts_on FROM conference WHERE state = 'CLOSED'
+           ORDER BY series_id, number DESC) last
      ORDER BY starts_on DESC, id DESC LIMIT ${MAX_SERIES}`,
   );
   const files: string[] = [];
-  for (const { id } of rows) files.push(JSON.stringify(await fileOf(tx, id)));
+  for (const { id, next } of rows) files.push(JSON.stringify(await fileOf(tx, id, next)));
   return files;
 }
 
-async function fileOf(tx: EntityManager, conferenceId: string): Promise<object> {
+async function fileOf(tx: EntityManager, conferenceId: string, number: number): Promise<object> {
   const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
   const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });
   // The entity adds defaults to the rules, so the stored rules are read without it.
@@ -44,8 +47,8 @@ async function fileOf(tx: EntityManager, conferenceId: string): Promise<object> 
     format: "rotunda-conference/1",
     series: { code: series.code, title: series.title },
     conference: {
-      number: conference.number + 1,
-      title: nextTitle(conference.title, conference.number),
+      number,
+      title: nextTitle(conference.title, conference.number, number),
       city: conference.city,
       startsOn: addDays(conference.startsOn, days),
       endsOn: addDays(conference.endsOn, days),
@@ -99,7 +102,7 @@ async function roundTablesOf(
   const kind = In([RoundTableKind.REGIONAL, RoundTableKind.PLENARY]);
   const roundTables = await tx.find(RoundTable, { where: { conferenceId, kind }, order: { position: "ASC" } });
   const seats = await tx.find(Seat, { where: { roundTableId: In(roundTables.map(({ id }) => id)) } });
-  const sittings = await firstSittings(tx, conferenceId, days);
+  const sittings = await firstSittings(tx, conference, days);
   const agendas = await nextAgendas(tx, conference, roundTables);
   return roundTables.map((roundTable) => {
     const { room = null, startsAt = null } = sittings.get(roundTable.id) ?? {};
@@ -129,17 +132,17 @@ interface FirstSitting {
  */
 async function firstSittings(
   tx: EntityManager,
-  conferenceId: string,
+  { id: conferenceId, startsOn, endsOn, timeZone }: Conference,
   days: number,
 ): Promise<ReadonlyMap<string, FirstSitting>> {
   const rows: (FirstSitting & { id: string })[] = await tx.query(
-    `SELECT DISTINCT ON (s.round_table_id) s.round_table_id AS id, s.room,
-            CASE WHEN (s.starts_at AT TIME ZONE c.time_zone)::date BETWEEN c.starts_on AND c.ends_on
-              THEN (s.starts_at AT TIME ZONE c.time_zone + make_interval(days => $2)) AT TIME ZONE c.time_zone
-            END AS "startsAt"
-     FROM sitting s JOIN conference c ON c.id = s.conference_id
-     WHERE c.id = $1 AND s.round_table_id IS NOT NULL AND NOT s.is_cancelled ORDER BY s.round_table_id, s.starts_at`,
-    [conferenceId, days],
+    `SELECT DISTINCT ON (round_table_id) round_table_id AS id, room, starts_at AS "startsAt" FROM sitting
+     WHERE conference_id = $1 AND round_table_id IS NOT NULL AND NOT is_cancelled ORDER BY round_table_id, starts_at`,
+    [conferenceId],
   );
-  return new Map(rows.map((row) => [row.id, row]));
+  const moved = (time: Date): Date | null => {
+    const day = dayOf(time, timeZone);
+    return day >= startsOn && day <= endsOn ? sameTimeLater(time, days, timeZone) : null;
+  };
+  return new Map(rows.map(({ id, room, startsAt }) => [id, { room, startsAt: startsAt && moved(startsAt) }]));
 }
