@@ -2,6 +2,7 @@ import { z } from "zod";
 import { COUNTRY_CODES, LANGUAGES } from "../conference/country-names.rules.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../consultation/consultation.rules.js";
 import { MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
+import { list } from "./list.rules.js";
 import { code, line, prose, ref } from "./plain-text.rules.js";
 import { BODY_KINDS, ruleSet } from "./rule-set.rules.js";
 import { GENERIC_RULE_SET } from "./shipped-rule-sets.rules.js";
@@ -46,7 +47,7 @@ const conference = z.strictObject({
   startsOn: day,
   endsOn: day,
   timeZone,
-  workingLanguages: z.array(language).min(1).max(LANGUAGES.length),
+  workingLanguages: list(language, LANGUAGES.length, 1),
   attendance: z.exactOptional(z.strictObject({ officials: headcount, countries: headcount })),
 });
 
@@ -54,7 +55,7 @@ const delegate = z.strictObject({
   ref: z.exactOptional(ref),
   name: line(200),
   function: z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]),
-  languages: z.exactOptional(z.array(language).max(LANGUAGES.length)),
+  languages: z.exactOptional(list(language, LANGUAGES.length)),
 });
 
 const delegation = z.strictObject({
@@ -66,7 +67,7 @@ const delegation = z.strictObject({
   region: z.exactOptional(REGION_CODE),
   credentials: z.enum(["PENDING", "ACCEPTED", "PROVISIONAL", "REJECTED"]).default("PENDING"),
   bureau: z.exactOptional(line(200)),
-  delegates: z.array(delegate).max(50),
+  delegates: list(delegate, 50),
 });
 
 const role = z.discriminatedUnion("role", [
@@ -86,9 +87,9 @@ const recommendation = z.strictObject({
   texts: perLanguage(prose(20_000)),
   preambular: z.int().min(0).max(MAX_PARAGRAPHS).default(0),
   proposedBy: ref,
-  sponsors: z.array(ref).max(400).default([]),
+  sponsors: list(ref, 400).default([]),
   state: z.enum(["DRAFT", "PROPOSED", "ADOPTED"]).default("PROPOSED"),
-  amendments: z.array(amendment).max(50).default([]),
+  amendments: list(amendment, 50).default([]),
 });
 
 const speaker = z.strictObject({
@@ -100,7 +101,7 @@ const speaker = z.strictObject({
 const presentation = z.strictObject({
   form: z.enum(["KEYNOTE", "PANEL", "BRIEFING", "INTERACTIVE", "DEMONSTRATION", "TESTIMONIAL"]),
   abstract: z.exactOptional(perLanguage(prose(5_000))),
-  speakers: z.array(speaker).max(20).default([]),
+  speakers: list(speaker, 20).default([]),
 });
 
 const agendaItem = z.strictObject({
@@ -110,8 +111,8 @@ const agendaItem = z.strictObject({
   kind: z.enum(["INFORMATION", "DISCUSSION", "DECISION"]),
   minutes: z.exactOptional(z.int().min(1).max(1440)),
   sitting: z.exactOptional(ref),
-  recommendations: z.array(recommendation).max(50).default([]),
-  earlierConclusions: z.array(line(100)).max(50).default([]),
+  recommendations: list(recommendation, 50).default([]),
+  earlierConclusions: list(line(100), 50).default([]),
   presentation: z.exactOptional(presentation),
 });
 
@@ -124,8 +125,8 @@ const roundTable = z.strictObject({
   titles: z.exactOptional(perLanguage(line(300))),
   room: z.exactOptional(line(100)),
   startsAt: z.exactOptional(moment),
-  seats: z.union([z.enum(["REGION", "ALL"]), z.array(ref).max(400)]),
-  agenda: z.array(agendaItem).max(100),
+  seats: z.union([z.enum(["REGION", "ALL"]), list(ref, 400)]),
+  agenda: list(agendaItem, 100),
 });
 
 const sitting = z.strictObject({
@@ -137,28 +138,27 @@ const sitting = z.strictObject({
   room: z.exactOptional(line(100)),
   startsAt: moment,
   endsAt: z.exactOptional(moment),
-  interpretation: z.array(language).max(LANGUAGES.length).default([]),
+  interpretation: list(language, LANGUAGES.length).default([]),
   bilateralTables: z.int().min(0).max(200).default(0),
 });
 
 const question = z.strictObject({
   kind: z.enum(["TEXT", "CHOICE", "RANK", "SCALE"]),
   text: perLanguage(prose(1_000)),
-  options: z.array(perLanguage(line(300))).default([]),
+  options: list(perLanguage(line(300)), 20).default([]),
 });
 
 const answer = z.strictObject({
   delegation: ref,
-  parts: z
-    .array(
-      z.strictObject({
-        question: z.int().min(1).max(MAX_QUESTIONS),
-        text: z.exactOptional(prose(5_000)),
-        choices: z.exactOptional(z.array(z.int().min(1).max(20)).min(1).max(20)),
-      }),
-    )
-    .min(1)
-    .max(MAX_QUESTIONS),
+  parts: list(
+    z.strictObject({
+      question: z.int().min(1).max(MAX_QUESTIONS),
+      text: z.exactOptional(prose(5_000)),
+      choices: z.exactOptional(list(z.int().min(1).max(20), 20, 1)),
+    }),
+    MAX_QUESTIONS,
+    1,
+  ),
 });
 
 const consultation = z.strictObject({
@@ -166,18 +166,16 @@ const consultation = z.strictObject({
   titles: z.exactOptional(perLanguage(line(300))),
   state: z.enum(["PREPARED", "OPEN", "CLOSED", "PUBLISHED"]).default("PREPARED"),
   closesAt: moment,
-  questions: z.array(question).min(1).max(MAX_QUESTIONS),
-  answers: z.array(answer).max(400).default([]),
-  themes: z
-    .array(
-      z.strictObject({
-        title: line(300),
-        titles: z.exactOptional(perLanguage(line(300))),
-        delegations: z.array(ref).max(400),
-      }),
-    )
-    .max(MAX_THEMES)
-    .default([]),
+  questions: list(question, MAX_QUESTIONS, 1),
+  answers: list(answer, 400).default([]),
+  themes: list(
+    z.strictObject({
+      title: line(300),
+      titles: z.exactOptional(perLanguage(line(300))),
+      delegations: list(ref, 400),
+    }),
+    MAX_THEMES,
+  ).default([]),
 });
 
 /**
@@ -192,12 +190,12 @@ export const conferenceFile = z.strictObject({
   }),
   conference,
   ruleSet: ruleSet.default(GENERIC_RULE_SET),
-  regions: z.array(z.strictObject({ code: REGION_CODE, names: perLanguage(line(100)) })).max(50),
-  delegations: z.array(delegation).max(400),
-  staff: z.array(z.strictObject({ ref, name: line(200), roles: z.array(role).min(1).max(50) })).max(500),
-  roundTables: z.array(roundTable).max(60),
-  sittings: z.array(sitting).max(300).default([]),
-  consultations: z.array(consultation).max(MAX_CONSULTATIONS).default([]),
+  regions: list(z.strictObject({ code: REGION_CODE, names: perLanguage(line(100)) }), 50),
+  delegations: list(delegation, 400),
+  staff: list(z.strictObject({ ref, name: line(200), roles: list(role, 50, 1) }), 500),
+  roundTables: list(roundTable, 60),
+  sittings: list(sitting, 300).default([]),
+  consultations: list(consultation, MAX_CONSULTATIONS).default([]),
   state: z.enum(["PLANNED", "IN_SESSION", "CLOSED"]).default("PLANNED"),
 });
 

@@ -8,6 +8,7 @@ import { checkRefs } from "./conference-file.references.rules.js";
 import { checkSittings } from "./conference-file.sittings.rules.js";
 import { checkStaff } from "./conference-file.staff.rules.js";
 import { scanJson } from "./json-source.rules.js";
+import { parseLists } from "./list.rules.js";
 import { Findings, type Path, type Problem } from "./problem.rules.js";
 import { SHIPPED_RULE_SETS } from "./shipped-rule-sets.rules.js";
 
@@ -41,8 +42,9 @@ export function readConferenceFile(text: string): ConferenceFileReading {
 
 function validate(found: Findings, source: string): ConferenceFileReading {
   const raw: unknown = withShippedRules(JSON.parse(source));
-  const parsed = conferenceFile.safeParse(raw, { error: messageFor });
+  const { parsed, isComplete } = parseLists(() => conferenceFile.safeParse(raw, { error: messageFor }));
   const unreadable = parsed.success ? [] : reportIssues(found, parsed.error.issues);
+  if (!isComplete) return { ok: false, problems: found.report(false) };
   if (typeof raw === "object" && raw !== null && !Array.isArray(raw)) {
     for (const path of unreadable) clearValue(raw, path);
     checkReferences(found, raw);

@@ -1,4 +1,4 @@
-import { pointerTo } from "./problem.rules.js";
+import { MOST_COUNTED, pointerTo } from "./problem.rules.js";
 
 /** Maximum nesting, so that the recursion below cannot exhaust the stack. The format needs 8 levels. */
 const MAXIMUM_DEPTH = 64;
@@ -79,7 +79,7 @@ class JsonScanner {
       if (this.text[this.at] !== '"') this.fail("a key in double quotes");
       const key = this.string();
       this.path.push(key);
-      if (keys.has(key)) this.duplicates.push(pointerTo(this.path));
+      if (keys.has(key) && this.duplicates.length < MOST_COUNTED) this.duplicates.push(pointerTo(this.path));
       keys.add(key);
       this.space();
       this.expect(":");

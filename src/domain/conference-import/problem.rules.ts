@@ -9,8 +9,15 @@ export const MOST_PROBLEMS = 200;
 
 export type Path = readonly PropertyKey[];
 
+/** Problems beyond this number are not even counted. */
+export const MOST_COUNTED = 5_000;
+
+/** No key of the format is this long. A longer one is cut, because each problem below it would repeat it. */
+const KEY_LENGTH = 100;
+
 export function pointerTo(path: Path): string {
-  return path.map((step) => `/${String(step).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
+  const steps = path.map((step) => String(step).slice(0, KEY_LENGTH));
+  return steps.map((step) => `/${step.replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
 }
 
 /** Collects the problems that the checks find. */
@@ -18,18 +25,19 @@ export class Findings {
   readonly problems: Problem[] = [];
 
   add(path: Path, message: string): void {
-    this.problems.push({ pointer: pointerTo(path), message });
+    if (this.problems.length < MOST_COUNTED) this.problems.push({ pointer: pointerTo(path), message });
   }
 
-  /** Returns the problems without duplicates, at most MOST_PROBLEMS. */
-  report(): Problem[] {
+  /** Returns the problems without duplicates, at most MOST_PROBLEMS. `isComplete`: whether the whole file was checked. */
+  report(isComplete = this.problems.length < MOST_COUNTED): Problem[] {
     const seen = new Set<string>();
     const unique = this.problems.filter(({ pointer, message }) => {
       const key = `${pointer}\n${message}`;
       return !seen.has(key) && seen.add(key);
     });
-    if (unique.length <= MOST_PROBLEMS) return unique;
+    if (isComplete && unique.length <= MOST_PROBLEMS) return unique;
     const shown = unique.slice(0, MOST_PROBLEMS - 1);
-    return [...shown, { pointer: "", message: `${unique.length - shown.length} more problems are not shown.` }];
+    const more = isComplete ? unique.length - shown.length : "Many";
+    return [...shown, { pointer: "", message: `${more} more problems are not shown.` }];
   }
 }

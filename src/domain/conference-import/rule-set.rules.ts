@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { MAJORITY_BASES, QUORUM_MEASURES, ROUND_REASONS } from "../conference/rule-set.rules.js";
 import { LANGUAGES } from "../conference/country-names.rules.js";
+import { list } from "./list.rules.js";
 import { code, line, prose } from "./plain-text.rules.js";
 
 export const BALLOT_MODES = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"] as const;
@@ -47,7 +48,7 @@ const quorum = z.strictObject({
   number: z.exactOptional(share),
   basis: z.exactOptional(z.enum(["MEMBERS", "ACCREDITED"])),
   measure: z.exactOptional(z.enum(QUORUM_MEASURES)),
-  at: z.exactOptional(z.array(z.enum(["OPEN_SITTING", "OPEN_BALLOT"])).max(2)),
+  at: z.exactOptional(list(z.enum(["OPEN_SITTING", "OPEN_BALLOT"]), 2)),
 });
 
 const majorityRule = z.strictObject({
@@ -65,11 +66,8 @@ const bodyRules = z.strictObject({
   majority,
   tallyVisibility: z.enum(TALLY_VISIBILITIES),
   languageGate: z.boolean(),
-  modes: z.array(mode).min(1).max(BALLOT_MODES.length),
-  majorities: z
-    .array(majority)
-    .min(1)
-    .max(MAJORITIES.length + MAX_DEFINED),
+  modes: list(mode, BALLOT_MODES.length, 1),
+  majorities: list(majority, MAJORITIES.length + MAX_DEFINED, 1),
   questions: z.exactOptional(
     z.strictObject({ RECOMMENDATION: z.exactOptional(majority), AMENDMENT: z.exactOptional(majority) }),
   ),
@@ -92,9 +90,9 @@ export const ruleSet = z.strictObject({
   title: line(200),
   citation: prose(1000),
   quorum,
-  majorities: z.exactOptional(z.array(majorityRule).min(1).max(MAX_DEFINED)),
+  majorities: z.exactOptional(list(majorityRule, MAX_DEFINED, 1)),
   rounds: z.exactOptional(
-    z.strictObject({ maximum: z.int().min(2).max(20), after: z.array(z.enum(ROUND_REASONS)).min(1).max(2) }),
+    z.strictObject({ maximum: z.int().min(2).max(20), after: list(z.enum(ROUND_REASONS), 2, 1) }),
   ),
   bodies: z.strictObject({
     REGIONAL: bodyRules,
@@ -105,12 +103,7 @@ export const ruleSet = z.strictObject({
   allowVoteChange: z.boolean(),
   changeUntil: z.exactOptional(z.enum(["LOCK", "CLOSE"])),
   headMayOverride: z.exactOptional(z.boolean()),
-  mayCast: z.exactOptional(
-    z
-      .array(z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]))
-      .min(1)
-      .max(4),
-  ),
+  mayCast: z.exactOptional(list(z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]), 4, 1)),
   lateAdmission: z.exactOptional(z.boolean()),
   lockSeconds: z.exactOptional(z.int().min(3).max(600)),
   disclosure: z.exactOptional(

@@ -4,6 +4,8 @@ import { alpha3, COUNTRY_CODES, countryNames, LANGUAGES } from "./country-names.
 /** Words that people leave out or add: articles, "of" and "and". */
 const SMALL_WORDS = new Set("the of and la le les l de du des d et el los las del y".split(" "));
 const ABBREVIATIONS: Readonly<Record<string, string>> = { st: "saint", ste: "sainte" };
+/** No name is longer, in UTF-16 code units. Folding a megabyte would take seconds. */
+const LONGEST_NAME = 400;
 
 const CODES = new Map(COUNTRY_CODES.flatMap((code) => [code, alpha3(code)!].map((one) => [one, [code]])));
 /** Built at the first use, because it would slow down the start of every command. */
@@ -28,6 +30,7 @@ export function findCountries(text: string): readonly string[] {
  * articles, punctuation, small words, and the order of the words ("Korea, Republic of").
  */
 export function foldCountryName(text: string): string {
+  if (text.length > LONGEST_NAME) return text;
   return text
     .normalize("NFKD")
     .replace(/[\p{M}\p{Cf}ـ.]/gu, "")

@@ -18,7 +18,7 @@ import { ApiTokenScope } from "../identity/api-token.enums.js";
 
 const MAX_BYTES = 10 * 1024 * 1024;
 /** Enough for the largest file with 1 Mbit/s, because the Wi-Fi of a conference can be slow. */
-const UPLOAD_MS = 90_000;
+export const UPLOAD_MS = 90_000;
 /** Downloads read a file in parts of this size, so that hundreds of them fit into the memory. */
 const PART_BYTES = 256 * 1024;
 /** A download ends if the client reads nothing for this time. */

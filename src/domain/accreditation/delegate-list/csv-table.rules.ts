@@ -9,6 +9,8 @@ const LINES_ABOVE = 30;
 
 const MOST_LINES = 5_000;
 const MOST_COLUMNS = 100;
+/** How many characters are read with each separator to find the right one. */
+const SAMPLE_LENGTH = 20_000;
 
 /** A line of a spreadsheet. */
 export interface TableRow {
@@ -31,9 +33,11 @@ export function readTable(text: string, isValue: (cell: string) => boolean): Tab
   // Excel writes and understands a first line such as sep=; and does not show it.
   const [, named, content] = /^\uFEFF?(?:"?sep=(.)"?[^\n\r]*(?:\r\n|\n|\r))?([^]*)$/i.exec(text)!;
   try {
-    const rows = readRows(content!, named ?? separatorOf(content!)).filter(isFilled);
-    if (rows.length > MOST_LINES || rows.some(({ cells }) => cells.length > MOST_COLUMNS))
+    const separator = named ?? separatorOf(content!.slice(0, SAMPLE_LENGTH));
+    const records = readRecords(withoutEmptyEnd(content!, separator), separator, { to: MOST_LINES + 1 });
+    if (records.length > MOST_LINES || records.some((cells) => cells.length > MOST_COLUMNS && cells.some(Boolean)))
       return `The list is too large. It can have ${MOST_LINES} lines and ${MOST_COLUMNS} columns.`;
+    const rows = records.map(toRow).filter(isFilled);
     const top = rows.slice(0, LINES_ABOVE);
     // The function “Delegate” is also a known heading, so one known heading is not enough in a line with values.
     const known = top.map((row) => {
@@ -58,15 +62,23 @@ export function readTable(text: string, isValue: (cell: string) => boolean): Tab
 function separatorOf(text: string): string {
   const scores = SEPARATORS.map((separator) => {
     // With a wrong separator, quotes can be in wrong places.
-    const rows = readRows(text, separator, { to: LINES_ABOVE, skip_records_with_error: true });
+    const rows = readRecords(text, separator, { to: LINES_ABOVE, skip_records_with_error: true }).map(toRow);
     const cells = rows.reduce((sum, row) => sum + row.cells.length, 0);
     return Math.max(0, ...rows.map(knownHeadings)) * 1_000_000 + cells;
   });
   return SEPARATORS[scores.indexOf(Math.max(...scores))]!;
 }
 
-function readRows(text: string, separator: string, options: Options = {}): TableRow[] {
-  const records = parse(text, {
+/** Spreadsheets also save the empty lines below a table if they have a format. These do not count as lines of the list. */
+function withoutEmptyEnd(text: string, separator: string): string {
+  let end = text.length;
+  for (let at = end - 1; at >= 0 && `${separator} \t\r\n`.includes(text[at]!); at -= 1)
+    if ("\r\n".includes(text[at]!)) end = at;
+  return text.slice(0, end);
+}
+
+function readRecords(text: string, separator: string, options: Options): string[][] {
+  return parse(text, {
     delimiter: separator,
     record_delimiter: ["\r\n", "\n", "\r"],
     relax_column_count: true,
@@ -74,8 +86,12 @@ function readRows(text: string, separator: string, options: Options = {}): Table
     trim: true,
     ...options,
   });
-  return records.map((cells, index) => ({ number: index + 1, cells: cells.map(cleanCell) }));
 }
+
+const toRow = (cells: readonly string[], index: number): TableRow => ({
+  number: index + 1,
+  cells: cells.map(cleanCell),
+});
 
 /** A name can contain line breaks and no-break spaces. */
 function cleanCell(cell: string): string {

@@ -1,0 +1,97 @@
+import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
+import { readConfig } from "../../src/config.js";
+import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
+import { LIMITS } from "../../src/platform/graphql/limits.js";
+import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
+import { useServer } from "../support/server.js";
+import { WEBHOOKS_ON } from "../support/webhooks.js";
+import { COSTLY_FILES, COSTLY_LISTS, FILE_CASES, fileListCase, problemsOf } from "./limits/file-cases.js";
+import { inputCase } from "./limits/input-cases.js";
+import { DOCUMENTED, HEAP_CAP, type Limit } from "./limits/page.js";
+import { loadTooManyRows, REQUEST_CASES } from "./limits/request-cases.js";
+import { ACCEPTED, type Case, openScene, type Scene } from "./limits/scene.js";
+
+/** Limits whose exact point depends on time or on the data. Other tests cause them, mostly with shorter intervals. */
+const IN_THE_CODE: Readonly<Record<string, number>> = {
+  "time to send the headers": CONNECTION_INTERVALS.headersTimeout,
+  "time to send a request": CONNECTION_INTERVALS.requestTimeout,
+  "time to send slides": UPLOAD_MS,
+  "idle HTTP connection": CONNECTION_INTERVALS.keepAliveTimeout,
+  "time until `connection_init`": CONNECTION_INTERVALS.initWait,
+  "socket without a token": CONNECTION_INTERVALS.signInWait,
+  "time in which a socket reads nothing": CONNECTION_INTERVALS.stalledAfter,
+  "messages at once, with pings": CONNECTION_LIMITS.messageBurst,
+  "messages on a socket in a minute, on average": CONNECTION_LIMITS.messagesPerMinute,
+  "operations on a socket before signing in": CONNECTION_LIMITS.anonymousOperationsPerSocket,
+  "sockets of a node, unless `MAX_SOCKETS` is set": readConfig({}).maxSockets,
+  "running operations of a person": LIMITS.parallelOperations,
+  "running operations of an address before signing in": LIMITS.parallelOperationsPerAddress,
+  "rows that it loads": LIMITS.rows,
+};
+
+/** Nothing listens there. The server asks the provider only after it has read the request. */
+const PROVIDER = {
+  OIDC_ISSUER: "http://127.0.0.1:1",
+  OIDC_CLIENT_ID: "rotunda",
+  OIDC_CLIENT_SECRET: "secret",
+  OIDC_REDIRECT_URI: "http://127.0.0.1:1/",
+};
+
+const server = useServer({ ...HEAP_CAP, ...WEBHOOKS_ON, ...PROVIDER, LOG_LEVEL: "warn" });
+let scene: Scene;
+
+beforeAll(async () => {
+  scene = await openScene(server);
+});
+afterEach(async () => {
+  expect((await scene.head.send("{ viewer { __typename } }")).data).toEqual({ viewer: { __typename: "Viewer" } });
+});
+
+function caseOf({ section, what }: Limit): Case | undefined {
+  if (what.startsWith("/")) return fileListCase(what);
+  return /^\w+\.[\w.]+$/.test(what) ? inputCase(section, what) : (REQUEST_CASES[what] ?? FILE_CASES[what]);
+}
+
+const documented = (what: string): Limit | undefined => DOCUMENTED.find((limit) => limit.what === what);
+
+describe("docs/limits.md", () => {
+  it("has a row for each case", () => {
+    const cases = Object.keys({ ...IN_THE_CODE, ...REQUEST_CASES, ...FILE_CASES });
+    expect(cases.filter((what) => !documented(what))).toEqual([]);
+  });
+
+  it.each(Object.entries(IN_THE_CODE))("has the value of the code: %s", (what, value) => {
+    expect(documented(what)?.value).toBe(value);
+  });
+
+  const tried = DOCUMENTED.filter(({ what }) => !(what in IN_THE_CODE));
+  it.each(tried)("has the value and the refusal of the server: $section, $what", async (limit) => {
+    const found = caseOf(limit);
+    if (!found) throw new Error("This row has no case.");
+    expect(await found.attempt(scene, limit.value + 1)).toBe(limit.refusal);
+    if (found.farPast) expect(await found.farPast(scene)).toBe(limit.refusal);
+    // Input at the limit may fail a later check, for example because its ids are those of nothing.
+    expect(await found.attempt(scene, limit.value)).not.toMatch(new RegExp(`^${limit.refusal}$|INTERNAL|^status 5`));
+  });
+
+  it("has the refusals of too many rows and too many messages", async () => {
+    expect(await loadTooManyRows(scene)).toBe(documented("rows that it loads")!.refusal);
+    const messages = "messages at once, with pings";
+    expect(await REQUEST_CASES[messages]!.attempt(scene, 10_000)).toBe(documented(messages)!.refusal);
+  });
+});
+
+describe("input that is as costly as the limits allow", () => {
+  it.each(Object.entries(COSTLY_FILES))(
+    "is refused with a short answer: a conference file with %s",
+    async (_, file) => {
+      const problems = await problemsOf(scene, file());
+      expect(problems.length).toBeGreaterThan(0);
+      expect(JSON.stringify(problems).length).toBeLessThan(100_000);
+    },
+  );
+
+  it.each(Object.entries(COSTLY_LISTS))("is answered: a list of delegates with %s", async (_, read) => {
+    expect(await read(scene)).toMatch(new RegExp(`^(${ACCEPTED}|INVALID_INPUT)`));
+  });
+});

@@ -1,0 +1,175 @@
+import { randomUUID } from "node:crypto";
+import { getNamedType, getNullableType, type GraphQLInputObjectType, type GraphQLInputType, isListType } from "graphql";
+import { LIMITS } from "../../../src/platform/graphql/limits.js";
+import type { Client } from "../../support/client.js";
+import { openConsultation } from "../../support/consultation.js";
+import { participationOf } from "../../support/delegations.js";
+import { openBallot } from "../../support/open-round-table.js";
+import { expectSuccess, openPoll } from "../../support/presentation.js";
+import { publishedSchema, someValue } from "../../support/published-schema.js";
+import { PARAGRAPHS, proposeText } from "../../support/texts.js";
+import { accents, type Case, mutate, type Scene, times } from "./scene.js";
+
+type Values = Record<string, unknown>;
+
+/** The sender and the values with which a mutation gets as far as its limits. Other ids are those of nothing. */
+type Preparation = (scene: Scene) => Promise<Values & { readonly sender?: Client }>;
+
+const DAY = 86_400_000;
+const daysAhead = (days: number): string => new Date(Date.now() + days * DAY - 600_000).toISOString();
+
+const ownText: Preparation = async ({ head, roundTable }) => ({
+  sender: head,
+  recommendationId: (await proposeText(head, roundTable.agendaItemId)).id,
+});
+const atItem: Preparation = async ({ roundTable }) => ({ agendaItemId: roundTable.agendaItemId });
+const onOpenBallot: Preparation = async (scene) => {
+  const { recommendationId } = await ownText(scene);
+  return { ballotId: await openBallot(scene.roundTable, { recommendationId }) };
+};
+
+const PREPARATIONS: Readonly<Record<string, Preparation>> = {
+  answerPoll: async ({ head, secretariat, presentationId }) => ({
+    sender: head,
+    pollId: await openPoll(secretariat, presentationId, { kind: "WORDS", options: null }),
+  }),
+  callAttendance: async ({ roundTable }) => ({ roundTableId: roundTable.id }),
+  changeAgenda: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
+  changeProgramme: async ({ secretariat, conference: { id } }) => {
+    const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
+    return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };
+  },
+  createApiToken: async () => ({ scopes: ["COMMENTS"] }),
+  createWebhook: async () => ({ eventTypes: ["BALLOT_OPENED"] }),
+  draftRecommendation: atItem,
+  enrolDelegates: async () => ({ country: "ZM", function: "ADVISER", dryRun: false }),
+  extendBallot: onOpenBallot,
+  extendTime: async ({ head, secretariat, roundTable: { agendaItemId } }) => {
+    await expectSuccess(secretariat.mutate("openSpeakersList", { agendaItemId }));
+    const request = { agendaItemId, kind: "STATEMENT" };
+    const { intervention } = await expectSuccess(head.mutate("requestFloor", request, "intervention { id }"));
+    return { interventionId: intervention.id };
+  },
+  fileAmendmentTranslation: async (scene) => {
+    const { recommendationId } = await ownText(scene);
+    const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
+    const { amendment } = await expectSuccess(scene.head.mutate("proposeAmendment", input, "amendment { id }"));
+    return { amendmentId: amendment.id, locale: "FR" };
+  },
+  fileThemes: async ({ secretariat, conference }) => {
+    const consultationId = await openConsultation(secretariat, conference.id);
+    await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
+    return { consultationId };
+  },
+  fileTranslation: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"], locale: "FR" }),
+  issueAccessCodes: async ({ head }) => ({ participationIds: [await participationOf(head)], replace: false }),
+  linkIdentities: async ({ head }) => {
+    const participationId = await participationOf(head);
+    return { participationId, links: [{ participationId, subject: "a" }] };
+  },
+  lockBallot: onOpenBallot,
+  mergeRecommendations: async (scene) => ({
+    ...(await atItem(scene)),
+    recommendationIds: [randomUUID(), randomUUID()],
+  }),
+  openBallot: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
+  prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
+  preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),
+  proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),
+  proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
+  reviseRecommendation: ownText,
+  saveAnswerPart: async ({ head, secretariat, conference }) => ({
+    sender: head,
+    consultationId: await openConsultation(secretariat, conference.id),
+    expectedVersion: 0,
+  }),
+};
+
+const QUESTION = { kind: "TEXT", text: "What do you expect?" };
+
+/** What one field needs besides that. */
+const FURTHER_VALUES: Readonly<Record<string, Values>> = {
+  "proposeRecommendation.title": { paragraphs: PARAGRAPHS },
+  "draftRecommendation.title": { paragraphs: PARAGRAPHS },
+  "fileTranslation.title": { text: "A" },
+  "prepareConsultation.questions.text": { kind: "TEXT" },
+  "prepareConsultation.questions.options": { kind: "CHOICE" },
+  "prepareConsultation.questions.options.text": { kind: "CHOICE" },
+  "setPresentation.speakers": { name: "Ada" },
+  "setPresentation.speakers.office": { name: "Ada" },
+  "linkIdentities.links": { subject: "a" },
+};
+
+/** Returns the case of a field such as `changeAgenda.items.title` in a section of the page. The schema says how to send it. */
+export function inputCase(section: string, field: string): Case {
+  const [name, ...path] = field.split(".") as [string, ...string[]];
+  const type = publishedSchema.getMutationType()!.getFields()[name]!.args[0]!.type;
+  let prepared: ReturnType<Preparation> | undefined;
+  const attempt = async (scene: Scene, last: (type: GraphQLInputType, values: Values, bytes: number) => unknown) => {
+    prepared ??= PREPARATIONS[name]?.(scene) ?? Promise.resolve({});
+    const { sender = scene.secretariat, ...own } = await prepared;
+    const values = { conferenceId: scene.conference.id, ...own, ...FURTHER_VALUES[field] };
+    const bytes = (sender === scene.secretariat ? LIMITS.staffPayloadBytes : LIMITS.payloadBytes) - 2_000;
+    return mutate(sender, name, inputWith(type, path, values, (lastType) => last(lastType, values, bytes)) as object);
+  };
+  if (section === "Lists")
+    return {
+      attempt: async (scene, size) => {
+        const count = size - (await existing(scene, field));
+        return attempt(scene, (list, values) => entries(list, values, count));
+      },
+      farPast: (scene) =>
+        attempt(scene, (list, values, bytes) =>
+          entries(list, values, Math.floor(bytes / (JSON.stringify(entries(list, values, 1)).length + 5))),
+        ),
+    };
+  if (section === "Texts")
+    return {
+      attempt: (scene, size) => attempt(scene, (text) => inList(text, textOf(field, size))),
+      farPast: (scene) => attempt(scene, (text, _, bytes) => inList(text, accents(bytes / 2))),
+    };
+  const isDate = field.endsWith("At");
+  return {
+    attempt: (scene, size) => attempt(scene, () => (isDate ? daysAhead(size) : size)),
+    farPast: (scene) => attempt(scene, () => (isDate ? "9999-12-31T00:00:00Z" : 2 ** 31 - 1)),
+  };
+}
+
+function inputWith(
+  type: GraphQLInputType,
+  [first, ...rest]: readonly string[],
+  values: Values,
+  last: (type: GraphQLInputType) => unknown,
+): unknown {
+  if (first === undefined) return last(type);
+  const object = getNamedType(type) as GraphQLInputObjectType;
+  const value = inputWith(object.getFields()[first]!.type, rest, values, last);
+  return inList(type, { ...(someValue(object, values) as Values), [first]: value });
+}
+
+/** Options come in pairs at least. */
+function inList(type: GraphQLInputType, value: unknown): unknown {
+  if (!isListType(getNullableType(type))) return value;
+  if (getNamedType(type).name === "ConsultationOptionInput") return [value, { text: "Other" }];
+  return typeof value === "string" ? [value, "other"] : [value];
+}
+
+function entries(list: GraphQLInputType, values: Values, count: number): unknown[] {
+  const type = getNamedType(list);
+  return times(count, (index) => {
+    if (type.name === "ID") return randomUUID();
+    if (type.name === "String") return `a${index}`;
+    const entry = JSON.stringify(someValue(type, { ...values, ...(type.name.includes("Question") && QUESTION) }));
+    return JSON.parse(entry.replaceAll("something", `a${index}`).replace(/[\da-f-]{36}/g, () => randomUUID()));
+  });
+}
+
+function textOf(field: string, length: number): string {
+  if (field.endsWith(".url")) return "http://127.0.0.1/".padEnd(length, "x");
+  return field.endsWith(".email") ? "@example.org".padStart(length, "x") : "x".repeat(length);
+}
+
+async function existing({ server, conference }: Scene, field: string): Promise<number> {
+  if (field !== "changeProgramme.sittings") return 0;
+  return (await server.sql("SELECT FROM sitting WHERE conference_id = $1", [conference.id])).length;
+}

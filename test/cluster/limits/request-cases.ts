@@ -1,0 +1,193 @@
+import { once } from "node:events";
+import { connect } from "node:net";
+import { Client } from "../../support/client.js";
+import { buildConference } from "../../support/conference.js";
+import { expectSuccess } from "../../support/presentation.js";
+import { SOME_UUID } from "../../support/published-schema.js";
+import { errorCodes, RawSocket } from "../../support/raw-requests.js";
+import { accents, ACCEPTED, type Case, mutate, refusalIn, type Scene, send, times } from "./scene.js";
+
+const QUERY = { query: "{ __typename }" };
+const words = (count: number, one: (index: number) => string): string => times(count, one).join(" ");
+const withFarPast = (attempt: Case["attempt"], size: number): Case => ({
+  attempt,
+  farPast: (scene) => attempt(scene, size),
+});
+const operation = (query: (size: number) => string, farPast: number): Case =>
+  withFarPast(({ secretariat }, size) => send(secretariat, query(size)), farPast);
+
+export const REQUEST_CASES: Readonly<Record<string, Case>> = {
+  "headers of a request, with the address": {
+    // Node counts the address and the names and values of the headers, and refuses the last byte of its limit.
+    attempt: ({ server }, size) => exchange(server.url, `GET /healthz HTTP/1.0\r\na: ${"x".repeat(size - 10)}\r\n\r\n`),
+  },
+  "body of a request": body(({ head }) => head),
+  "body of a request of an administrator or a secretariat": body(({ secretariat }) => secretariat),
+  slides: {
+    attempt: (scene, size) => putSlides(scene, size, size),
+    farPast: (scene) => putSlides(scene, 10_000_000_000, 100),
+  },
+  "body of the last step of single sign-on": withFarPast(async ({ server }, size) => {
+    const request = { method: "POST", headers: { "content-type": "application/json" } };
+    const text = JSON.stringify({ secret: "a", query: "a" }).padEnd(size);
+    const response = await fetch(new URL("/single-sign-on/finish", server.url), { ...request, body: text });
+    const answer = { status: response.status, text: await response.text() };
+    return answer.text.includes("at most") ? refusalIn(answer) : ACCEPTED;
+  }, 10_000_000),
+  "wrong access codes of an address in a minute; correct codes always work": {
+    attempt: async ({ server }, size) => {
+      const stranger = new Client(server.url, undefined, `10.0.0.${size}`);
+      const guess = (): Promise<string> => mutate(stranger, "signIn", { accessCode: "wrong" });
+      await Promise.all(times(size - 1, guess));
+      return guess();
+    },
+  },
+
+  "size of a message": withFarPast(
+    (scene, size) => onSocket(scene, (socket) => socket.send(JSON.stringify({ type: "pong" }).padEnd(size))),
+    10_000_000,
+  ),
+  "messages at once, with pings": {
+    // The allowance grows with time. A slow server accepts more, so the number itself is compared with the code.
+    attempt: (scene, size) => onSocket(scene, (socket) => times(size, () => socket.send({ type: "pong" }))),
+  },
+  "operations on a socket": {
+    attempt: async ({ server, head, roundTable }, size) => {
+      const query = `subscription { roundTableEvents(roundTableId: "${roundTable.id}") { seq } }`;
+      const socket = await RawSocket.open(server, { token: head.token });
+      times(size - 1, (index) => socket.subscribe(String(index), { query }));
+      const [code = ACCEPTED] = errorCodes(await socket.execute("last", QUERY));
+      await socket.close();
+      return code;
+    },
+  },
+  "sockets of a person; the oldest is closed": {
+    attempt: async ({ server, administrator: { token } }, size) => {
+      const sockets: RawSocket[] = [];
+      while (sockets.length < size) sockets.push(await RawSocket.open(server, { token }));
+      const refusal = await closeCodeOf(sockets[0]!);
+      for (const socket of sockets) await socket.close();
+      return refusal;
+    },
+  },
+
+  tokens: operation((size) => `{ ${words(size - 2, () => "__typename")} }`, 90_000),
+  depth: operation((size) => {
+    const fields = ["viewer", "participations", ...words(size, () => "conference myParticipation").split(" ")];
+    return `{ ${fields.slice(0, size - 1).join(" { ")} { id ${"}".repeat(size)}`;
+  }, 330),
+  aliases: operation((size) => `{ ${words(size, (index) => `a${index}: __typename`)} }`, 330),
+  directives: operation((size) => `{ ${words(size, () => "__typename @skip(if: false)")} }`, 120),
+  "fields that sign in or refresh a session": operation(
+    (size) => `mutation { ${words(size, (index) => `a${index}: signIn(input: { accessCode: "a" }) { __typename }`)} }`,
+    10,
+  ),
+  "`first` and `last` of a connection": operation(
+    (size) => `{ conferences(last: ${size}) { totalCount } }`,
+    2 ** 31 - 1,
+  ),
+  "`ids` of `nodes`": withFarPast(
+    ({ secretariat }, size) =>
+      send(secretariat, "query ($ids: [ID!]!) { nodes(ids: $ids) { id } }", { ids: Array(size).fill("a") }),
+    250_000,
+  ),
+  "errors in the response to an invalid operation": withFarPast(async ({ secretariat }, size) => {
+    const input = { ballotId: SOME_UUID, ...Object.fromEntries(times(size, (index) => [`k${index}`, 1])) };
+    const query = "mutation ($input: CloseBallotInput!) { closeBallot(input: $input) { __typename } }";
+    const { errors } = await secretariat.send(query, { input });
+    const listed = errors!.filter(({ message }) => message.includes("is not defined"));
+    return listed.length < size ? "the others are left out" : ACCEPTED;
+  }, 80_000),
+
+  "all paragraphs of a submitted text together": {
+    attempt: ({ head, roundTable: { agendaItemId } }, size) =>
+      mutate(head, "proposeRecommendation", { agendaItemId, title: "A", paragraphs: paragraphsOf([1, size - 3]) }),
+  },
+  "a text with all its open amendments": {
+    attempt: async (scene, size) => {
+      const { id: recommendationId } = await propose(scene, [1]);
+      const lengths = [...times(Math.floor((size - 2) / 20_000), () => 20_000), ((size - 2) % 20_000) + 1];
+      const amendment = { recommendationId, expectedVersion: 1, kind: "ADD" };
+      let refusal = ACCEPTED;
+      for (const [index, length] of lengths.entries())
+        refusal = await mutate(scene.head, "proposeAmendment", { ...amendment, text: `${index}`.repeat(length) });
+      return refusal;
+    },
+  },
+  "a whole translation, or a merged text": {
+    attempt: async (scene, size) => {
+      const { id: recommendationId, currentVersion } = await propose(scene, Array(20).fill(1));
+      const ids: { paragraphId: string }[] = currentVersion.paragraphs;
+      const paragraphs = ids.map(({ paragraphId }, index) => ({
+        paragraphId,
+        text: "x".repeat(Math.floor((size - 2 * 19 + index) / 20)), // a blank line separates two paragraphs
+      }));
+      const input = { recommendationId, expectedVersion: 1, locale: "FR", title: "A", isConformed: false, paragraphs };
+      return mutate(scene.secretariat, "fileTranslation", input);
+    },
+  },
+  "accents and other combining marks in a row, in any text": {
+    attempt: ({ head, roundTable: { recommendationId } }, size) =>
+      mutate(head, "postComment", { recommendationId, body: accents(size) }),
+  },
+};
+
+/** Loads all delegations of a large conference once for each of them. */
+export async function loadTooManyRows({ server }: Scene): Promise<string> {
+  const conference = await buildConference(server, { africanDelegations: 110 });
+  const inner = "delegates { participation { conference { delegations { id } } } }";
+  return send(await conference.as("secretariat"), `{ conferences { nodes { delegations { ${inner} } } } }`);
+}
+
+const paragraphsOf = (lengths: readonly number[]): object[] =>
+  lengths.map((length) => ({ kind: "OPERATIVE", text: "x".repeat(length) }));
+
+async function propose({ head, roundTable: { agendaItemId } }: Scene, lengths: readonly number[]): Promise<any> {
+  const input = { agendaItemId, title: "A", paragraphs: paragraphsOf(lengths) };
+  const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
+  return (await expectSuccess(head.mutate("proposeRecommendation", input, fields))).recommendation;
+}
+
+function body(sender: (scene: Scene) => Client): Case {
+  const post = (scene: Scene, declared: number, sent: number): Promise<string> =>
+    request(scene, "POST /graphql", sender(scene), declared, JSON.stringify(QUERY).padEnd(sent));
+  return { attempt: (scene, size) => post(scene, size, size) };
+}
+
+function putSlides(scene: Scene, declared: number, sent: number): Promise<string> {
+  const pdf = `${"%PDF-1.7\n".padEnd(sent - 6, "x")}%%EOF\n`;
+  return request(scene, `PUT /slides/${scene.presentationId}/en`, scene.secretariat, declared, pdf);
+}
+
+function request({ server }: Scene, line: string, { token }: Client, declared: number, text: string): Promise<string> {
+  const headers = `host: a\r\nauthorization: Bearer ${token}\r\ncontent-type: application/json\r\ncontent-length: ${declared}`;
+  return exchange(server.url, `${line} HTTP/1.1\r\n${headers}\r\n\r\n${text}`);
+}
+
+/** Sends exactly these bytes, and returns the refusal as soon as it is complete. */
+async function exchange(url: string, text: string): Promise<string> {
+  const socket = connect(Number(new URL(url).port), "127.0.0.1").setEncoding("utf8");
+  socket.on("error", () => undefined).write(text);
+  let response = "";
+  try {
+    while (!/^HTTP\/1.1 (2|431|[^]*\}\]\})/.test(response)) response += (await once(socket, "data"))[0];
+  } finally {
+    socket.destroy();
+  }
+  return refusalIn({ status: Number(response.slice(9, 12)), text: /\{"errors".*\}/.exec(response)?.[0] ?? "" });
+}
+
+async function onSocket({ server, head }: Scene, act: (socket: RawSocket) => unknown): Promise<string> {
+  const socket = await RawSocket.open(server, { token: head.token });
+  act(socket);
+  const refusal = await closeCodeOf(socket);
+  await socket.close();
+  return refusal;
+}
+
+function closeCodeOf(socket: RawSocket): Promise<string> {
+  return socket.execute("check", QUERY).then(
+    () => ACCEPTED,
+    async () => `close code ${(await socket.closed).code}`,
+  );
+}
