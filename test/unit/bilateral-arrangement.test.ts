@@ -1,4 +1,4 @@
-import { describe, expect, it } from "@jest/globals";
+import { afterEach, describe, expect, it, jest } from "@jest/globals";
 import fc from "fast-check";
 import type { AcceptedRequest, ArrangementProblem, Slot } from "../../src/domain/bilaterals/arrangement.rules.js";
 import { roundTablesInUse, roundTotals } from "../../src/domain/bilaterals/rounded-totals.rules.js";
@@ -99,6 +99,43 @@ describe("solveArrangement", () => {
     const moved = solveArrangement({ slots, requests: [kept, ...others], busy }, 30);
     expect(moved.meetings).toHaveLength(3);
     expect(moved.meetings).toContainEqual(expect.objectContaining({ requestId: "request 1", slotId: "slot 1" }));
+  });
+});
+
+describe("the time limit of solveArrangement", () => {
+  afterEach(() => void jest.restoreAllMocks());
+
+  /** Always the same problem, for which the solver runs three times. */
+  function crowdedProblem(): ArrangementProblem {
+    let seed = 1;
+    const below = (limit: number): number => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+    const slots = [0, 1, 2, 3, 4].map((id) => slot(id, [id, 1], 5));
+    const pairs = new Set<string>();
+    while (pairs.size < 36) {
+      const [one, other] = [below(12), below(12)];
+      if (one < other) pairs.add(`${one} ${other}`);
+    }
+    const busy = Array.from({ length: 12 }, () => slots.filter(() => below(3) === 0).map(({ id }) => id));
+    const requests = [...pairs].map((pair, id) => ({
+      ...request(id, pair.split(" "), id % 2 === 0),
+      slotId: `slot ${below(5)}`,
+    }));
+    return { slots, requests, busy: Object.fromEntries(busy.entries()) };
+  }
+
+  /** Time is the number of readings of the clock, so that the speed of the machine does not matter. */
+  function solveWithin(milliseconds: number): Arrangement & { readonly used: number } {
+    let used = 0;
+    jest.spyOn(performance, "now").mockImplementation(() => (used += 1));
+    return { ...solveArrangement(crowdedProblem(), milliseconds / 1000), used };
+  }
+
+  it.each([0, 0.4, 0.6])("holds for all runs together if they get %d of the time that they need", (share) => {
+    const needed = solveWithin(1e9).used;
+    const result = solveWithin(share * needed);
+    expect(result.used).toBeLessThan((share + 0.1) * needed);
+    expect(result.meetings.length).toBeGreaterThan(10);
+    expect(isPossible(choiceOf(result, crowdedProblem()), crowdedProblem())).toBe(true);
   });
 });
 

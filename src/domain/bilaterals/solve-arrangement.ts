@@ -35,19 +35,19 @@ const PROVEN_GOALS = 2;
  * process (see `solveInProcess`). If this time is not enough, returns the best arrangement found.
  */
 export function solveArrangement(problem: ArrangementProblem, seconds: number): Arrangement {
+  const deadline = performance.now() + seconds * 1000;
   const model = buildModel(problem);
   const { options } = model;
   if (options.length === 0) return { meetings: [], isOptimal: true };
   const all = [...options.keys()];
   return highs.withModel(toHighsModel(model), (solver) => {
-    // The time limit is for all runs of this solver together.
-    solver.options.set({ output_flag: false, time_limit: seconds, mip_rel_gap: 0 });
+    solver.options.set({ output_flag: false, mip_rel_gap: 0 });
     let chosen: readonly number[] = all.filter((index) => isKept(options[index]!));
     let reached = 0;
     for (const isWanted of GOALS) {
       const wanted = all.filter((index) => isWanted(options[index]!));
       const mostPossible = new Set(wanted.map((index) => options[index]!.request)).size;
-      const run = maximise(solver, wanted, fillUp(model, chosen, wanted), mostPossible);
+      const run = maximise(solver, wanted, fillUp(model, chosen, wanted), mostPossible, deadline);
       chosen = run.chosen;
       if (!run.isOptimal) break;
       reached += 1;
@@ -73,17 +73,29 @@ interface Run {
  * Chooses as many of the wanted options as possible, starting from another choice. Later runs choose at least as many of them. If
  * the start already has `mostPossible` of them, the solver need not run, which saves most of the time.
  */
-function maximise(solver: Model, wanted: readonly number[], start: readonly number[], mostPossible: number): Run {
+function maximise(
+  solver: Model,
+  wanted: readonly number[],
+  start: readonly number[],
+  mostPossible: number,
+  deadline: number,
+): Run {
   if (wanted.length === 0) return { chosen: start, isOptimal: true };
   const isWanted = new Set(wanted);
   const count = (chosen: readonly number[]): number => chosen.filter((index) => isWanted.has(index)).length;
-  const run = count(start) === mostPossible ? { chosen: start, isOptimal: true } : solve(solver, wanted, start);
+  const run =
+    count(start) === mostPossible ? { chosen: start, isOptimal: true } : solve(solver, wanted, start, deadline);
   solver.addRow(count(run.chosen), highs.infinity, { indices: wanted, values: wanted.map(() => 1) });
   return run;
 }
 
-/** Runs the solver once. */
-function solve(solver: Model, wanted: readonly number[], start: readonly number[]): Run {
+/** Runs the solver once, at most until `deadline`, which is a time of `performance.now()`. */
+function solve(solver: Model, wanted: readonly number[], start: readonly number[], deadline: number): Run {
+  const seconds = (deadline - performance.now()) / 1000;
+  if (seconds <= 0) return { chosen: start, isOptimal: false };
+  // For integer problems, HiGHS applies its limit to each run. Its other clocks add up all runs unless they are reset.
+  solver.zeroAllClocks();
+  solver.options.set({ time_limit: seconds });
   const { numCols } = solver.getDimensions();
   const ones = (indices: readonly number[]): Float64Array => {
     const values = new Float64Array(numCols);
