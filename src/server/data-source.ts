@@ -3,10 +3,7 @@ import type { DataSourceOptions } from "typeorm";
 import { MIGRATIONS } from "../../migrations/index.js";
 import { ENTITIES } from "../domain/modules.js";
 import { SnakeNamingStrategy } from "../platform/database/naming-strategy.js";
-import { SteadyClient } from "../platform/database/steady-client.js";
-
-/** After these times, in milliseconds, PostgreSQL cancels statements, waits for locks and idle transactions. */
-const TIMEOUTS = "-c statement_timeout=3000 -c lock_timeout=2000 -c idle_in_transaction_session_timeout=10000";
+import { poolOptions } from "../platform/database/pool-options.js";
 
 export interface DataSourceTuning {
   readonly pool?: number;
@@ -25,9 +22,7 @@ export function dataSourceOptions(url: string, tuning: DataSourceTuning = {}): D
     synchronize: false,
     uuidExtension: "pgcrypto",
     installExtensions: false,
-    applicationName: "rotunda",
-    connectTimeoutMS: 2_000,
     ...(tuning.onPoolError ? { poolErrorHandler: tuning.onPoolError } : {}),
-    extra: { max: tuning.pool ?? 20, options: TIMEOUTS, query_timeout: 5_000, keepAlive: true, Client: SteadyClient },
+    extra: poolOptions(tuning.pool ?? 20),
   };
 }

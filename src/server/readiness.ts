@@ -12,7 +12,7 @@ export function readinessCheck(database: Database): () => Promise<Readiness> {
   let running: Promise<Readiness> | null = null;
   const check = async (): Promise<Readiness> => {
     try {
-      await database.readUrgently((tx) => tx.query("SELECT 1"));
+      if (!(await database.isWritable())) return "unavailable";
       return performance.now() - database.diskFullAt < DISK_FULL_MS ? "disk full" : "ok";
     } catch {
       return "unavailable";

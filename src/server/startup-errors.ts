@@ -49,5 +49,7 @@ export function explainStartupError(error: unknown): string {
   if (explanation !== null) return `Rotunda cannot start: ${explanation}`;
   if (/^(ECONN|ENOTFOUND|EAI_|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|28|3D|53300|57P03)/.test(sqlState(error) ?? ""))
     return `Rotunda cannot reach the database of DATABASE_URL: ${(error as Error).message}. Check the address, the name and the password, and that the database server is running.`;
+  if (/^08...$|CERT|^UNABLE_TO_/.test(sqlState(error) ?? ""))
+    return `Rotunda cannot connect to the database of DATABASE_URL: ${(error as Error).message}. Check the parameters of the URL, such as sslmode, sslrootcert and options.`;
   return `Rotunda cannot start: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }

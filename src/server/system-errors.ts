@@ -1,18 +1,20 @@
 import { existsSync } from "node:fs";
 import { userInfo } from "node:os";
 import { dirname } from "node:path";
-import { sqlState } from "../platform/database/errors.js";
+import { isReadOnly, sqlState } from "../platform/database/errors.js";
 
 const OTHER_FOLDER = "choose another folder with DATA_DIR (database and keys) or KEY_DIR (only keys)";
 
 /**
  * Returns what happened and what to do if a file, a folder or the database refused an access: because of a missing
- * permission, a full disk, or a file in the place of a folder. Returns null for other errors.
+ * permission, a full disk, a read-only server, or a file in the place of a folder. Returns null for other errors.
  */
 export function explainSystemError(error: unknown): string | null {
   const code = sqlState(error);
   if (code === "42501")
     return `the database refused an access: ${(error as Error).message}. The role in DATABASE_URL must own the database.`;
+  if (isReadOnly(error))
+    return `the database is read-only (${(error as Error).message}). DATABASE_URL must lead to the primary.`;
   if (code === "53100") return "the disk of the database is full. Free some space on it, then try again.";
   const { errno, path, message } = (error ?? {}) as NodeJS.ErrnoException;
   if (errno === undefined || (path === undefined && !/^(ENOSPC|EDQUOT)$/.test(code ?? ""))) return null;

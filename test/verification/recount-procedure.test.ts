@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { TIMEOUTS } from "../../src/platform/database/pool-options.js";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { WRITTEN_LATE } from "../../src/verification/recount/checks.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -44,9 +44,7 @@ describe("the recount of a consensus", () => {
   });
 
   it("accepts and notes an objection that was written after a scheduled close, within the time limit of a statement", async () => {
-    const limits = readFileSync(new URL("../../src/server/data-source.ts", import.meta.url), "utf8");
-    const limit = (name: string): number => Number(new RegExp(`${name}=(\\d+)`).exec(limits)![1]);
-    expect(WRITTEN_LATE / 1000).toBe(limit("statement_timeout") + limit("lock_timeout"));
+    expect(WRITTEN_LATE / 1000).toBe(TIMEOUTS.statement_timeout + TIMEOUTS.lock_timeout);
     const late = (micros: number) => [
       scheduled(),
       decidedLater(),

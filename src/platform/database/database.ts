@@ -1,6 +1,8 @@
+import type { Pool } from "pg";
 import type { DataSource, EntityManager } from "typeorm";
+import type { PostgresDriver } from "typeorm/driver/postgres/PostgresDriver.js";
 import { Semaphore } from "../kernel/semaphore.js";
-import { isDiskFull, sqlState } from "./errors.js";
+import { isDiskFull, isReadOnly, sqlState } from "./errors.js";
 
 /** Runs read-only queries, either on the connection pool or in a snapshot. Loaders do not need to know which. */
 export interface Reader {
@@ -53,6 +55,7 @@ export class Database implements Reader {
         return await this.transactions.run(() => this.source.transaction(work));
       } catch (error) {
         if (isDiskFull(error)) this.diskFullAt = performance.now();
+        if (isReadOnly(error)) this.closeIdleConnections();
         if (sqlState(error) !== DEADLOCK) throw error;
         this.onDeadlock(error);
         if (attempt >= ATTEMPTS) throw error;
@@ -62,6 +65,15 @@ export class Database implements Reader {
 
   read<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
     return this.reads.run(() => work(this.source.manager));
+  }
+
+  /** Returns whether the database accepts writes. Like `readUrgently`, it does not wait for other reads. */
+  async isWritable(): Promise<boolean> {
+    const rows: unknown[] = await this.readUrgently((tx) =>
+      tx.query("SELECT WHERE current_setting('transaction_read_only') = 'off'"),
+    );
+    if (rows.length === 0) this.closeIdleConnections();
+    return rows.length > 0;
   }
 
   /** Like `read`, but before all reads that wait. Only for the short checks of sessions and of readiness. */
@@ -101,5 +113,12 @@ export class Database implements Reader {
         }
       },
     };
+  }
+
+  /** Reads keep connections to a read-only server open for ever, although its address may lead to the new primary by now. */
+  private closeIdleConnections(): void {
+    const pool = (this.source.driver as PostgresDriver).master as Pool | undefined;
+    for (let count = pool?.idleCount ?? 0; count > 0; count -= 1)
+      pool!.connect((_error, client) => client?.release(true));
   }
 }

@@ -22,6 +22,7 @@ export function isTemporary(error: unknown): boolean {
   return (
     TEMPORARY_CODES.test(sqlState(error) ?? "") ||
     isDiskFull(error) ||
+    isReadOnly(error) ||
     CONNECTING.test(syscall) ||
     TEMPORARY_MESSAGES.test(message) ||
     CONNECTION_RELEASED.test(name)
@@ -31,4 +32,20 @@ export function isTemporary(error: unknown): boolean {
 /** Returns whether PostgreSQL or this process could not write a file because its disk is full. */
 export function isDiskFull(error: unknown): boolean {
   return /^(53100|ENOSPC|EDQUOT)$/.test(sqlState(error) ?? "");
+}
+
+const READ_ONLY = "25006";
+
+/** Returns whether the database accepts no writes, as a former primary or a standby during a failover. */
+export function isReadOnly(error: unknown): boolean {
+  return sqlState(error) === READ_ONLY;
+}
+
+/** A new connection has reached a standby. */
+export class StandbyRefused extends Error {
+  readonly code = READ_ONLY;
+
+  constructor() {
+    super("the database server is a standby");
+  }
 }

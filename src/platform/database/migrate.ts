@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { DataSource, type DataSourceOptions, MigrationExecutor } from "typeorm";
 import { sqlState } from "./errors.js";
-import { SteadyClient } from "./steady-client.js";
+import { sessionsWith } from "./pool-options.js";
 
 // Prevents two servers from migrating the same database at the same time. The number is arbitrary but must not change.
 const MIGRATION_LOCK = 7_686_832;
@@ -25,7 +25,7 @@ export async function migrate(
   log: (message: string, error: unknown) => void = () => undefined,
 ): Promise<string[]> {
   // Without a statement timeout, because a migration of a large database may take long.
-  const extra = { max: 2, options: `-c lock_timeout=${LOCK_TIMEOUT_MS}`, Client: SteadyClient };
+  const extra = { max: 2, ...sessionsWith({ statement_timeout: 0, lock_timeout: LOCK_TIMEOUT_MS }) };
   // The default logger would print each attempt as a failure.
   const source = await new DataSource({ ...options, logger: "debug", extra } as DataSourceOptions).initialize();
   const ran: string[] = [];

@@ -1,6 +1,10 @@
 import pg from "pg";
+import { isReadOnly } from "./errors.js";
 
-/** A database connection that cannot crash the process, and that is never used again after a query has timed out. */
+/**
+ * A database connection that cannot crash the process. It is never used again after a query has timed out, or after its server
+ * has refused a write as read-only: a new connection may reach the new primary.
+ */
 export class SteadyClient extends pg.Client {
   constructor(config?: string | pg.ClientConfig) {
     super(config);
@@ -18,7 +22,7 @@ export class SteadyClient extends pg.Client {
    * mutation. Closing it rolls the transaction back and removes it from the pool.
    */
   private fail(error: Error): never {
-    if (error.message === "Query read timeout") {
+    if (error.message === "Query read timeout" || isReadOnly(error)) {
       void this.end();
       this.connection.stream.destroy(); // a frozen server would not confirm the end
     }

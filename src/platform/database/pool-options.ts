@@ -1,0 +1,32 @@
+import type { ClientBase, PoolConfig } from "pg";
+import { StandbyRefused } from "./errors.js";
+import { SteadyClient } from "./steady-client.js";
+
+/** After these times, in milliseconds, PostgreSQL cancels statements, waits for locks and idle transactions. */
+export const TIMEOUTS = { statement_timeout: 3_000, lock_timeout: 2_000, idle_in_transaction_session_timeout: 10_000 };
+
+/** Returns the options of the server's connection pool. */
+export function poolOptions(size: number): PoolConfig {
+  return {
+    max: size,
+    query_timeout: 5_000,
+    keepAlive: true,
+    ...sessionsWith(TIMEOUTS),
+  };
+}
+
+/**
+ * Returns the options of a pool that gives each new connection these settings. A statement sets them, because PgBouncer
+ * rejects or drops the startup parameter `options`, and `options` in the URL would replace it.
+ *
+ * The pool refuses a standby. Its data can be behind, so confirmed votes, sessions and entries of the audit trail would seem
+ * to be gone. One check is enough, because a primary becomes a standby only through a restart.
+ */
+export function sessionsWith(settings: Readonly<Record<string, number>>): PoolConfig {
+  const calls = Object.entries(settings).map(([name, value]) => `set_config('${name}', '${value}', false)`);
+  const onConnect = async (client: ClientBase): Promise<void> => {
+    const sql = `SELECT pg_is_in_recovery() AS "isStandby", ${calls.join(", ")}`;
+    if ((await client.query<{ isStandby: boolean }>(sql)).rows[0]!.isStandby) throw new StandbyRefused();
+  };
+  return { application_name: "rotunda", connectionTimeoutMillis: 2_000, Client: SteadyClient, onConnect };
+}
