@@ -1,17 +1,19 @@
 import type { EntityManager } from "typeorm";
+import { type DatabaseIdentity, IdentityReader } from "../event-log/database-identity.js";
 import type { Transport } from "../event-log/transport.js";
 import type { Database } from "../platform/database/database.js";
 import { repeat } from "../platform/kernel/repeat.js";
 import type { Json } from "../platform/kernel/json.js";
+import { KnownHeads, type LostHead } from "./known-heads.js";
+import { dueEntries, type TrailState } from "./own-entries.js";
 import {
-  BEGUN,
   type ChainedEntry,
   chainEntry,
   CLOSED,
   type EntryContent,
-  FORMAT,
+  FIRST_TIMELINE,
   type Head,
-  TERMS_CHANGED,
+  TIMELINE_CHANGED,
   ZERO_HASH,
 } from "./trail-entry.js";
 import * as store from "./store.js";
@@ -32,6 +34,8 @@ interface ChainedBatch {
   readonly added: number;
   /** The last entry of the audit trail. */
   readonly head: Head;
+  readonly identity: DatabaseIdentity | null;
+  readonly lost: LostHead | null;
 }
 
 /**
@@ -44,11 +48,15 @@ export class Sequencer {
   lag = 0;
   /** Number of entries that this node has written. */
   entries = 0;
-  /** The newest entry that this node has written, by scope. */
-  private readonly newest = new Map<string, Head>();
+  private readonly knownHeads = new KnownHeads();
+  private readonly identity = new IdentityReader();
+  /** The timeline of PostgreSQL at the last check. */
+  private timeline = FIRST_TIMELINE;
+  /** Scopes that this node has not checked since the timeline changed. */
+  private readonly unchecked = new Set<string>();
   private signSeconds = SIGN_SECONDS;
-  /** Scopes whose audit trail records the current format and list of omitted event kinds. */
-  private readonly scopesWithCurrentTerms = new Set<string>();
+  /** By scope, the timeline on which its audit trail was found to need no entry about itself. */
+  private readonly currentOn = new Map<string, number | null>();
   private running: Promise<void> | null = null;
   private mustRunAgain = false;
   private wakeTimer: NodeJS.Timeout | undefined;
@@ -92,6 +100,7 @@ export class Sequencer {
 
   /** Closes an audit trail: later events of this scope are not added. Returns false if it was already closed. */
   async close(scopeId: string, by: string | null): Promise<boolean> {
+    await this.checkTimeline();
     return this.database.transaction(async (tx) => {
       await store.lockTrail(tx, scopeId);
       if ((await store.headOf(tx, scopeId))?.kind === CLOSED) return false;
@@ -120,22 +129,31 @@ export class Sequencer {
     const failures: unknown[] = [];
     do {
       this.mustRunAgain = false;
+      await this.checkTimeline();
       const waiting = await this.database.read((tx) => store.scopesBehind(tx));
       this.lag = Math.max(0, ...waiting.map(({ seconds }) => seconds));
       const chainScope = async (scopeId: string): Promise<void> => {
         while ((await this.chain(scopeId)) === BATCH);
       };
-      await this.forEach(
-        waiting.map(({ scopeId }) => scopeId),
-        chainScope,
-        failures,
-      );
+      const scopeIds = new Set([...waiting.map(({ scopeId }) => scopeId), ...this.unchecked]);
+      await this.forEach([...scopeIds], chainScope, failures);
       const unsigned = await this.database.read((tx) => store.scopesToSign(tx, this.signSeconds));
       await this.forEach(unsigned, (scopeId) => this.sign(scopeId), failures);
     } while (this.mustRunAgain && failures.length === 0);
     if (failures.length === 1) throw failures[0];
     if (failures.length > 1)
       throw new AggregateError(failures, `${failures.length} audit trails could not be extended`);
+  }
+
+  /**
+   * After a change of the timeline, all audit trails are checked at once, also those without new events. Otherwise the change
+   * would still excuse a loss days later.
+   */
+  private async checkTimeline(): Promise<void> {
+    const timeline = (await this.database.read((tx) => this.identity.read(tx)))?.timeline ?? this.timeline;
+    if (timeline === this.timeline) return;
+    for (const scopeId of await this.database.read(store.allScopes)) this.unchecked.add(scopeId);
+    this.timeline = timeline;
   }
 
   /** Collects failures, so that a failure in one scope does not affect the others. */
@@ -153,16 +171,19 @@ export class Sequencer {
     );
     if (!batch) return 0;
     this.entries += batch.added;
-    this.newest.set(scopeId, batch.head);
+    this.knownHeads.remember(scopeId, batch.head, batch.identity);
+    this.unchecked.delete(scopeId);
+    if (batch.lost) this.onError("a failover has lost changes", lossOf(scopeId, batch.lost));
     return batch.processed;
   }
 
   /** Adds one batch of events of a locked scope. */
   private async chainIn(tx: EntityManager, scopeId: string): Promise<ChainedBatch> {
     const head = await store.headOf(tx, scopeId);
-    await this.requireUnchanged(tx, scopeId);
-    if (head?.kind === CLOSED) return { processed: await skipUnchained(tx, scopeId), added: 0, head };
-    const newEntries: ChainedEntry[] = await this.ownEntries(tx, scopeId, head);
+    const identity = await this.identity.read(tx);
+    const lost = await this.knownHeads.check(tx, scopeId, identity);
+    if (head?.kind === CLOSED) return { processed: await skipUnchained(tx, scopeId), added: 0, head, identity, lost };
+    const newEntries = await this.ownEntries(tx, { scopeId, head, timeline: identity?.timeline ?? null, lost });
     const events = await store.pendingEvents(tx, scopeId, BATCH);
     const last = (): Head => (newEntries.at(-1) ? headOf(newEntries.at(-1)!) : head!);
     const progress = new Map<string, store.TopicProgress>();
@@ -176,47 +197,26 @@ export class Sequencer {
     }
     await store.insertEntries(tx, newEntries);
     await store.saveProgress(tx, progress);
-    if (newEntries.some(({ content }) => this.terms.events.get(content.kind)?.isSigned))
+    if (newEntries.some(({ content: { kind } }) => kind === TIMELINE_CHANGED || this.terms.events.get(kind)?.isSigned))
       await this.signIn(tx, scopeId, last());
-    return { processed: events.length, added: newEntries.length, head: last() };
+    return { processed: events.length, added: newEntries.length, head: last(), identity, lost };
   }
 
-  /**
-   * Throws if the newest entry that this node has written was changed, so that a rewritten audit trail is neither
-   * extended nor signed.
-   */
-  private async requireUnchanged(tx: EntityManager, scopeId: string): Promise<void> {
-    const newest = this.newest.get(scopeId);
-    if (!newest || (await store.hashAt(tx, scopeId, newest.number))?.equals(newest.hash)) return;
-    throw new Error(
-      `The audit trail of conference ${scopeId} was rewritten: entry ${newest.number} no longer has the hash ${newest.hash.toString("hex")}. The server neither extends nor signs it.`,
-    );
-  }
-
-  /** Returns the first entry if the audit trail is empty, or an entry about another format or list of omitted event kinds. */
-  private async ownEntries(tx: EntityManager, scopeId: string, head: Head | null): Promise<ChainedEntry[]> {
-    const omitted = [...this.terms.events.values()].flatMap(({ kind, isOmitted }) => (isOmitted ? [kind] : [])).sort();
-    if (head && this.scopesWithCurrentTerms.has(scopeId)) return [];
-    if (head) {
-      const text = await store.termsOf(tx, scopeId, [BEGUN, TERMS_CHANGED]);
-      const recorded = text && (JSON.parse(text) as { body: { format?: string; omitted: string[] } }).body;
-      if (recorded && recorded.format === FORMAT && recorded.omitted.join() === omitted.join()) {
-        this.scopesWithCurrentTerms.add(scopeId);
-        return [];
-      }
-      const at = await store.databaseTime(tx);
-      const body = { format: FORMAT, omitted, software: this.terms.software };
-      return [chainEntry(trailEntry(scopeId, head.number + 1, TERMS_CHANGED, at, body), head.hash)];
+  private async ownEntries(tx: EntityManager, state: TrailState): Promise<ChainedEntry[]> {
+    const { scopeId, head, timeline } = state;
+    if (head && this.currentOn.get(scopeId) === timeline) return [];
+    const entries: ChainedEntry[] = [];
+    let last = head ?? { number: -1, hash: ZERO_HASH };
+    for (const { kind, body } of await dueEntries(tx, this.terms, state)) {
+      const entry = chainEntry(
+        trailEntry(scopeId, last.number + 1, kind, await store.databaseTime(tx), body),
+        last.hash,
+      );
+      entries.push(entry);
+      last = headOf(entry);
     }
-    const body = {
-      format: FORMAT,
-      software: this.terms.software,
-      key: { ...(await this.terms.signer.key()) },
-      omitted,
-      beginnings: await store.beginningsOf(tx, scopeId),
-      existed: await this.terms.existingRows(tx, scopeId),
-    };
-    return [chainEntry(trailEntry(scopeId, 0, BEGUN, await store.databaseTime(tx), body), ZERO_HASH)];
+    if (entries.length === 0) this.currentOn.set(scopeId, timeline);
+    return entries;
   }
 
   private contentOf(scope: string, number: number, event: store.PendingEvent, omitted: number): EntryContent {
@@ -228,7 +228,7 @@ export class Sequencer {
 
   private sign(scopeId: string): Promise<void> {
     return this.database.transaction(async (tx) => {
-      await this.requireUnchanged(tx, scopeId);
+      if (await this.knownHeads.check(tx, scopeId, await this.identity.read(tx))) return; // the next run records the loss
       const head = await store.headOf(tx, scopeId);
       if (head) await this.signIn(tx, scopeId, head);
     });
@@ -249,6 +249,12 @@ async function skipUnchained(tx: EntityManager, scopeId: string): Promise<number
   const progress = new Map(events.map((event) => [event.topic_id, { seq: Number(event.seq), omitted: 0 }]));
   await store.saveProgress(tx, progress);
   return events.length;
+}
+
+function lossOf(scopeId: string, { number, hash, timeline }: LostHead): Error {
+  return new Error(
+    `The audit trail of conference ${scopeId} had the entry ${number}:${hash.toString("hex")} on timeline ${timeline} of PostgreSQL, but not on the new one. It records the change of the timeline and continues.`,
+  );
 }
 
 function headOf({ content, hash }: ChainedEntry): Head {

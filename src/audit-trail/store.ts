@@ -54,13 +54,30 @@ export async function headOf(tx: EntityManager, scopeId: string): Promise<(Head 
   return row ? { ...row, number: Number(row.number) } : null;
 }
 
-/** Returns the content of the newest entry of these kinds. They record which event kinds are omitted. */
-export async function termsOf(tx: EntityManager, scopeId: string, kinds: readonly string[]): Promise<string | null> {
+/** What entries about the audit trail itself record. Each kind and each version of the server has only some of it. */
+interface OwnBody {
+  readonly format?: string;
+  readonly omitted?: readonly string[];
+  readonly timeline?: number | null;
+}
+
+/** Returns the body of the newest entry of these kinds, up to the entry with the number `upTo`. */
+export async function newestBody(
+  tx: EntityManager,
+  scopeId: string,
+  kinds: readonly string[],
+  upTo: number,
+): Promise<OwnBody | null> {
   const [row]: { content: string }[] = await tx.query(
-    "SELECT content FROM trail_entry WHERE scope_id = $1 AND kind = ANY($2) ORDER BY number DESC LIMIT 1",
-    [scopeId, kinds],
+    "SELECT content FROM trail_entry WHERE scope_id = $1 AND kind = ANY($2) AND number <= $3 ORDER BY number DESC LIMIT 1",
+    [scopeId, kinds, upTo],
   );
-  return row?.content ?? null;
+  return row ? (JSON.parse(row.content) as { body: OwnBody }).body : null;
+}
+
+export async function allScopes(tx: EntityManager): Promise<string[]> {
+  const rows: { scope_id: string }[] = await tx.query("SELECT scope_id FROM live_topic WHERE topic_id = scope_id");
+  return rows.map((row) => row.scope_id);
 }
 
 /**
@@ -85,7 +102,7 @@ export async function pendingEvents(tx: EntityManager, scopeId: string, limit: n
 }
 
 /** Returns the scopes with waiting events, and how long the oldest one has waited in seconds. */
-export async function scopesBehind(tx: EntityManager): Promise<{ scopeId: string; seconds: number }[]> {
+export async function scopesBehind(tx: Pick<EntityManager, "query">): Promise<{ scopeId: string; seconds: number }[]> {
   return tx.query(
     `SELECT t.scope_id AS "scopeId", coalesce(max(extract(epoch FROM clock_timestamp() - e.at)), 0)::float8 AS seconds
      FROM live_topic t LEFT JOIN live_taken k USING (topic_id)

@@ -4,9 +4,12 @@ import { canonicalJson, type Json } from "../platform/kernel/json.js";
 /** Kinds of entries about the audit trail itself. */
 export const BEGUN = "TRAIL_BEGUN";
 export const TERMS_CHANGED = "TRAIL_TERMS_CHANGED";
+export const TIMELINE_CHANGED = "TRAIL_TIMELINE_CHANGED";
 export const CLOSED = "TRAIL_CLOSED";
 
 export const FORMAT = "rotunda-trail/2";
+/** The timeline of a PostgreSQL cluster that was never promoted. An audit trail that records no timeline is taken to be on it. */
+export const FIRST_TIMELINE = 1;
 /** The first entry uses this in place of the previous hash. */
 export const ZERO_HASH = Buffer.alloc(32);
 

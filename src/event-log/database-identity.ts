@@ -2,36 +2,62 @@ import type { EntityManager } from "typeorm";
 import type { Database } from "../platform/database/database.js";
 import { sqlState } from "../platform/database/errors.js";
 
-// The identity consists of the PostgreSQL cluster, its timeline and the database. Loading a dump elsewhere, restoring
-// to a point in time and promoting a standby change it. Restoring a disk snapshot does not; then `LiveEvent.mark`
-// reveals that events were replaced. The epoch only makes all clients reload at once.
-const IDENTITY = `
-  SELECT s.system_identifier || ':' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) || ':' || d.oid AS now,
-         (SELECT identity FROM live_incarnation) AS known
-  FROM pg_control_system() s, pg_database d WHERE d.datname = current_database()`;
-const NOT_ALLOWED = "42501";
+/**
+ * Loading a dump elsewhere, restoring to a point in time and promoting a standby change the identity of a database.
+ * Restoring a disk snapshot does not; then `LiveEvent.mark` reveals that events were replaced.
+ */
+export interface DatabaseIdentity {
+  /** The system identifier of the PostgreSQL cluster, which its standbys share. */
+  readonly cluster: string;
+  /** Grows with each promotion and each restore to a point in time. Null if the host does not show it. */
+  readonly timeline: number | null;
+  /** The OID of the database. */
+  readonly database: string;
+}
+
+const identityWith = (timeline: string): string => `
+  SELECT s.system_identifier::text AS cluster, ${timeline} AS timeline, d.oid::text AS database
+  FROM pg_control_system() s, pg_database d WHERE d.datname = current_database() AND NOT pg_is_in_recovery()`;
+/** The name of a WAL file begins with the timeline, as eight hexadecimal digits. */
+const TIMELINE = "('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int";
+/** A function is forbidden, missing or not supported, or needs another `wal_level`, as on Amazon Aurora. */
+const NOT_OFFERED = /^(42501|42883|0A000|55000)$/;
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('live_incarnation', 0))";
 
-interface Identities {
-  now: string;
-  known: string | null;
+/** Reads as much of the identity as the host shows. Cheap enough to run every second. */
+export class IdentityReader {
+  /** A query that the host has refused is not sent again, because PostgreSQL would log each attempt. */
+  private queries = [identityWith(TIMELINE), identityWith("NULL")];
+
+  /** Returns null if the host shows nothing. Call it outside of a transaction first, because a refused query ends one. */
+  async read(tx: EntityManager): Promise<DatabaseIdentity | null> {
+    for (const sql of this.queries) {
+      try {
+        const [identity]: DatabaseIdentity[] = await tx.query(sql);
+        return identity ?? null;
+      } catch (error) {
+        if (!NOT_OFFERED.test(sqlState(error) ?? "")) throw error;
+        this.queries = this.queries.filter((other) => other !== sql);
+      }
+    }
+    return null;
+  }
 }
 
 /**
  * Compares the identity of the database with the stored one. If it changed, raises all epochs, so that older cursors
- * are rejected with `EPOCH_CHANGED`. Does nothing if the database role may not read the identity. Cheap enough to run
- * every few seconds.
+ * are rejected with `EPOCH_CHANGED` and all clients reload at once. Does nothing if the identity cannot be read.
  */
-export async function checkIdentity(database: Database): Promise<void> {
-  if (!(await hasChanged(database))) return;
+export async function checkIdentity(database: Database, reader: IdentityReader): Promise<void> {
+  if (!(await database.read((tx) => newIdentity(tx, reader)))) return;
   await database.transaction(async (tx) => {
     await tx.query(LOCK);
-    const [row]: Identities[] = await tx.query(IDENTITY);
-    if (!row || row.now === row.known) return; // another node has done this already
+    const identity = await newIdentity(tx, reader);
+    if (!identity) return; // another node has done this already
     await raiseEpochs(tx);
     await tx.query(
       "INSERT INTO live_incarnation (identity) VALUES ($1) ON CONFLICT (one) DO UPDATE SET identity = EXCLUDED.identity",
-      [row.now],
+      [identity],
     );
   });
 }
@@ -51,12 +77,13 @@ export async function raiseEpochs(tx: EntityManager): Promise<void> {
   );
 }
 
-async function hasChanged(database: Database): Promise<boolean> {
-  try {
-    const [row]: Identities[] = await database.read((tx) => tx.query(IDENTITY));
-    return row?.now !== row?.known;
-  } catch (error) {
-    if (sqlState(error) === NOT_ALLOWED) return false;
-    throw error;
-  }
+/** Returns the identity as the text to store; null if it is stored already or cannot be read. */
+async function newIdentity(tx: EntityManager, reader: IdentityReader): Promise<string | null> {
+  const now = await reader.read(tx);
+  if (!now) return null;
+  const stored = await storedIdentity(tx);
+  // A node that cannot read the timeline accepts the stored one. Otherwise two nodes could raise the epochs in turn.
+  const timeline = now.timeline?.toString(16).toUpperCase().padStart(8, "0") ?? stored?.split(":")[1] ?? "";
+  const identity = `${now.cluster}:${timeline}:${now.database}`;
+  return identity === stored ? null : identity;
 }

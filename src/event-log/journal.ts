@@ -4,7 +4,7 @@ import type { Database } from "../platform/database/database.js";
 import { queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { AuditRows } from "./audit-rows.js";
-import { checkIdentity, raiseEpochs } from "./database-identity.js";
+import { checkIdentity, IdentityReader, raiseEpochs } from "./database-identity.js";
 import type { LiveEvent, TopicHead } from "./live-event.js";
 
 /** An event that a mutation publishes on a topic. */
@@ -111,6 +111,8 @@ export async function readHeads(tx: EntityManager, topicIds: readonly string[]):
 
 /** Reads and manages the event log: the tables `live_topic` and `live_event`. */
 export class Journal {
+  private readonly identity = new IdentityReader();
+
   constructor(private readonly database: Database) {}
 
   readHeads(topicIds: readonly string[]): Promise<TopicHead[]> {
@@ -133,7 +135,7 @@ export class Journal {
 
   /** Raises all epochs if the database was restored, copied or failed over since the last check. */
   async checkIdentity(): Promise<void> {
-    await checkIdentity(this.database);
+    await checkIdentity(this.database, this.identity);
   }
 
   /** Makes all existing cursors invalid, so that every client reloads. */

@@ -12,9 +12,6 @@ export interface TailOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** The identity of the database is checked at every fifth poll. */
-const POLLS_PER_IDENTITY = 5;
-
 /**
  * Brings new events into the watched topics of this node. It takes copies of events from the transport if they directly
  * follow the last known event. After a hint, or if an event is missing, it reads the database. A regular poll finds
@@ -27,7 +24,6 @@ export class Tail {
   private readonly pending = new Set<string>();
   private reading: Promise<void> | null = null;
   private polling: Promise<void> | null = null;
-  private polls = 0;
   private closed = false;
 
   constructor(
@@ -111,8 +107,6 @@ export class Tail {
   }
 
   private async poll(): Promise<void> {
-    this.polls += 1;
-    if (this.polls % POLLS_PER_IDENTITY === 1) await this.journal.checkIdentity();
     const before = [...this.topics.values()].map((topic) => ({ topic, head: topic.head, mark: topic.mark }));
     const heads = await this.journal.readHeads(before.map(({ topic }) => topic.topicId));
     const byTopic = new Map(heads.map((now) => [now.topicId, now]));

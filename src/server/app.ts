@@ -57,6 +57,8 @@ export const INTERVALS = {
   pollEvents: 1_000,
   /** Checks the permissions of all subscribers. */
   recheckSubscribers: 30_000,
+  /** Checks whether the database was restored or a standby was promoted. */
+  checkIdentity: 1_000,
   pruneEvents: 3_600_000,
   /** When the server stops, it closes its sockets over this time. */
   closeSockets: 2_000,
@@ -152,7 +154,7 @@ function pagesAndFiles(
 /** Starts the background jobs. */
 function startJobs(
   config: Config,
-  { database }: Infrastructure,
+  { database, journal }: Infrastructure,
   { jobs }: ServerServices,
   intervals: Intervals,
   onError: (message: string, error: unknown) => void,
@@ -162,6 +164,7 @@ function startJobs(
   return [
     // Also at the start, because a server may never run as long as the interval.
     repeat(intervals.pruneEvents, prune, onError, 0),
+    repeat(intervals.checkIdentity, () => journal.checkIdentity(), onError),
     ...jobs.flatMap(({ name, interval, run, stop }) => [
       repeat(intervals[name] ?? interval, run, onError),
       ...(stop ? [{ stop }] : []),

@@ -5,6 +5,7 @@ import { type KeptHead, keyOf, readHead, sameKey } from "./heads.js";
 
 const BEGUN = "TRAIL_BEGUN";
 const TERMS_CHANGED = "TRAIL_TERMS_CHANGED";
+const TIMELINE_CHANGED = "TRAIL_TIMELINE_CHANGED";
 const CLOSED = "TRAIL_CLOSED";
 /** The members of an entry in each format. `random` prevents that a hash reveals its content to people who can guess it. */
 const MEMBERS: { readonly [format: string]: string } = {
@@ -89,6 +90,7 @@ export class Chain {
     if (position === 0) this.begin(content, report);
     else if (kind === BEGUN) report("only the first entry may have this kind.");
     if (kind === TERMS_CHANGED) this.readTerms(content["body"]!);
+    if (kind === TIMELINE_CHANGED && content["topic"] === null) this.noteTimeline(content);
     if (kind === CLOSED && content["topic"] === null) this.closed = true;
     this.follow(content, report);
   }
@@ -163,6 +165,17 @@ export class Chain {
     const format = isObject(body) ? toText(body["format"] ?? this.format) : this.format;
     if (!(format in MEMBERS) || format < this.format) return report(`its format, ${format}, is unknown or too old.`);
     this.format = format;
+  }
+
+  /** The entry explains a loss but excuses none: a kept head that the audit trail no longer contains stays a finding. */
+  private noteTimeline({ at, body }: JsonObject): void {
+    const { timeline, lostHead } = isObject(body) ? body : ({} as JsonObject);
+    const loss = isObject(lostHead)
+      ? `Changes were lost: a server had written the audit trail up to ${toText(lostHead["number"])}:${toText(lostHead["hash"])}.`
+      : "Changes before this time may have been lost. Use --since with a head that was kept.";
+    this.findings.note(
+      `Entry ${this.number}: at ${toText(at)}, PostgreSQL was on a new timeline, ${toText(timeline)}, as after a failover or a restore. ${loss}`,
+    );
   }
 
   private readTerms(body: Value): void {
