@@ -20,6 +20,7 @@ import { makeMaster } from "../platform/sealing/key-store.js";
 import { uuidv7 } from "../platform/kernel/ids.js";
 import { normalizeText, textProblem } from "../platform/kernel/text.js";
 import { CommandRefused, conferenceNamed, say, tableOf, UsageError, withInfrastructure } from "./command.js";
+import { readDatabase } from "./read-database.js";
 
 const DAY = 86_400_000;
 
@@ -67,6 +68,11 @@ export async function adoptKeys(): Promise<void> {
   say([`The database is now used with the keys in ${config.keyDir}.`, ...consequences].join("\n"));
 }
 
+export async function migrateTables(): Promise<void> {
+  const names = await withInfrastructure(readConfig(process.env), async ({ migrations }) => migrations);
+  say(names.length === 0 ? "The tables were up to date already." : "The tables are up to date now.");
+}
+
 export async function createAdmin(options: { name: string; days: number }): Promise<void> {
   const name = normalizeText(options.name);
   const problem = textProblem(name, 200);
@@ -110,9 +116,7 @@ export async function revokeCodes(options: OwnerOptions): Promise<void> {
 }
 
 export async function listParticipations({ conference: number }: { conference: number }): Promise<void> {
-  const found = await withInfrastructure(readConfig(process.env), ({ database }) =>
-    participantListsOf(database, number),
-  );
+  const found = await readDatabase(readConfig(process.env), (tx) => participantListsOf(tx, number));
   if (found.length === 0) throw new CommandRefused(`There is no conference number ${number}.`);
   const lists = found.map(({ series, title, participants }) => {
     const rows = participants.map(({ participationId, name, role }) => [participationId, name, role]);

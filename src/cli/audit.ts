@@ -8,7 +8,8 @@ import { type KeptHead, readKeptHead, readKey } from "../verification/trail/head
 import { type VerificationResult, verifyExport } from "../verification/trail/file.js";
 import type { Query } from "../verification/trail/rows.js";
 import { linesOf } from "../verification/trail/lines.js";
-import { CommandRefused, say, UsageError, withConnection, withDatabaseUrl } from "./command.js";
+import { CommandRefused, say, UsageError } from "./command.js";
+import { readDatabase } from "./read-database.js";
 
 interface Edition {
   readonly id: string;
@@ -84,15 +85,13 @@ async function withEditions(
   which: string | undefined,
   work: (query: Query, editions: readonly Edition[]) => Promise<void>,
 ): Promise<void> {
-  await withDatabaseUrl(readConfig(process.env), (url) =>
-    withConnection(url, async (client) => {
-      const query: Query = async (sql, parameters) => (await client.query(sql, [...parameters])).rows as unknown[];
-      await audit.begin(query);
-      const editions = await editionsOf(query, which);
-      if (editions.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
-      await work(query, editions);
-    }),
-  );
+  await readDatabase(readConfig(process.env), async (tx) => {
+    const query: Query = (sql, parameters) => tx.query(sql, [...parameters]);
+    await audit.begin(query);
+    const editions = await editionsOf(query, which);
+    if (editions.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
+    await work(query, editions);
+  });
 }
 
 async function editionsOf(query: Query, which: string | undefined): Promise<Edition[]> {

@@ -97,11 +97,13 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
   if (file !== "-" && statSync(file).isDirectory()) throw new CommandRefused(`${file} is a folder, not a backup.`);
   const input = file === "-" ? 0 : openSync(file, "r");
   if (keyFolder === undefined && !KEY_FILES.some((name) => existsSync(join(config.keyDir, name))))
-    throw new CommandRefused(`There are no keys in ${config.keyDir}. Name their backup with --keys FOLDER.`);
+    throw new CommandRefused(
+      `KEY_DIR is ${config.keyDir}, which ${existsSync(config.keyDir) ? "has no keys" : "does not exist"}. Set KEY_DIR to the folder with the server's keys, or name their backup with --keys FOLDER. Nothing was restored.`,
+    );
   const work = async (url: string): Promise<void> => {
     const version = await requireEmptyDatabase(config, url);
     requireNoBallotKeys(config.ballotKeyDir);
-    if (keyFolder !== undefined) copyKeys(keyFolder, config.keyDir);
+    if (keyFolder !== undefined) restoreKeys(keyFolder, config.keyDir);
     loadKeys(config.keyDir, false);
     await load(findPrograms(version).at(-1)!, input, url);
     await prepareForServers(config, url);
@@ -110,6 +112,22 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
   say(
     `Check the result with \`${commandLine("recount")}\` and \`${commandLine("audit", "verify")}\`, then start the servers.`,
   );
+}
+
+/** The user of a server often may not create KEY_DIR, for example below /etc. */
+function restoreKeys(from: string, keyDir: string): void {
+  try {
+    copyKeys(from, keyDir);
+  } catch (error) {
+    const { code, path } = error as NodeJS.ErrnoException;
+    if (path === undefined || KEY_FILES.some((name) => path === join(from, name))) throw error;
+    const problem = existsSync(keyDir)
+      ? "to which this user cannot write"
+      : "which does not exist and cannot be created";
+    throw new CommandRefused(
+      `KEY_DIR is ${keyDir}, ${problem} (${code}). Make it a folder that belongs to the user of the server, or choose another KEY_DIR. Then repeat this command. Nothing was restored.`,
+    );
+  }
 }
 
 /** Returns the major version of the server. */

@@ -1,10 +1,12 @@
 import { type ChildProcess, spawn, spawnSync, type StdioOptions } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { Client } from "pg";
 import { packageRoot } from "../platform/package-root.js";
 import { CommandRefused } from "./command.js";
+import { libpqConnection } from "./libpq-connection.js";
 
 /** Returns the major version of the database server, such as 15. */
 export async function serverVersion(client: Client): Promise<number> {
@@ -58,13 +60,11 @@ export function startProgram(
   const env = { ...process.env };
   const connection: string[] = [];
   if (url !== undefined) {
-    const address = new URL(url);
-    const password = address.searchParams.get("password") ?? decodeURIComponent(address.password);
+    const folder = mkdtempSync(join(tmpdir(), "rotunda-libpq-"));
+    process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+    const { conninfo, password } = libpqConnection(url, folder);
     if (password) env["PGPASSWORD"] = password;
-    address.password = "";
-    // `searchParams.delete` would encode the other parameters again, in a way that PostgreSQL does not read.
-    address.search = address.search.replace(/(?<=[?&])password=[^&]*&?/, "");
-    connection.push("--no-password", `--dbname=${address.href}`);
+    connection.push("--no-password", `--dbname=${conninfo}`);
   }
   const child = spawn(program, [...connection, ...options], { env, stdio: [input, output, "pipe"] as StdioOptions });
   let reported = "";

@@ -82,6 +82,10 @@ admin
   .description("uses this database with the keys in KEY_DIR from now on, instead of others")
   .action(lazy(loadAdmin, "adoptKeys"));
 admin
+  .command("migrate")
+  .description("creates or updates the tables, as the start of a server does")
+  .action(lazy(loadAdmin, "migrateTables"));
+admin
   .command("create-admin")
   .description("creates an administrator of the server and prints an access code, once")
   .requiredOption("--name <name>", "the name of the person")

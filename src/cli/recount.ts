@@ -1,9 +1,9 @@
 /** `rotunda recount`: counts all ballots again from their rows. */
 import type { EntityManager } from "typeorm";
 import { readConfig } from "../config.js";
-import type { Infrastructure } from "../server/infrastructure.js";
 import { type BallotRecount, type Recount, recountConference } from "../verification/recount/recount.js";
-import { CommandRefused, say, tableOf, withInfrastructure } from "./command.js";
+import { CommandRefused, say, tableOf } from "./command.js";
+import { readDatabase } from "./read-database.js";
 
 interface Edition {
   readonly id: string;
@@ -12,22 +12,19 @@ interface Edition {
 }
 
 export async function recount(which: string | undefined): Promise<void> {
-  const count = async ({ database }: Infrastructure): Promise<{ edition: Edition; recount: Recount }[]> => {
-    return database.read(async (tx) => {
-      const editions = await editionsOf(tx, which);
-      const query = (sql: string, parameters: readonly unknown[]): Promise<unknown[]> => tx.query(sql, [...parameters]);
-      const results: { edition: Edition; recount: Recount }[] = [];
-      for (const edition of editions) results.push({ edition, recount: await recountConference(query, edition.id) });
-      return results;
-    });
-  };
-  const counted = await withInfrastructure(readConfig(process.env), count, { allowOtherKeys: true });
+  const counted = await readDatabase(readConfig(process.env), async (tx) => {
+    const editions = await editionsOf(tx, which);
+    const query = (sql: string, parameters: readonly unknown[]): Promise<unknown[]> => tx.query(sql, [...parameters]);
+    const results: { edition: Edition; recount: Recount }[] = [];
+    for (const edition of editions) results.push({ edition, recount: await recountConference(query, edition.id) });
+    return results;
+  });
   if (counted.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
   for (const { edition, recount } of counted) show(edition, recount);
   conclude(counted.map(({ recount }) => recount));
 }
 
-async function editionsOf(tx: EntityManager, which: string | undefined): Promise<Edition[]> {
+async function editionsOf(tx: Pick<EntityManager, "query">, which: string | undefined): Promise<Edition[]> {
   return tx.query(
     `SELECT c.id, s.code || '/' || c.number AS name, c.title FROM conference c JOIN series s ON s.id = c.series_id
      WHERE $1::text IS NULL OR c.id::text = lower($1) OR s.code || '/' || c.number = $1 ORDER BY s.code, c.number`,

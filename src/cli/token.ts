@@ -3,6 +3,7 @@ import { readConfig } from "../config.js";
 import { ApiTokenScope } from "../domain/identity/api-token.enums.js";
 import { normalizeText, textProblem } from "../platform/kernel/text.js";
 import { CommandRefused, conferenceNamed, tableOf, UsageError, withInfrastructure } from "./command.js";
+import { readDatabase } from "./read-database.js";
 
 const DAY = 86_400_000;
 
@@ -31,9 +32,8 @@ export async function createToken(options: TokenOptions): Promise<void> {
 }
 
 export async function listTokens(): Promise<void> {
-  const rows: Record<string, string>[] = await withInfrastructure(readConfig(process.env), ({ database }) =>
-    database.read((tx) =>
-      tx.query(`
+  const rows: Record<string, string>[] = await readDatabase(readConfig(process.env), (tx) =>
+    tx.query(`
         SELECT t.id, t.name, coalesce(s.code || '/' || c.number, 'all') AS conference,
           coalesce(nullif(array_to_string(t.scopes, ','), ''), 'read-only') AS scopes,
           CASE WHEN t.revoked_at IS NOT NULL THEN 'revoked' WHEN t.expires_at <= now() THEN 'expired'
@@ -41,7 +41,6 @@ export async function listTokens(): Promise<void> {
           coalesce(to_char(t.last_used_at, 'YYYY-MM-DD'), 'never') AS used
         FROM api_token t LEFT JOIN participation p ON p.api_token_id = t.id AND NOT t.is_for_all_conferences
         LEFT JOIN conference c ON c.id = p.conference_id LEFT JOIN series s ON s.id = c.series_id ORDER BY t.id`),
-    ),
   );
   const columns = ["ID", "NAME", "CONFERENCE", "SCOPES", "VALID UNTIL", "LAST USED"];
   process.stdout.write(

@@ -144,6 +144,38 @@ function hasPrograms(): boolean {
     }
   });
 
+  it("restores into a database on which all commands that read were tried before", async () => {
+    const target = await newTarget();
+    const commands = [
+      ["recount"],
+      ["audit", "verify"],
+      ["audit", "export"],
+      ["audit", "head"],
+      ["token", "list"],
+      ["admin", "list", "--conference", "1"],
+    ] as const;
+    for (const [command, ...args] of commands)
+      expect([command, await runCommand(target, command, args)]).toEqual([
+        command,
+        { code: 1, out: "", err: expect.stringMatching(/^There are no tables of Rotunda in the database .*\n$/) },
+      ]);
+    expect(existsSync(target.keyDir)).toBe(false);
+    expect(await runCommand(target, "restore", [file, "--keys", keys])).toMatchObject({ code: 0, err: "" });
+  });
+
+  it("explains a KEY_DIR that is missing or cannot be created, and restores nothing", async () => {
+    const target = await newTarget();
+    expect(await runCommand(target, "restore", [file])).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/^KEY_DIR is .*, which does not exist\. .*--keys FOLDER/),
+    });
+    expect(await runCommand(target, "restore", [file, "--keys", keys], { KEY_DIR: join(file, "keys") })).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(/^KEY_DIR is .*, which does not exist and cannot be created .*Nothing was restored/),
+    });
+    expect(await query(target.databaseUrl, TABLES)).toEqual([]);
+  });
+
   it("never replaces a backup, a database or keys", async () => {
     const target = await newTarget();
     await runCommand(target, "admin", ["make-keys"]);

@@ -281,7 +281,7 @@ describe("npm run admin", () => {
     const open = join(scratch, "open");
     await run("admin", ["make-keys"], { KEY_DIR: open });
     chmodSync(join(open, "pepper"), 0o644);
-    const { code, err } = await run("admin", ["list", "--conference", "3"], { KEY_DIR: open });
+    const { code, err } = await run("admin", ["create-admin", "--name", "Ada"], { KEY_DIR: open });
     expect(code).toBe(1);
     expect(err).toContain("can be read by others");
   });

@@ -1,10 +1,12 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "@jest/globals";
+import { MIGRATIONS } from "../../migrations/index.js";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
 import { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { emptyDatabase } from "../support/database.mjs";
+import { query } from "../support/embedded-servers.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
 import { eventsInLog, firstDifference, type ReceivedEvent } from "../support/received-events.js";
@@ -39,6 +41,23 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const release = await restoreRelease(version, database.url);
     cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
     await expectWhole(version, release);
+  });
+
+  it("is migrated by `admin migrate`, but not by commands that read", async () => {
+    const database = await emptyDatabase();
+    cleanups.push(() => database.drop());
+    const release = await restoreRelease(version, database.url);
+    cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
+    const migrations = (): Promise<unknown[]> => query(database.url, "SELECT name FROM migration ORDER BY name");
+    const before = await migrations();
+    for (const { code, out, err } of [
+      await runCommand(release, "recount", []),
+      await runCommand(release, "token", ["list"]),
+    ])
+      expect(code === 0 ? "done" : out + err).toMatch(/^done$|^The tables are those of an earlier version/);
+    expect(await migrations()).toEqual(before);
+    expect(await runCommand(release, "admin", ["migrate"])).toMatchObject({ code: 0, err: "" });
+    expect(await migrations()).toHaveLength(MIGRATIONS.length);
   });
 
   it("can be backed up with its keys by the current code, before the upgrade", async () => {

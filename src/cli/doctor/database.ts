@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { join } from "node:path";
 import type { Client } from "pg";
 import { type Config, isLoopback, requireDatabaseServer } from "../../config.js";
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
@@ -8,9 +9,10 @@ import { secrecyProblems } from "../../platform/database/settings-check.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";
-import { findPrograms, serverVersion } from "../postgresql-programs.js";
+import { findPrograms, serverVersion, startProgram } from "../postgresql-programs.js";
 import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.js";
 import { checkBallotKeys, queriesOf, requireKeysOfDatabase } from "./keys.js";
+import { checkSessions } from "./sessions.js";
 
 const SUBJECT = "DATABASE_URL";
 /** Far more than machines with NTP differ. docs/faults.md lists the effects of a wrong clock. */
@@ -25,16 +27,20 @@ export async function* checkDatabase(config: Config): AsyncFindings {
     return;
   }
   const findings: Finding[] = [];
+  let isPrimary: boolean;
   try {
-    await withConnection(url, async (client) => {
+    isPrimary = await withConnection(url, async (client) => {
       await client.query("SET statement_timeout = '10s'");
-      for (const check of [checkServer, checkTables, checkNotifications])
+      const { rowCount: isStandby } = await client.query("SELECT WHERE pg_is_in_recovery()");
+      for (const check of [checkServer, checkBackup, checkTables, ...(isStandby ? [] : [checkNotifications])])
         for await (const finding of check(config, client)) findings.push(finding);
       findings.push(...(await checkSecretariats(client)));
+      return !isStandby;
     });
   } finally {
     yield* findings; // also those before a failure
   }
+  if (isPrimary) yield* checkSessions(url);
 }
 
 async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
@@ -89,8 +95,17 @@ async function* checkServer(config: Config, client: Client): AsyncFindings {
     );
   for (const problem of await secrecyProblems(queriesOf(client), config.isDurable))
     yield error("PostgreSQL", `${problem}. Until then, secret ballots are not possible.`);
+}
+
+/** Connects with psql, which reads the connection's parameters in the same way as pg_dump. */
+async function* checkBackup({ databaseUrl }: Config, client: Client): AsyncFindings {
   try {
-    findPrograms(version);
+    const psql = join(findPrograms(await serverVersion(client))[0]!, "psql");
+    const streams = { url: databaseUrl!, input: "ignore", output: "ignore" } as const;
+    const failure = await startProgram(psql, ["--no-psqlrc", "--command=SELECT"], streams).failure;
+    yield failure === null
+      ? ok("backup", "The programs of PostgreSQL can connect to the database.")
+      : error("backup", `The programs of PostgreSQL cannot connect with DATABASE_URL. ${failure.replace(/\s+/g, " ")}`);
   } catch (cause) {
     if (!(cause instanceof CommandRefused)) throw cause;
     yield warning("backup", cause.message);

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statfsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Client } from "pg";
+import type { Client, ClientBase } from "pg";
 import type { Config } from "../../config.js";
 import { foreignKeyNotice, isOwnKey } from "../../domain/ballot/secret/ballot-keys.js";
 import { fingerprintsOf, requireSameKeys, storedFingerprints } from "../../platform/auth/key-binding.js";
@@ -70,6 +70,6 @@ export async function requireKeysOfDatabase({ keyDir }: Config, client: Client):
 }
 
 /** Lets functions of the server run their queries on a plain connection. */
-export function queriesOf(client: Client): Parameters<typeof storedFingerprints>[0] {
+export function queriesOf(client: ClientBase): Parameters<typeof storedFingerprints>[0] {
   return { query: async (sql: string, parameters?: unknown[]) => (await client.query(sql, parameters)).rows as never };
 }

@@ -1,4 +1,4 @@
-import type { Database } from "../../platform/database/database.js";
+import type { EntityManager } from "typeorm";
 import { appointmentRole, CONFERENCE_ROLES, delegateRole } from "./role-names.rules.js";
 
 /** A participant in the list that `npm run admin` prints. The id is needed to replace a lost access code. */
@@ -37,17 +37,15 @@ const PARTICIPANTS = `
   WHERE p.conference_id = $1 AND p.api_token_id IS NULL ORDER BY p.id`;
 
 /** Returns the participants of the conferences with this number, with one list per series. */
-export async function participantListsOf(database: Database, number: number): Promise<ParticipantList[]> {
-  const editions: { id: string; title: string; series: string }[] = await database.read((tx) =>
-    tx.query(
-      `SELECT c.id, c.title, s.code AS series FROM conference c JOIN series s ON s.id = c.series_id
+export async function participantListsOf(tx: Pick<EntityManager, "query">, number: number): Promise<ParticipantList[]> {
+  const editions: { id: string; title: string; series: string }[] = await tx.query(
+    `SELECT c.id, c.title, s.code AS series FROM conference c JOIN series s ON s.id = c.series_id
        WHERE c.number = $1 ORDER BY s.code`,
-      [number],
-    ),
+    [number],
   );
   const lists: ParticipantList[] = [];
   for (const { id, title, series } of editions) {
-    const rows: Row[] = await database.read((tx) => tx.query(PARTICIPANTS, [id]));
+    const rows: Row[] = await tx.query(PARTICIPANTS, [id]);
     const participants = rows.map((row) => ({ participationId: row.id, name: row.display_name, role: roleOf(row) }));
     lists.push({ series, title, participants });
   }
