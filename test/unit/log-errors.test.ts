@@ -27,17 +27,17 @@ afterAll(async () => {
 describe.each<[string, () => unknown, string]>([
   ["a violated constraint", () => source.query("INSERT INTO choices VALUES ($1)", [SECRET]), '"constraint":"only_for"'],
   ["a value that PostgreSQL rejects", () => source.query("SELECT $1::uuid", [`\n  at ${SECRET}`]), "SELECT $1::uuid"],
-  ["a row that is missing", () => Promise.reject(new EntityNotFoundError("Vote", { choice: SECRET })), "Vote"],
+  ["a row that is missing", () => new EntityNotFoundError("Vote", { choice: SECRET }), "Vote"],
   [
     "a lost connection, to which the pool attaches its client",
-    () => Promise.reject(Object.assign(new Error("lost"), { code: "57P01", client: { secretKey: SECRET } })),
+    () => Object.assign(new Error("lost"), { code: "57P01", client: { secretKey: SECRET } }),
     '"code":"57P01"',
   ],
   ["broken JSON", () => JSON.parse(`{"a":${SECRET}}`), "is not valid JSON"],
   ["an argument that Node rejects", () => Buffer.alloc(SECRET as never), "ERR_INVALID_ARG_TYPE"],
   ["an invalid URL", () => new URL(`redis://:${SECRET}@`), "Invalid URL"],
   ["a result of the wrong type", () => GraphQLInt.serialize(SECRET), "Int cannot represent"],
-  ["an object that is no error", () => Promise.reject({ code: "ODD", choice: SECRET }), '"code":"ODD"'],
+  ["an object that is no error", () => ({ code: "ODD", choice: SECRET }), '"code":"ODD"'],
 ])("the log line about %s", (_title, fail, expected) => {
   it("says what failed but has no values, also if the error is inside of others", async () => {
     const error = await (async () => fail())().catch((thrown: unknown) => thrown);
