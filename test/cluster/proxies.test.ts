@@ -1,20 +1,23 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { createSecureContext } from "node:tls";
 import { loadKeys } from "../../src/platform/auth/keys.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { buildConference } from "../support/conference.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
-import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { openPresentation } from "../support/presentation.js";
 import { isInstalled, ReverseProxy } from "../support/proxy.js";
+import { RawSocket } from "../support/raw-requests.js";
 import { useServer } from "../support/server.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 
 const METRICS_TOKEN = "the-token-of-prometheus";
 const SIGN_IN = `mutation { signIn(input: { accessCode: "wrong" }) { __typename } }`;
 const COMMENT = "mutation ($input: PostCommentInput!) { postComment(input: $input) { __typename } }";
+const VOTE = "mutation ($input: CastVoteInput!) { castVote(input: $input) { __typename } }";
 
-const first = useServer({ TRANSPORT: "postgres", METRICS_TOKEN });
+const first = useServer({ TRANSPORT: "postgres", METRICS_TOKEN }, { initWait: 600_000, signInWait: 600_000 });
 
 describe.each([
   ["nginx", "127.0.0.71"],
@@ -117,5 +120,44 @@ describe.each([
     } finally {
       await withoutNodes.stop();
     }
+  });
+});
+
+describe("nginx as Debian ships it, with the files from deploy/", () => {
+  let proxy: ReverseProxy | undefined;
+  beforeAll(async () => {
+    const port = Number(new URL(first.url).port);
+    if (isInstalled("nginx")) proxy = await ReverseProxy.start("nginx", [port, port]);
+  });
+  afterAll(() => proxy?.stop());
+
+  it("forwards a vote while 1,000 WebSockets are open", async () => {
+    if (!proxy) return;
+    const roundTable = await openRoundTable(await buildConference(first));
+    const input = { ballotId: await openBallot(roundTable), choice: "FOR" };
+    const url = `${proxy.origin}/graphql`;
+    const secureContext = createSecureContext({ ca: proxy.ca });
+    const sockets: RawSocket[] = [];
+    try {
+      while (sockets.length < 1_000) {
+        const opening = Array.from({ length: 50 }, () => RawSocket.open({ url }, { secureContext, init: false }));
+        sockets.push(...(await Promise.all(opening)));
+      }
+      const { castVote } = await proxy.graphql(roundTable.heads.get("head-zm")!.token!, VOTE, { input });
+      expect(castVote.__typename).toBe("CastVoteSuccess");
+      expect(sockets.filter(({ isOpen }) => isOpen)).toHaveLength(1_000);
+    } finally {
+      for (const { ws } of sockets) ws.terminate();
+    }
+  });
+
+  it("logs no addresses of clients if it fails itself", async () => {
+    if (!proxy) return;
+    const failing = proxy;
+    failing.removeTemporaryFiles();
+    const options = { method: "POST", localAddress: "127.0.0.73" };
+    expect((await failing.send("/failing?code=SECRET", options, "x".repeat(40_000))).status).toBe(500);
+    await eventually(() => failing.log.includes('"POST /failing" 500'), 60_000, "the line of the log");
+    expect(failing.log).not.toMatch(/127\.0\.0\.73|SECRET/);
   });
 });

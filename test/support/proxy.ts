@@ -22,7 +22,7 @@ export function isInstalled(name: ProxyName): boolean {
   return false;
 }
 
-/** nginx or Caddy with the file from deploy/, in which only addresses and paths are replaced. */
+/** nginx or Caddy as deploy/README.md installs it, with other addresses and paths. nginx starts from Debian's main file. */
 export class ReverseProxy {
   readonly origin: string;
   /** The certificate that clients must trust. */
@@ -105,6 +105,11 @@ export class ReverseProxy {
     this.agent = keepAlive;
   }
 
+  /** Makes nginx fail to store large requests, as a full disk does. */
+  removeTemporaryFiles(): void {
+    rmSync(join(this.folder, "client_body"), { recursive: true });
+  }
+
   async stop(): Promise<void> {
     this.agent.destroy();
     this.child.kill("SIGTERM");
@@ -114,7 +119,11 @@ export class ReverseProxy {
 
   private async run(): Promise<void> {
     const args = this.name === "nginx" ? this.configureNginx(null) : this.configureCaddy();
-    this.child = spawn(this.name, args, { cwd: this.folder, env: { PATH, HOME: this.folder } });
+    // systemd starts a service with this limit of open files.
+    this.child = spawn("sh", ["-c", 'ulimit -Sn 1024 && exec "$@"', "sh", this.name, ...args], {
+      cwd: this.folder,
+      env: { PATH, HOME: this.folder },
+    });
     this.exited = once(this.child, "exit");
     for (const stream of [this.child.stdout!, this.child.stderr!]) stream.on("data", (chunk) => (this.output += chunk));
     const isReady = async (): Promise<boolean> => {
@@ -141,8 +150,16 @@ export class ReverseProxy {
       .replace(`server 127.0.0.1:${downPort} `, "$&down ");
     const kinds = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
     const folders = kinds.map((kind) => `${kind}_temp_path ${kind};`).join(" ");
-    const main = `daemon off; pid nginx.pid; error_log stderr notice; events {} http { ${folders}\n${site} }`;
+    const main = readFileSync("/etc/nginx/nginx.conf", "utf8")
+      .replace(/^worker_processes .*/m, "daemon off; worker_processes 1;") // one worker can get all connections
+      .replace(/^pid .*/m, "pid nginx.pid;")
+      .replace(/^error_log .*/m, "error_log stderr notice;")
+      .replaceAll("/var/log/nginx", this.folder)
+      .replace("include /etc/nginx/conf.d/*.conf;", `${folders} include rotunda.conf;`)
+      .replace("include /etc/nginx/sites-enabled/*;", "");
+    writeFileSync(join(this.folder, "rotunda.conf"), site);
     writeFileSync(join(this.folder, "nginx.conf"), main);
+    execFileSync(join(packageRoot(), "deploy/prepare-nginx.sh"), [join(this.folder, "nginx.conf")]);
     return ["-p", this.folder, "-c", "nginx.conf", "-e", "stderr"];
   }
 

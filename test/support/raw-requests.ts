@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import type { SecureContext } from "node:tls";
 import { WebSocket } from "ws";
 import type { TestApp } from "./app.js";
 
@@ -75,6 +76,8 @@ export interface SocketOptions {
   readonly headers?: Readonly<Record<string, string>>;
   /** False: does not respond to pings. */
   readonly autoPong?: boolean;
+  /** Trusts the certificate of a proxy. */
+  readonly secureContext?: SecureContext;
 }
 
 interface Frame {
