@@ -7,8 +7,9 @@ RUN deploy/build.sh /opt/rotunda
 
 FROM node:24-trixie-slim
 # `rotunda backup` and `rotunda restore` need pg_dump and pg_restore, in the version of the server in compose.yaml.
+# PDF files need the fonts for names in scripts such as Chinese, Korean, Thai and Amharic.
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends postgresql-client-17 \
+ && apt-get install --yes --no-install-recommends postgresql-client-17 fonts-noto-core fonts-noto-cjk \
  && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/rotunda /opt/rotunda
 # New volumes get the owner and the mode of these folders.

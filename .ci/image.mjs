@@ -138,6 +138,8 @@ async function check(image, databaseUrl) {
   await rotunda("backup", "backups/rotunda.dump");
 
   stage.env.PORT = "0";
+  // Other findings depend on the PostgreSQL of this machine.
+  assert.match(await rotunda("doctor").catch(({ message }) => message), /^ok +fonts:/m);
   const server = start("bwrap", "--info-fd", "3", ...inImage([...image.ENTRYPOINT, ...image.CMD]));
   const pid = Number(/"child-pid": (\d+)/.exec(await once(server.child.stdio[3], "data"))[1]);
   const portOf = () => /http:\/\/[\w.]+:(\d+)/.exec(server.stdout)?.[1];

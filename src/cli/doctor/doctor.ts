@@ -3,6 +3,7 @@ import { checkConfig } from "../../config.js";
 import { messageOf, say } from "../command.js";
 import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";
+import { checkFonts } from "./fonts.js";
 import { checkKeys } from "./keys.js";
 import { checkIdentityProvider, checkPort, checkRedis } from "./network.js";
 import { checkInstallation, checkSettings } from "./settings.js";
@@ -11,6 +12,7 @@ export async function doctor(): Promise<void> {
   const { config, problems } = checkConfig(process.env);
   const checks: Record<string, () => Findings | AsyncFindings> = {
     installation: () => checkInstallation(config),
+    fonts: () => checkFonts(),
     settings: () => checkSettings(config, process.env),
     KEY_DIR: () => checkKeys(config),
     DATABASE_URL: () => checkDatabase(config),

@@ -19,6 +19,17 @@ export function renderPdf({ language, title, blocks }: Pages): Buffer {
   }
 }
 
+/** Whether the fonts have all letters of a text. Typst draws boxes for missing ones, but refuses to do so in PDF/A. */
+export function hasFontsFor(text: string): boolean {
+  const source = { mainFileContent: "#set document(date: datetime.today())\n#sys.inputs.text", inputs: { text } };
+  try {
+    compiler.pdf(source, { pdfStandard: "a-2b" });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 const compiler = NodeCompiler.create({ fontArgs: [{ fontBlobs: PDF_FONTS!.map((path) => readFileSync(path)) }] });
 
 const TEMPLATE = String.raw`
