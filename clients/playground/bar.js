@@ -20,7 +20,7 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
   );
   wireExamples(examples, open);
   element("copy").addEventListener("click", async () => {
-    await copy(asSnippet(activeTab()));
+    if (!(await copy(asSnippet(activeTab())))) return notice("The browser did not allow copying.", "warning");
     notice("Copied. The command takes the token from the environment variable ROTUNDA_TOKEN.", "good");
   });
   return {
@@ -117,13 +117,22 @@ function menuItem(name, about, menu, choose, isAboutVisible = false) {
   return button;
 }
 
-/** The clipboard API needs HTTPS or a loopback address. Elsewhere `execCommand` still works. */
+/** The clipboard API needs HTTPS or a loopback address. Elsewhere `execCommand` still works. Returns whether the text was copied. */
 async function copy(text) {
-  if (navigator.clipboard) return navigator.clipboard.writeText(text);
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return copySelection(text);
+  }
+}
+
+function copySelection(text) {
   const area = document.createElement("textarea");
   area.value = text;
   document.body.append(area);
   area.select();
-  document.execCommand("copy");
+  const isCopied = document.execCommand("copy");
   area.remove();
+  return isCopied;
 }

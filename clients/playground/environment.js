@@ -1,4 +1,4 @@
-// Must run before the GraphiQL bundle: Monaco reads this object when it is loaded.
+// Must run before the GraphiQL bundle, which reads `MonacoEnvironment` and the storage when it is loaded.
 import { workers } from "./generated.js";
 
 /**
@@ -9,3 +9,26 @@ globalThis.MonacoEnvironment = {
   globalAPI: true,
   getWorkerUrl: (_moduleId, label) => workers[label] ?? workers.editorWorkerService,
 };
+
+// If a person blocks cookies, browsers throw at each use of their storage, or have none. GraphiQL needs one.
+for (const name of ["localStorage", "sessionStorage"]) {
+  try {
+    window[name].getItem("");
+  } catch {
+    Object.defineProperty(window, name, { value: storageInMemory() });
+  }
+}
+
+function storageInMemory() {
+  const items = new Map();
+  return {
+    get length() {
+      return items.size;
+    },
+    key: (index) => [...items.keys()][index] ?? null,
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => void items.set(key, String(value)),
+    removeItem: (key) => void items.delete(key),
+    clear: () => items.clear(),
+  };
+}

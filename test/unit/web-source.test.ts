@@ -66,20 +66,27 @@ function textInMarkup(text: string): string[] {
 }
 
 /**
- * Methods that are missing in Chromium 109, the oldest browser of clients/web/vite.config.mjs, and that
- * clients/web/src/older-browsers.ts does not add.
+ * Browser APIs that a build target in clients/web/vite.config.mjs lacks, or that need HTTPS. The type checker cannot refuse them,
+ * because its types of the DOM have no versions.
  */
-const TOO_NEW = new Set(["toSpliced", "groupBy", "withResolvers"]);
+const TOO_NEW = new Set([
+  ...["any", "canParse", "checkVisibility", "randomUUID", "requestIdleCallback", "Segmenter", "subtle"],
+  ...["showPopover", "hidePopover", "togglePopover", "startViewTransition", "requestClose", "bytes"],
+]);
 function unsupportedMethods(text: string): string[] {
   const source = ts.createSourceFile("part.tsx", text, ts.ScriptTarget.Latest, true, ts.ScriptKind.TSX);
   const found: string[] = [];
   const walk = (node: ts.Node): void => {
-    if (ts.isPropertyAccessExpression(node) && TOO_NEW.has(node.name.text)) found.push(node.name.text);
+    if (ts.isIdentifier(node) && TOO_NEW.has(node.text) && !isOwnName(node)) found.push(node.text);
     ts.forEachChild(node, walk);
   };
   walk(source);
   return found;
 }
+
+/** Only `requestIdleCallback` is used without an object. */
+const isOwnName = (name: ts.Identifier): boolean =>
+  name.text !== "requestIdleCallback" && !(ts.isPropertyAccessExpression(name.parent) && name.parent.name === name);
 
 describe("the stylesheets of the web app", () => {
   const sheets = filesOf(".css");
@@ -120,6 +127,19 @@ describe("the code of the web app", () => {
 
   it.each(modules)("$file runs in the oldest supported browser", ({ text }) => {
     expect(unsupportedMethods(text)).toEqual([]);
+  });
+
+  it("is checked correctly", () => {
+    const code = "const bytes = AbortSignal.any([]); requestIdleCallback(() => crypto.randomUUID(bytes));";
+    expect(unsupportedMethods(code)).toEqual(["any", "requestIdleCallback", "randomUUID"]);
+  });
+
+  it.each([
+    ["writes to a storage", /\.setItem\(/, "api/try-to-store.ts"],
+    ["uses the clipboard", /navigator\.clipboard/, "parts/copy-button.tsx"],
+    ["takes a lock", /navigator\.locks/, "api/session.ts"],
+  ])("%s only where a refusal of the browser is handled", (_, use, allowed) => {
+    expect(modules.filter(({ text }) => use.test(text)).map(({ file }) => file)).toEqual([allowed]);
   });
 
   // Anything else would show the time of the device instead of the time of the conference.

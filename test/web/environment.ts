@@ -34,7 +34,8 @@ if (!hasBrowser) console.warn(`SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM
  */
 export const describeInBrowser = hasBrowser ? describe : describe.skip;
 
-export const launchBrowser = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+export const launchBrowser = (flags: readonly string[] = []): Promise<Browser> =>
+  chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
 
 export interface Visit {
   readonly language?: "ar" | "en" | "fr" | "es";

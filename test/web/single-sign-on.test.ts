@@ -10,6 +10,7 @@ import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectText,
   openBrowsers,
 } from "./environment.js";
 import { type Network, openNetwork } from "./network.js";
@@ -34,6 +35,14 @@ describeInBrowser("single sign-on", () => {
     await network?.close();
     await server?.close();
     provider?.close();
+  });
+
+  it("explains that it cannot work if the browser stores nothing", async () => {
+    const { page, context } = await browsers.visit("", "");
+    await page.evaluate(`void (Storage.prototype.setItem = () => { throw new DOMException("", "SecurityError"); })`);
+    await page.locator(".single-sign-on").getByRole("button").click();
+    await expectText(page.locator(".single-sign-on"), "This browser blocks the data of websites");
+    await context.close();
   });
 
   it("lets a delegate in for as long as the secretariat has linked the account", async () => {

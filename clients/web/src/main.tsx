@@ -1,4 +1,5 @@
 import "./older-browsers.js";
+import "./blocked-storage.js";
 import "./style/base.css";
 import { createRoot } from "react-dom/client";
 import { WebApp } from "./app.js";

@@ -1,3 +1,4 @@
+import { tryToStore } from "./api/try-to-store.js";
 import { type Language, language, LANGUAGES } from "./messages/messages.js";
 
 /**
@@ -46,6 +47,6 @@ export const RESPONSE_KEY = "rotunda.sso-response";
  */
 export function takeProviderResponse(): void {
   if (location.pathname !== "/" || !new URLSearchParams(location.search).has("state")) return;
-  sessionStorage.setItem(RESPONSE_KEY, location.search);
+  tryToStore(sessionStorage, RESPONSE_KEY, location.search);
   history.replaceState(null, "", sessionStorage.getItem(RETURN_PATH_KEY) ?? "/");
 }

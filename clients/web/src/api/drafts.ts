@@ -1,4 +1,5 @@
 import { idempotencyKey } from "./idempotency-key.js";
+import { tryToStore } from "./try-to-store.js";
 
 export interface Draft {
   readonly text: string;
@@ -131,15 +132,6 @@ export class Drafts {
 
 const keysIn = (storage: Storage): string[] =>
   Array.from({ length: storage.length }, (_, place) => storage.key(place)!);
-
-/** If the storage is full or disabled, it keeps the older value, and the new one exists until the page is reloaded. */
-function tryToStore(storage: Storage, key: string, value: string): void {
-  try {
-    storage.setItem(key, value);
-  } catch {
-    // Typing must go on.
-  }
-}
 
 /** Returns null if the stored data is damaged. */
 function parse(value: string | null): Entry | null {

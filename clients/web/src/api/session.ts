@@ -1,6 +1,7 @@
 import { WebSignIn, WebSignOut, WebRefreshSession } from "./generated/sign-in.js";
 import { Drafts } from "./drafts.js";
 import type { Text } from "./text.js";
+import { tryToStore } from "./try-to-store.js";
 
 /** The result of signing in: "SIGNED_IN", or the error code of the API. */
 export type SignInResult = "SIGNED_IN" | { readonly code: string; readonly retryAfterSeconds?: number };
@@ -35,8 +36,7 @@ export class Session {
   /** Access codes that were issued to the user since the last sign-in. Empty once the user has seen them. */
   newCodes: readonly NewCode[];
   private refreshing: Promise<string | null> | null = null;
-  /** Null in browsers without BroadcastChannel. There, a duplicated tab has to sign in again. */
-  private readonly otherTabs = typeof BroadcastChannel === "function" ? new BroadcastChannel(STORAGE_KEY) : null;
+  private readonly otherTabs = openChannel();
   private readonly listeners = new Set<() => void>();
   readonly drafts: Drafts;
 
@@ -138,7 +138,7 @@ export class Session {
 
   private store({ accessToken, refreshToken }: Tokens): void {
     this.tokens = { accessToken, refreshToken };
-    this.storage.setItem(STORAGE_KEY, JSON.stringify(this.tokens));
+    tryToStore(this.storage, STORAGE_KEY, JSON.stringify(this.tokens));
   }
 
   /** Signs out in this tab only; does not tell the server. Keeps the drafts, in case the same person signs in again. */
@@ -150,7 +150,7 @@ export class Session {
 
   private showNewCodes(codes: readonly NewCode[]): void {
     this.newCodes = codes;
-    this.storage.setItem(NEW_CODES_KEY, JSON.stringify(codes));
+    tryToStore(this.storage, NEW_CODES_KEY, JSON.stringify(codes));
     this.notify();
   }
 
@@ -168,8 +168,24 @@ function read<Value>(storage: Storage, key: string): Value | null {
   }
 }
 
-const withLock = <T>(work: () => Promise<T>): Promise<T> =>
-  "locks" in navigator ? navigator.locks.request(STORAGE_KEY, work) : work();
+/** Returns null if the browser has no BroadcastChannel or blocks it. Then a duplicated tab has to sign in again. */
+function openChannel(): BroadcastChannel | null {
+  try {
+    return new BroadcastChannel(STORAGE_KEY);
+  } catch {
+    return null;
+  }
+}
+
+/** Browsers have no locks over plain HTTP, and refuse them if storage is blocked. Then the work runs without one. */
+async function withLock<T>(work: () => Promise<T>): Promise<T> {
+  let started: Promise<T> | undefined;
+  try {
+    return await navigator.locks.request(STORAGE_KEY, () => (started = work()));
+  } catch {
+    return started ?? work();
+  }
+}
 
 async function post<Data, Input>(
   query: Text<Data, { input: Input }>,

@@ -1,4 +1,5 @@
 import { RESPONSE_KEY, RETURN_PATH_KEY } from "../routes.js";
+import { tryToStore } from "./try-to-store.js";
 
 /** The person whom the provider has confirmed, and the participations that are linked to this person. */
 export interface Identity {
@@ -15,6 +16,9 @@ export interface Identity {
 /** The sign-in was cancelled, has expired or began in another tab. Other errors mean that there was no usable response. */
 export class SignOnRejected extends Error {}
 
+/** The browser cannot keep the secret while it visits the provider. */
+export class StorageBlocked extends Error {}
+
 const SECRET_KEY = "rotunda.sso-secret";
 /** The server may have to wait for the provider several times. */
 const TIMEOUT_MS = 30_000;
@@ -22,8 +26,10 @@ const TIMEOUT_MS = 30_000;
 /** Sends the browser to the provider. Only this tab has the secret that is needed to finish. */
 export async function startSignOn(): Promise<void> {
   const { authorizationUrl, secret } = await post<{ authorizationUrl: string; secret: string }>("start", {});
-  sessionStorage.setItem(SECRET_KEY, secret);
-  sessionStorage.setItem(RETURN_PATH_KEY, location.pathname + location.search);
+  tryToStore(sessionStorage, SECRET_KEY, secret);
+  tryToStore(sessionStorage, RETURN_PATH_KEY, location.pathname + location.search);
+  // A storage in memory (blocked-storage.ts) would lose the secret on the way to the provider.
+  if (!(sessionStorage instanceof Storage) || sessionStorage.getItem(SECRET_KEY) !== secret) throw new StorageBlocked();
   location.assign(authorizationUrl);
 }
 

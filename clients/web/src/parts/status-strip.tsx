@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { Link, useLocation } from "wouter";
+import { tryToStore } from "../api/try-to-store.js";
 import type { FeedState } from "../live/round-table-feed.js";
 import { t } from "../messages/messages.js";
 import { useApp, useFeed, useFeedState, useTimes } from "./app-context.js";
@@ -64,11 +65,7 @@ function ThemeButton() {
   const change = (): void => {
     const theme = dark ? "light" : "dark";
     document.documentElement.dataset["theme"] = theme;
-    try {
-      localStorage.setItem("rotunda.theme", theme);
-    } catch {
-      // Without storage, the choice applies until the page is closed.
-    }
+    tryToStore(localStorage, "rotunda.theme", theme);
     setDark(!dark);
   };
   return (

@@ -1,6 +1,6 @@
-import { useState } from "react";
 import { useTimes } from "../../parts/app-context.js";
 import { Mark } from "../../parts/ballot/mark.js";
+import { CopyButton } from "../../parts/copy-button.js";
 import { t } from "../../messages/messages.js";
 import type { Ballot } from "./viewer.js";
 
@@ -36,20 +36,12 @@ export function RecordedVote({ ballot: { myVote, hasVoted, receipt } }: { readon
 }
 
 function Receipt({ receipt }: { readonly receipt: string }) {
-  const [isCopied, setCopied] = useState(false);
-  const copy = (): void =>
-    void navigator.clipboard.writeText(receipt).then(
-      () => setCopied(true),
-      () => setCopied(false),
-    );
   return (
     <details className="receipt">
       <summary>{t("delegate.secret.receipt", { end: receipt.slice(-6) })}</summary>
       <p className="quiet">{t("delegate.secret.receiptWords")}</p>
       <code dir="ltr">{receipt}</code>
-      <button type="button" className="button is-small" onClick={copy}>
-        {t(isCopied ? "page.copied" : "page.copy")}
-      </button>
+      <CopyButton text={receipt} />
     </details>
   );
 }

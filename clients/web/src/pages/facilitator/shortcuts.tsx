@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { tryToStore } from "../../api/try-to-store.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { t } from "../../messages/messages.js";
 
@@ -42,7 +43,7 @@ export function useShortcuts(): void {
 export function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
   const [isActive, setActive] = useState(isOn);
   const toggle = (): void => {
-    localStorage.setItem(STORAGE_KEY, isActive ? "off" : "on");
+    tryToStore(localStorage, STORAGE_KEY, isActive ? "off" : "on");
     setActive(!isActive);
   };
   return (

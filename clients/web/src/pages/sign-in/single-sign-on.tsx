@@ -1,7 +1,7 @@
 import "./single-sign-on.css";
 import { useEffect, useState } from "react";
 import type { Session } from "../../api/session.js";
-import { finishSignOn, type Identity, SignOnRejected, startSignOn } from "../../api/single-sign-on.js";
+import { finishSignOn, type Identity, SignOnRejected, startSignOn, StorageBlocked } from "../../api/single-sign-on.js";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
 
@@ -15,7 +15,7 @@ export function SingleSignOn({ session, provider }: { readonly session: Session;
     setProblem(null);
     setIdentity(null);
     void step()
-      .catch((error) => setProblem(t(error instanceof SignOnRejected ? "sso.failed" : "sso.unavailable", { provider })))
+      .catch((error) => setProblem(t(messageFor(error), { provider })))
       .finally(() => setBusy(false));
   };
   const signIn = async (accessCode: string): Promise<void> => {
@@ -55,6 +55,11 @@ export function SingleSignOn({ session, provider }: { readonly session: Session;
       </button>
     </div>
   );
+}
+
+function messageFor(error: unknown): "sso.noStorage" | "sso.failed" | "sso.unavailable" {
+  if (error instanceof StorageBlocked) return "sso.noStorage";
+  return error instanceof SignOnRejected ? "sso.failed" : "sso.unavailable";
 }
 
 const focus = (element: HTMLElement | null): void => element?.focus();
