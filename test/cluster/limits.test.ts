@@ -6,7 +6,7 @@ import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http
 import { useServer } from "../support/server.js";
 import { WEBHOOKS_ON } from "../support/webhooks.js";
 import { COSTLY_FILES, COSTLY_LISTS, FILE_CASES, fileListCase, problemsOf } from "./limits/file-cases.js";
-import { inputCase } from "./limits/input-cases.js";
+import { inputCase, textsAndLists } from "./limits/input-cases.js";
 import { DOCUMENTED, HEAP_CAP, type Limit } from "./limits/page.js";
 import { loadTooManyRows, REQUEST_CASES } from "./limits/request-cases.js";
 import { ACCEPTED, type Case, openScene, type Scene } from "./limits/scene.js";
@@ -90,6 +90,11 @@ describe("input that is as costly as the limits allow", () => {
       expect(JSON.stringify(problems).length).toBeLessThan(100_000);
     },
   );
+
+  const others = textsAndLists().filter(([, field]) => !documented(field));
+  it.each(others)("is answered: the other %s, %s", async (section, field) => {
+    expect(await inputCase(section, field).farPast!(scene)).not.toMatch(/INTERNAL|UNAVAILABLE|^status/);
+  });
 
   it.each(Object.entries(COSTLY_LISTS))("is answered: a list of delegates with %s", async (_, read) => {
     expect(await read(scene)).toMatch(new RegExp(`^(${ACCEPTED}|INVALID_INPUT)`));

@@ -1,5 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { getNamedType, getNullableType, type GraphQLInputObjectType, type GraphQLInputType, isListType } from "graphql";
+import {
+  getNamedType,
+  getNullableType,
+  type GraphQLInputObjectType,
+  type GraphQLInputType,
+  isInputObjectType,
+  isListType,
+} from "graphql";
 import { LIMITS } from "../../../src/platform/graphql/limits.js";
 import type { Client } from "../../support/client.js";
 import { openConsultation } from "../../support/consultation.js";
@@ -78,6 +85,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),
   proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
   reviseRecommendation: ownText,
+  setAgendaItemSources: atItem,
   saveAnswerPart: async ({ head, secretariat, conference }) => ({
     sender: head,
     consultationId: await openConsultation(secretariat, conference.id),
@@ -135,6 +143,22 @@ export function inputCase(section: string, field: string): Case {
   };
 }
 
+/** Returns all texts and lists in the inputs of mutations, each with its section of the page. */
+export function textsAndLists(): [section: string, field: string][] {
+  const below = (path: string, type: GraphQLInputType): [string, string][] => {
+    const named = getNamedType(type);
+    const found: [string, string][] = isListType(getNullableType(type)) ? [["Lists", path]] : [];
+    if (named.name === "String") found.push(["Texts", path]);
+    const fields = isInputObjectType(named) ? Object.values(named.getFields()) : [];
+    const current = fields.filter(({ name, deprecationReason }) => !deprecationReason && name !== "idempotencyKey");
+    return [...found, ...current.flatMap((field) => below(`${path}.${field.name}`, field.type))];
+  };
+  const mutations = Object.values(publishedSchema.getMutationType()!.getFields());
+  return mutations.flatMap(({ name, args, deprecationReason }) =>
+    args[0] && !deprecationReason ? below(name, args[0].type) : [],
+  );
+}
+
 function inputWith(
   type: GraphQLInputType,
   [first, ...rest]: readonly string[],
@@ -156,10 +180,9 @@ function inList(type: GraphQLInputType, value: unknown): unknown {
 
 function entries(list: GraphQLInputType, values: Values, count: number): unknown[] {
   const type = getNamedType(list);
+  const entry = JSON.stringify(someValue(type, { ...values, ...(type.name.includes("Question") && QUESTION) }));
   return times(count, (index) => {
-    if (type.name === "ID") return randomUUID();
     if (type.name === "String") return `a${index}`;
-    const entry = JSON.stringify(someValue(type, { ...values, ...(type.name.includes("Question") && QUESTION) }));
     return JSON.parse(entry.replaceAll("something", `a${index}`).replace(/[\da-f-]{36}/g, () => randomUUID()));
   });
 }
