@@ -17,6 +17,8 @@ export interface PostgresNotifyOptions {
 }
 
 const CHANNEL = "rotunda_live";
+/** A former primary that is read-only would still accept it, but the other nodes may listen on the new one by now. */
+const NOTIFY = "SELECT pg_notify($1, $2) WHERE current_setting('transaction_read_only') = 'off'";
 /** The length of a UUID in base64url. A payload is the id of the node and the ids of topics, without separators. */
 const ID_LENGTH = 22;
 /** PostgreSQL limits payloads to less than 8000 bytes. */
@@ -223,7 +225,8 @@ class ListenSession {
   /** Returns false if it failed. The session has then ended. */
   async notify(payload: string): Promise<boolean> {
     try {
-      await this.client.query("SELECT pg_notify($1, $2)", [CHANNEL, payload]);
+      const { rowCount } = await this.client.query(NOTIFY, [CHANNEL, payload]);
+      if (rowCount === 0) throw new Error("the database is read-only");
       return true;
     } catch (error) {
       this.drop(error);

@@ -144,6 +144,8 @@ it("leaves a primary that has become read-only, loses nothing, and takes no late
   await eventually(async () => (await readiness(node)) === 200, RECOVERY_MS, "the status 200, without any request");
   await expectService(node, "after");
   expect(await node.sql("SELECT FROM comment WHERE body = 'before'")).toHaveLength(12);
+  const remaining = "SELECT FROM pg_stat_activity WHERE application_name = 'rotunda notify'";
+  await eventually(async () => (await sql(primary.url, remaining)).length === 0, RECOVERY_MS, "the end of LISTEN");
   await waitForCompleteTrail(node, conferenceId);
   expect(await timelineEntries()).toEqual([{ previousTimeline: 1, timeline: 2, lostHead: null }]);
   await cutTrailAt(Number(known) - 1);
