@@ -144,7 +144,8 @@ it("leaves a primary that has become read-only, loses nothing, and takes no late
   await eventually(async () => (await readiness(node)) === 200, RECOVERY_MS, "the status 200, without any request");
   await expectService(node, "after");
   expect(await node.sql("SELECT FROM comment WHERE body = 'before'")).toHaveLength(12);
-  const remaining = "SELECT FROM pg_stat_activity WHERE application_name = 'rotunda notify'";
+  const remaining =
+    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda notify'";
   await eventually(async () => (await sql(primary.url, remaining)).length === 0, RECOVERY_MS, "the end of LISTEN");
   await waitForCompleteTrail(node, conferenceId);
   expect(await timelineEntries()).toEqual([{ previousTimeline: 1, timeline: 2, lostHead: null }]);
@@ -167,7 +168,12 @@ it("stays stuck, and doctor fails, if the audit trail was cut before the failove
   });
   await node.close();
   await eventually(
-    async () => (await node.sql("SELECT FROM pg_stat_activity WHERE application_name = 'rotunda'")).length === 0,
+    async () =>
+      (
+        await node.sql(
+          "SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda'",
+        )
+      ).length === 0,
   );
   expect((await doctor()).out).toMatch(/warning audit trail: .* The next server that starts adds them/);
 });

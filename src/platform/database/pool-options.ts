@@ -28,5 +28,6 @@ export function sessionsWith(settings: Readonly<Record<string, number>>): PoolCo
     const sql = `SELECT pg_is_in_recovery() AS "isStandby", ${calls.join(", ")}`;
     if ((await client.query<{ isStandby: boolean }>(sql)).rows[0]!.isStandby) throw new StandbyRefused();
   };
+  // eslint-disable-next-line @typescript-eslint/no-misused-promises -- The pool waits for `onConnect`, although its type does not say so.
   return { application_name: "rotunda", connectionTimeoutMillis: 2_000, Client: SteadyClient, onConnect };
 }
