@@ -25,10 +25,13 @@ type Preparation = (scene: Scene) => Promise<Values & { readonly sender?: Client
 const DAY = 86_400_000;
 const daysAhead = (days: number): string => new Date(Date.now() + days * DAY - 600_000).toISOString();
 
-const ownText: Preparation = async ({ head, roundTable }) => ({
-  sender: head,
-  recommendationId: (await proposeText(head, roundTable.agendaItemId)).id,
-});
+let proposedTexts = 0;
+
+/** The delegations take turns, so that none of them reaches a quota. */
+const ownText: Preparation = async ({ roundTable: { heads, agendaItemId } }) => {
+  const sender = [...heads.values()][proposedTexts++ % heads.size]!;
+  return { sender, recommendationId: (await proposeText(sender, agendaItemId)).id };
+};
 const atItem: Preparation = async ({ roundTable }) => ({ agendaItemId: roundTable.agendaItemId });
 const onOpenBallot: Preparation = async (scene) => {
   const { recommendationId } = await ownText(scene);

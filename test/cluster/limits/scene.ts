@@ -28,7 +28,7 @@ export interface Case {
 export const ACCEPTED = "accepted";
 
 export async function openScene(server: TestServer): Promise<Scene> {
-  const conference = await buildConference(server, { africanDelegations: 2 });
+  const conference = await buildConference(server, { africanDelegations: 5 });
   const roundTable = await openRoundTable(conference);
   return {
     server,
