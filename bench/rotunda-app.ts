@@ -66,6 +66,7 @@ function configOf({ databaseUrl, dataDir, sharedReads = true }: RotundaOptions):
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
     PORT: "0",
     LOG_LEVEL: "fatal",
+    COMMENT_RATE: "1000000", // comments are the events of the benchmarks
     METRICS: "off", // the other servers have neither metrics nor a request log
     PLAYGROUND: "off",
     SHARED_READS: sharedReads ? "on" : "off",

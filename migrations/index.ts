@@ -48,6 +48,7 @@ import { CreateSummaryNote1764000110000 } from "./1764000110000-CreateSummaryNot
 import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
 import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
+import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -101,4 +102,5 @@ export const MIGRATIONS = [
   CreateApiToken1764000120000,
   CreateWebhook1764000130000,
   LinkIdentities1764000140000,
+  AddQuotas1764000150000,
 ];

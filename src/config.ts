@@ -64,6 +64,7 @@ export const Environment = z.object({
       "must be networks such as 10.1.0.0/16 or 127.0.0.1/32, separated by commas",
     ),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
+  COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
   LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).optional(),
   OTEL_EXPORTER_OTLP_ENDPOINT: z
@@ -121,6 +122,8 @@ export interface Config {
   /** Networks in CIDR notation to which webhooks may be sent although they are private, also without TLS. */
   readonly webhookAllowedNetworks: readonly string[];
   readonly maxSockets: number;
+  /** How many comments a delegation can post at a round table in ten minutes. */
+  readonly commentRate: number;
   /** After SIGTERM, /readyz responds with 503 for this time before the server accepts no more connections. */
   readonly drainSeconds: number;
   readonly logLevel: string;
@@ -259,6 +262,7 @@ function configOf(env: Variables): Config {
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
+    commentRate: env.COMMENT_RATE,
     drainSeconds: env.DRAIN_SECONDS,
     logLevel: env.LOG_LEVEL ?? (production ? "info" : "warn"),
     otlpEndpoint: env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,

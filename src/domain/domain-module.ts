@@ -75,6 +75,8 @@ export interface Resources {
   readonly identityProvider: IdentityProvider | null;
   /** True: secret ballots are allowed only if the database never loses committed data. */
   readonly isDurable: boolean;
+  /** How many comments a delegation can post at a round table in ten minutes. */
+  readonly commentRate: number;
   /** Where webhooks may be sent; null if they are switched off. */
   readonly webhookDestinations: Destinations | null;
   readonly signIns: SignInService;

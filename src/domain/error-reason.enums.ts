@@ -35,6 +35,7 @@ export const REASONS = {
   MAJORITY_NOT_ALLOWED: "The rules do not allow this majority here.",
   MODE_NOT_ALLOWED: "The rules do not allow ballots of this mode here.",
   SUB_AMENDMENTS_NOT_ALLOWED: "This amendment cannot be amended.",
+  TOO_MANY_VOTE_CHANGES: "The viewer has changed this vote the maximum number of times.",
   VOTE_CHANGE_NOT_ALLOWED: "The rules do not allow delegations to change their vote, or not any more.",
 
   // The state of an object, which `state` or the objects show
@@ -110,10 +111,14 @@ export const REASONS = {
   TEXT_CHANGED: "The text that the amendment would change no longer exists.",
   TEXT_FROM_OTHER_ROUND_TABLES: "The text comes from other recommendations and changes only by amendments.",
   TOO_MANY_AMENDMENTS: "The recommendation has the maximum number of amendments.",
+  TOO_MANY_OWN_AMENDMENTS: "The delegation has proposed the maximum number of amendments to this recommendation.",
+  TOO_MANY_OWN_TEXTS: "The delegation has written the maximum number of texts at this round table.",
+  TOO_MANY_TEXTS: "The round table has the maximum number of texts.",
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",
   TRANSLATION_CONFORMED: "A conformed translation cannot be replaced.",
 
   // Speakers
+  TOO_MANY_FLOOR_REQUESTS: "The delegation or the round table has the maximum number of open requests for the floor.",
   FLOOR_ALREADY_REQUESTED: "The delegation has already requested the floor for this.",
   REPLY_NOT_POSSIBLE: "The delegation has no right of reply now.",
   SPEAKERS_ABSENT: "All delegations on the speakers' list are absent.",
@@ -167,6 +172,8 @@ export const REASONS = {
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
   SINGLE_SIGN_ON_OFF: "Single sign-on is not set up on this server.",
   TOO_MANY_API_TOKENS: "The conference has the maximum number of valid API tokens.",
+  QUOTA_REACHED: "No more of these can be created. The message names the quota.",
+  TOO_FREQUENT: "This was done too often in the last ten minutes. Try again later.",
   TOO_MANY_ATTEMPTS: "Too many invalid access codes came from this network.",
 
   // Values of the input; `field` names the input field

@@ -21,6 +21,11 @@ export function refuseState(
   return refuse(new InvalidState(reason, subject.state, message), objects ?? [subject]);
 }
 
+/** Refuses if `count` things leave no room for another one. `{quota}` in the message stands for the quota. */
+export function requireRoom(reason: ErrorReason, count: number, quota: number, message: string): void {
+  if (count >= quota) refuseState(reason, "FULL", message.replace("{quota}", String(quota)));
+}
+
 /** A field of the input is not valid. */
 export function refuseInput(reason: ErrorReason, field: string, message: string, objects?: Objects): never {
   return refuse(new InvalidInput(reason, field, message), objects);

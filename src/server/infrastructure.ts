@@ -83,6 +83,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       keyBinding,
       identityProvider: config.identityProvider && new IdentityProvider(config.identityProvider, keys),
       isDurable: config.isDurable,
+      commentRate: config.commentRate,
       webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
       transport,
       journal,

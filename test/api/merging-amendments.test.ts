@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from "@jest/globals";
+import { beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
@@ -51,15 +51,20 @@ describe("amendments to one paragraph", () => {
   let roundTable: OpenRoundTable;
   let secretariat: Client;
   let [zambia, kenya, nigeria]: Client[] = [];
-  beforeAll(async () => {
+  let texts = 0;
+  const openSitting = async (): Promise<void> => {
     const conference = await buildConference(server, { africanDelegations: 3 });
     secretariat = await conference.as("secretariat");
     roundTable = await openRoundTable(conference);
     [zambia, kenya, nigeria] = conference.africanHeads.map((ref) => roundTable.heads.get(ref)!);
-  });
+    texts = 0;
+  };
+  beforeAll(openSitting);
+  beforeEach(() => (texts > 20 ? openSitting() : undefined)); // before Zambia reaches its quota of texts
 
   /** Zambia proposes a text of one paragraph. Returns its id and the id of the paragraph. */
   const propose = async (text: string): Promise<{ id: string; paragraphId: string }> => {
+    texts += 1;
     const { recommendation } = await zambia!.mutate(
       "proposeRecommendation",
       { agendaItemId: roundTable.agendaItemId, title: "Text", text },

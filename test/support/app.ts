@@ -37,6 +37,7 @@ export async function startApp(environment: Record<string, string> = {}): Promis
     DATA_DIR: dataDir,
     PORT: "0",
     LOG_LEVEL: "trace",
+    COMMENT_RATE: "1000000", // tests use comments to cause many events
     ...environment,
   });
   const log = createLog(config.logLevel, { write: (line: string) => void logged.push(line) });

@@ -37,7 +37,7 @@ export function spawnServer(environment: Record<string, string>, root = packageR
   // Code that NODE_OPTIONS loads into the server looks at its modules, which a bundle hides.
   const program = root === packageRoot() && !environment["NODE_OPTIONS"] ? programFile(MAIN) : join(root, MAIN);
   const child: ChildProcess = spawn(process.execPath, [...(isQuick ? [] : ["--enable-source-maps"]), program], {
-    env: { DRAIN_SECONDS: "0", ...inherited, ...environment },
+    env: { DRAIN_SECONDS: "0", COMMENT_RATE: "1000000", ...inherited, ...environment },
   });
   let printed = "";
   for (const stream of [child.stdout!, child.stderr!])

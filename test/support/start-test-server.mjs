@@ -31,6 +31,7 @@ export async function startTestServer(environment = {}, intervals = {}) {
     PORT: "0",
     LOG_LEVEL: "trace",
     TRUST_PROXY: "on",
+    COMMENT_RATE: "1000000", // tests use comments to cause many events
     TEST_INTERVALS: JSON.stringify(intervals),
     ...environment,
   };

@@ -173,7 +173,7 @@ const EnrolDelegates = mutationResult(
     rows: [[EnrolmentRow], "What each line changed, or would change in a dry run, in the order of the list."],
     dryRun: [Boolean, "Whether this was a dry run, which changes nothing."],
   },
-  [InvalidInput, EnrolmentHasProblems],
+  [InvalidInput, InvalidState, EnrolmentHasProblems],
 );
 
 @InputType({ description: "Input for changing the function of a delegate." })

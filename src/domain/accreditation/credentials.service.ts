@@ -8,10 +8,12 @@ import { CredentialDecision, CredentialsRuling } from "../conference/delegations
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { Credentials, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { VotingRightRecord } from "../conference/delegations/voting-right-record.entity.js";
+import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { HeadMissing } from "./accreditation.errors.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS } from "../quotas.rules.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
 import {
   CredentialsDecidedEvent,
@@ -94,6 +96,9 @@ export class CredentialsService {
       if (delegation.kind !== DelegationKind.MEMBER)
         refuseState("OBSERVERS_CANNOT_VOTE", delegation.kind, "Observers have no voting rights.", [delegation]);
       if (delegation.votingSuspended === votingSuspended) return delegation;
+      const count = await tx.countBy(VotingRightRecord, { delegationId: id });
+      const message = "The voting rights of a delegation can change {quota} times.";
+      requireRoom("QUOTA_REACHED", count, QUOTAS.votingRightRecords, message);
       await tx.update(Delegation, { id }, { votingSuspended });
       const recordId = uuidv7();
       await tx.query(
@@ -141,13 +146,15 @@ async function recordDecision(
 ): Promise<void> {
   const { id: delegationId, conferenceId, credentials } = delegation;
   const id = uuidv7();
+  const count = await tx.countBy(CredentialDecision, { delegationId });
+  const message = "There can be {quota} decisions on the credentials of a delegation, and then only their rejection.";
+  if (decision !== "REJECTED") requireRoom("QUOTA_REACHED", count, QUOTAS.credentialDecisions, message);
   await tx.update(Delegation, { id: delegationId }, { credentials: Credentials[decision] });
-  const number = (await tx.countBy(CredentialDecision, { delegationId })) + 1;
   await tx.insert(CredentialDecision, {
     id,
     delegationId,
     conferenceId,
-    number,
+    number: count + 1,
     before: credentials,
     decision,
     reason,

@@ -10,7 +10,7 @@ import { Delegate, DelegateFunction } from "../conference/delegations/delegate.e
 import { Account } from "../identity/account.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { AddDelegateInput } from "./accreditation.mutations.js";
@@ -18,6 +18,8 @@ import { mayChangePeople } from "./accreditation.policy.js";
 import { MOST_DELEGATES } from "./enrolment.rules.js";
 import { type DelegationAccess, lockDelegation, type Permission } from "./delegation-access.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { requireRoomForDelegates } from "./delegate-quota.js";
 
 /**
  * Allows every member of the delegation, and `add` checks the right again after the idempotency key. A retry by a person who
@@ -59,6 +61,9 @@ export class DelegateService {
         refuseViewer(ADD_DELEGATES.reason, ADD_DELEGATES.message, [access.delegation]);
       requireOneOf(person);
       await requireVacancy(tx, delegationId, input.function);
+      const message = "A delegation can have {quota} delegates in all, with those who have left.";
+      requireRoom("QUOTA_REACHED", await tx.countBy(Delegate, { delegationId }), QUOTAS.delegatesEverAdded, message);
+      await requireRoomForDelegates(tx, access.delegation.conferenceId, 1);
       const { id: participationId, accountId, conferenceId } = await participationFor(tx, access, person);
       await tx.insert(Delegate, { id, delegationId, participationId, conferenceId, function: input.function });
       // The person may already be subscribed to a round table, for example as an observer, and now has another role there.

@@ -10,6 +10,7 @@ import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { EnrolDelegatesInput } from "./accreditation.mutations.js";
+import { requireRoomForDelegates } from "./delegate-quota.js";
 import { requireSecretariat } from "./delegation-access.js";
 import { type DelegationRoster, HEAD, MOST_ROWS, planEnrolment, type PlannedRow } from "./enrolment.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
@@ -46,6 +47,7 @@ export class EnrolmentService {
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
+    await requireRoomForDelegates(tx, id, valid.filter(({ member }) => !member).length);
     const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned));
     for (const roster of rostersIn(valid))
       publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, valid, added);

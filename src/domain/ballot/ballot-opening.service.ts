@@ -12,7 +12,7 @@ import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
-import { refuseInput, refuseState } from "../refusals.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
 import { requireFuture } from "../round-table/future-time.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireChair, requireOpen, type RoundTableAccess } from "../round-table/access.js";
@@ -25,6 +25,7 @@ import { BallotMode, BallotState } from "./ballot.enums.js";
 import { BallotOpenedEvent, topicsOf } from "./ballot.events.js";
 import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
+import { QUOTAS } from "../quotas.rules.js";
 import { BALLOT_ROWS } from "./ballot.audit.js";
 import type { OpenBallotInput } from "./ballot.mutations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
@@ -74,6 +75,8 @@ export class BallotOpeningService {
       }
       requireChair(access.admission, "Opening a ballot");
       requireOpen(access.roundTable);
+      const count = await tx.countBy(Ballot, { roundTableId: access.roundTable.id });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.ballots, "A round table can have {quota} ballots.");
       return this.create(tx, access, recommendation, { ...input, amendmentId, firstCalledId, question, id });
     });
   }

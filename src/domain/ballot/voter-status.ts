@@ -28,6 +28,8 @@ export interface VoterStatus {
   readonly closedAt: Date | null;
   /** The delegation's current vote, who cast it, and whether that delegate is now the head of delegation. */
   readonly vote: (DatedChoice & { readonly delegateId: string; readonly byHead: boolean }) | null;
+  /** How often this person has cast or changed the vote. */
+  readonly voteCount: number;
   /** Set after a vote in a secret ballot: who sent it, and the keyed hash of the idempotency key. */
   readonly mark: { readonly participationId: string; readonly key: Buffer | null } | null;
   /** In a roll-call vote, the most recently called delegation. Others get NOT_CALLED. */
@@ -49,6 +51,7 @@ interface Row extends AdmissionRow {
   cast_at: Date | null;
   cast_by: string | null;
   cast_by_head: boolean | null;
+  vote_count: number;
   called: string | null;
   earlier_choice: VoteChoice | null;
   earlier_at: Date | null;
@@ -77,6 +80,8 @@ const VOTER_STATUSES = `
          coalesce(p.newest % 2 = 1, false) AS checked_in,
          CASE WHEN b.closed_at IS NOT NULL THEN b.closed_at WHEN b.closes_at <= clock_timestamp() THEN b.closes_at END AS closed_at,
          v.choice, v.cast_at, v.delegate_id AS cast_by, h.function = 'HEAD' AS cast_by_head,
+         CASE WHEN v.choice IS NULL THEN 0 ELSE (SELECT count(*)::int FROM vote_record
+           WHERE ballot_id = $1 AND delegation_id = a.delegation_id AND participation_id = a.participation_id) END AS vote_count,
          (SELECT delegation_id FROM ballot_call WHERE ballot_id = $1 ORDER BY number DESC LIMIT 1) AS called, k.choice AS earlier_choice, k.at AS earlier_at
   FROM unnest($2::uuid[], $3::text[]) WITH ORDINALITY AS i(account_id, key, position)
   JOIN (${ADMISSIONS_OF_VOTERS}) a ON a.account_id = i.account_id
@@ -136,6 +141,7 @@ function toVoterStatus(row: Row): VoterStatus {
     isCheckedIn: row.checked_in,
     closedAt: row.closed_at,
     vote: currentVote(row),
+    voteCount: row.vote_count,
     mark: row.marked_by ? { participationId: row.marked_by, key: row.mark_key } : null,
     calledDelegationId: row.called,
     earlierRequest: toDatedChoice(row.earlier_choice, row.earlier_at),

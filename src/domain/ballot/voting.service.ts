@@ -6,7 +6,8 @@ import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import type { Admission } from "../round-table/admission.policy.js";
 import type { Ballot } from "./ballot.entity.js";
 import { AlreadyVoted, ModeMismatch } from "./ballot.errors.js";
@@ -90,6 +91,8 @@ function checkChange(voter: VoterStatus, request: VoteRequest, locked: BallotFor
   if (!voter.vote)
     return refuseViewer("NOT_VOTED_YET", "Your delegation has not voted on this ballot yet. Use castVote.");
   requireChangeable(voter.vote, voter.admission, locked);
+  const message = "You have cast or changed this vote {quota} times. The last recorded vote counts.";
+  requireRoom("TOO_MANY_VOTE_CHANGES", voter.voteCount, QUOTAS.votesOfPerson, message);
   return null;
 }
 

@@ -4,6 +4,7 @@ import { checkDelegations } from "./conference-file.delegations.rules.js";
 import { type ConferenceFile, conferenceFile, type LooseFile } from "./conference-file.format.rules.js";
 import { messageFor, reportIssues } from "./conference-file.issues.rules.js";
 import { checkProgramme } from "./conference-file.programme.rules.js";
+import { checkQuotas } from "./conference-file.quotas.rules.js";
 import { checkRefs } from "./conference-file.references.rules.js";
 import { checkSittings } from "./conference-file.sittings.rules.js";
 import { checkStaff } from "./conference-file.staff.rules.js";
@@ -73,6 +74,7 @@ function checkReferences(found: Findings, file: LooseFile): void {
   checkProgramme(found, file);
   checkSittings(found, file);
   checkConsultations(found, file);
+  checkQuotas(found, file);
 }
 
 /** Sets the value at a path to undefined, if it exists. The key stays, so that the value does not count as missing. */

@@ -2,6 +2,7 @@ import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Consultation, ConsultationQuestion } from "./consultation.entity.js";
 
@@ -44,6 +45,7 @@ export class BureauAnswer {
 
 @ObjectType({ implements: Node, description: "The answer of a bureau to one question. Each part has its own version." })
 @guard(inherited)
+@smallRows
 @Entity("answer_part")
 @Unique(["answerId", "questionNumber"])
 @ForeignKey(() => BureauAnswer, ["answerId", "consultationId"], ["id", "consultationId"])

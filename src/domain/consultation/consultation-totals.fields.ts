@@ -1,6 +1,7 @@
 import { Ctx, Field, FieldResolver, Int, ObjectType, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { regionById } from "../conference/conference.loaders.js";
 import { Region } from "../conference/region.entity.js";
 import { Consultation, ConsultationQuestionKind } from "./consultation.entity.js";
@@ -12,6 +13,7 @@ import { optionGroups } from "./theme-groups.rules.js";
   description: "How many bureaus of a region chose an option of a question. For RANK, how many put it first.",
 })
 @guard(inherited)
+@smallRows
 export class OptionTotal {
   @Field(() => Int, { description: "The number of the question." })
   questionNumber!: number;

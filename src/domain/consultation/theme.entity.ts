@@ -2,6 +2,7 @@ import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import type { Translations } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -9,6 +10,7 @@ import { Consultation } from "./consultation.entity.js";
 
 @ObjectType({ description: "A group of bureaus that mentioned a theme." })
 @guard(inherited)
+@smallRows
 @shareable
 export class ThemeGroup {
   /** Null for the bureaus of all regions that are not shown on their own. */

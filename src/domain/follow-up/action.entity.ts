@@ -2,6 +2,7 @@ import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 
@@ -106,6 +107,7 @@ export class Action {
 /** Reports are only added. */
 @ObjectType({ description: "What a country reported about an action." })
 @guard(inherited)
+@smallRows
 @Entity("progress_report")
 @Check("progress_report_status", "status IN ('IN_PROGRESS', 'DONE', 'DROPPED')")
 @Check("progress_report_audience", "audience IN ('SECRETARIAT', 'REGION', 'ALL')")

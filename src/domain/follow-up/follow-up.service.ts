@@ -8,8 +8,9 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS } from "../quotas.rules.js";
 import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
-import { refuseViewer } from "../refusals.js";
+import { refuseViewer, requireRoom } from "../refusals.js";
 import { Action, ActionStatus, ProgressReport } from "./action.entity.js";
 import type { ChangeActionInput, PlanActionInput, ReportProgressInput } from "./follow-up.mutations.js";
 import { areReadable, type FollowUpViewer, followUpViewers, isRepresentative } from "./follow-up.policy.js";
@@ -50,6 +51,7 @@ export class FollowUpService {
         refuse(
           tooMany(ErrorReason.TOO_MANY_ACTIONS, `Your country has ${MAXIMUM_ACTIONS} actions for this conclusion`),
         );
+      await requireRoomInSeries(tx, own.series_id, countryCode);
       await tx.insert(Action, { ...values, id, recommendationId, countryCode });
       return tx.findOneByOrFail(Action, { id });
     });
@@ -121,6 +123,16 @@ async function requireConclusion(
   );
   const [conclusions] = edition ? await conclusionsOf({ read: (work) => work(tx) }, [edition.id]) : [];
   if (!conclusions?.some((one) => one.id === id)) refuse(new NotFound());
+}
+
+async function requireRoomInSeries(tx: EntityManager, seriesId: string, countryCode: string): Promise<void> {
+  const [row]: { count: number }[] = await tx.query(
+    `SELECT count(*)::int AS count FROM action a JOIN recommendation r ON r.id = a.recommendation_id
+     JOIN round_table t ON t.id = r.round_table_id JOIN conference c ON c.id = t.conference_id
+     WHERE a.country_code = $2 AND c.series_id = $1`,
+    [seriesId, countryCode],
+  );
+  requireRoom("QUOTA_REACHED", row!.count, QUOTAS.actionsOfCountry, "A country can have {quota} actions in a series.");
 }
 
 /** Locks an action of the viewer's country. Throws `NotFound` if the viewer may not see it. */

@@ -1,5 +1,6 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { Region } from "../conference/region.entity.js";
@@ -9,6 +10,7 @@ import { Region } from "../conference/region.entity.js";
     "The actions of the countries of a region, as far as the viewer may see them. So the numbers reveal nothing about confidential reports, and other viewers can see other numbers.",
 })
 @guard(inherited)
+@smallRows
 export class RegionProgress {
   @Field(() => Region, {
     nullable: true,

@@ -20,12 +20,12 @@ import { mayReadAction } from "../follow-up/follow-up.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import * as presentations from "../presentations/presentation.loaders.js";
 import { mayReadPoll, mayReadQuestion } from "../presentations/presentation.policy.js";
-import { amendmentById } from "../recommendation/amendments/amendment.loaders.js";
+import { shownAmendmentById } from "../recommendation/amendments/amendment.loaders.js";
 import { sittingById } from "../programme/programme.loaders.js";
 import { commentById } from "../recommendation/comments/comment.loaders.js";
 import { mayReadComment } from "../recommendation/comments/comment.policy.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
-import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn, type ViewerRole } from "../round-table/admission.policy.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
@@ -50,7 +50,7 @@ function reachable<Row extends object>(
 export const findIn: Readonly<Record<NodeTable, Find>> = {
   action: reachable(actionById, mayReadAction),
   agenda_item: reachable(agendaItemById, isAdmitted),
-  amendment: reachable(amendmentById, isAdmitted),
+  amendment: reachable(shownAmendmentById, isAdmitted),
   answer_part: reachable(consultations.partById, async (context, { answerId }) =>
     mayReadAnswer(context, (await context.load(consultations.answerById, answerId))!),
   ),
@@ -60,8 +60,10 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   audience_question: reachable(presentations.questionById, mayReadQuestion),
   ballot: reachable(ballotById, isAdmitted),
-  comment: reachable(commentById, async (context, comment) =>
-    mayReadComment(await viewerRoleIn(context, comment.roundTableId), comment),
+  comment: reachable(
+    commentById,
+    async (context, comment) =>
+      mayReadComment(await viewerRoleIn(context, comment.roundTableId), comment) && mayReadTextOf(context, comment),
   ),
   conference: reachable(conferences.conferenceById, (context, { id }) => takesPart(context, { conferenceId: id })),
   consultation: reachable(consultations.consultationById, mayReadConsultation),
@@ -76,10 +78,8 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
     const ballot = await context.load(ballotById, ballotId);
     return maySeeProposals(await viewerRoleIn(context, ballot!.roundTableId));
   }),
-  recommendation: reachable(recommendationById, isAdmitted),
-  recommendation_version: reachable(rowBy(RecommendationVersion, "id"), async (context, { recommendationId }) =>
-    isAdmitted(context, (await context.load(recommendationById, recommendationId))!),
-  ),
+  recommendation: reachable(shownRecommendationById, isAdmitted),
+  recommendation_version: reachable(rowBy(RecommendationVersion, "id"), mayReadTextOf),
   region: reachable(conferences.regionById, takesPart),
   roll_call: reachable(attendanceCallById, isAdmitted),
   round_table: reachable(roundTableById, (context, { id }) => isAdmitted(context, { roundTableId: id })),
@@ -95,6 +95,11 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   voting_right_record: reachable(rowBy(VotingRightRecord, "id"), mayReadReasonsOf),
 };
+
+async function mayReadTextOf(context: Context, row: { readonly recommendationId: string }): Promise<boolean> {
+  const text = await context.load(shownRecommendationById, row.recommendationId);
+  return text !== null && isAdmitted(context, text);
+}
 
 async function isAdmitted(context: Context, { roundTableId }: { readonly roundTableId: string }): Promise<boolean> {
   return (await viewerRoleIn(context, roundTableId)) !== null;

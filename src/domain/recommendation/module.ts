@@ -58,6 +58,7 @@ import * as commentEvents from "./comments/comment.events.js";
 import * as conclusionsEvents from "./conclusions/conclusions.events.js";
 import * as forwardingEvents from "./forwarding/forwarding.events.js";
 import * as recommendationEvents from "./recommendation.events.js";
+import { RemovalMutations } from "./removal.mutations.js";
 
 export const recommendationModule: DomainModule = {
   entities: [
@@ -78,13 +79,14 @@ export const recommendationModule: DomainModule = {
     Comment,
   ],
   events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, recommendationEvents],
-  create: ({ transactions }) => ({
+  create: ({ transactions, commentRate }) => ({
     resolvers: [
       new RecommendationMutations(
         new ProposalService(transactions),
         new RecommendationService(transactions),
         new SponsorshipService(transactions),
       ),
+      new RemovalMutations(new RecommendationService(transactions)),
       new TranslationMutations(new TranslationService(transactions)),
       new RecommendationResolver(),
       new RecommendationVersionResolver(),
@@ -113,7 +115,7 @@ export const recommendationModule: DomainModule = {
       new ConclusionsItemResolver(),
       new ConferenceConclusionsResolver(),
       new AgendaItemConclusionsResolver(),
-      new CommentMutations(new CommentService(transactions)),
+      new CommentMutations(new CommentService(transactions, commentRate)),
       new CommentResolver(),
       new RecommendationCommentsResolver(),
     ],

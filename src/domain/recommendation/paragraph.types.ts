@@ -1,12 +1,14 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { ParagraphChangeKind, ParagraphKind, PieceOperation } from "./paragraph.enums.js";
 import { Conformity } from "./recommendation-version.entity.js";
 
 @ObjectType("ParagraphText", { description: "A paragraph in one language." })
 @guard(inherited)
+@smallRows
 @shareable
 export class ParagraphTextObject {
   @Field(() => Locale, { description: "The language." })
@@ -41,6 +43,7 @@ export class Paragraph {
 
 @ObjectType({ description: "A piece of text in the comparison of two versions." })
 @guard(inherited)
+@smallRows
 @shareable
 export class TextPiece {
   @Field(() => PieceOperation, { description: "Which of the two versions have this piece." })

@@ -1,13 +1,16 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { Series } from "../conference/series.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -18,6 +21,7 @@ import {
   requireOpen,
   type RoundTableAccess,
 } from "../round-table/access.js";
+import { limitRate } from "../round-table/limit-rate.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { auditVersion } from "./recommendation.audit.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
@@ -32,6 +36,7 @@ import { symbolOf } from "./recommendation.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { writeVersion } from "./text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
+import { requireRoomForText } from "./text-quotas.js";
 
 /** Creates drafts, proposes recommendations, and proposes withdrawn ones again. */
 export class ProposalService {
@@ -82,6 +87,7 @@ export class ProposalService {
         );
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);
+      await limitRate(tx, admission, "drafting", RATES.drafting);
       const { delegationId } = admission.seat!;
       await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedById: delegationId });
       await addSponsor(tx, id, delegationId, admission.participationId);
@@ -112,13 +118,15 @@ export class ProposalService {
         wording: contents.map(({ kind, text }) => ({ kind, text })),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
-      if (earlierId) return tx.findOneByOrFail(Recommendation, { id: earlierId });
+      if (earlierId) return (await tx.findOneBy(Recommendation, { id: earlierId })) ?? refuse(new NotFound()); // removed since
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose recommendations.");
       if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
       else requireOpen(roundTable);
       requireItemNotOver(item);
       const { delegationId } = admission.seat!;
+      await requireRoomForText(tx, roundTable.id, delegationId);
+      await limitRate(tx, admission, "drafting", RATES.drafting);
       const by = admission.participationId;
       await tx.insert(Recommendation, {
         id,

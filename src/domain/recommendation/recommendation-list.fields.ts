@@ -20,7 +20,7 @@ registerEnumType(RecommendationOrder, {
 });
 
 @InputType({ description: "Selects recommendations of a list." })
-class RecommendationFilter {
+export class RecommendationFilter {
   @Field(() => [RecommendationState], { nullable: true, description: "Only recommendations in one of these states." })
   state?: RecommendationState[] | null;
 }
@@ -59,7 +59,7 @@ export class ConferenceRecommendationsResolver {
     return loadPage(context, args, {
       name: `Conference.recommendations ${orderBy}`,
       from: `recommendation item JOIN round_table t ON t.id = item.round_table_id
-             WHERE t.id = ANY($1) AND ($2::text[] IS NULL OR ${SHOWN_STATE} = ANY($2))`,
+             WHERE t.id = ANY($1) AND item.removed_at IS NULL AND ($2::text[] IS NULL OR ${SHOWN_STATE} = ANY($2))`,
       parameters: [roundTables.map(({ id }) => id), filterBy?.state ?? null],
       orderBy: "extract(epoch FROM proposed_at)",
       isDescending: orderBy === RecommendationOrder.PROPOSED_AT_DESC,

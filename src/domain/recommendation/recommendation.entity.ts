@@ -1,5 +1,5 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
-import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import { Check, Column, DeleteDateColumn, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import type { Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
@@ -104,4 +104,8 @@ export class Recommendation {
   @Field(() => Date, { description: "When it was proposed." })
   @Column({ type: "timestamptz", default: () => "now()" })
   proposedAt!: Date;
+
+  /** When the chair removed it. The methods of TypeORM then no longer find it, but SQL and the loaders do. */
+  @DeleteDateColumn({ type: "timestamptz" })
+  removedAt!: Date | null;
 }

@@ -1,11 +1,13 @@
-import { Ctx, Field, Int, ObjectType } from "type-graphql";
+import { Ctx, Field, ID, Int, ObjectType } from "type-graphql";
 import type { NoPayload, Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { recommendationById } from "./recommendation.loaders.js";
 
@@ -46,6 +48,19 @@ export class RecommendationRevisedEvent extends VersionEvent {}
 
 @roundTableEvent("RECOMMENDATION_WITHDRAWN", actorForEveryone, "A recommendation was withdrawn.")
 export class RecommendationWithdrawnEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_REMOVED", actorForEveryone, "The chair removed a recommendation. Stop showing it.")
+export class RecommendationRemovedEvent extends RoundTableEvent<{ recommendationId: string; agendaItemId: string }> {
+  @Field(() => ID, { description: "The id of the recommendation." })
+  recommendationId(): string {
+    return this.payload.recommendationId;
+  }
+
+  @Field(() => AgendaItem, { description: "The agenda item under which it stood." })
+  agendaItem(@Ctx() context: Context): Promise<AgendaItem> {
+    return this.load(context, agendaItemById, this.payload.agendaItemId);
+  }
+}
 
 @roundTableEvent("RECOMMENDATION_TAKEN_UP", actorForEveryone, "A delegation took up a withdrawn recommendation again.")
 export class RecommendationTakenUpEvent extends RecommendationEvent {}

@@ -7,12 +7,14 @@ import { shareableFor } from "../../platform/graphql/read-plan.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { QUOTAS } from "../quotas.rules.js";
 import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { agendaItemById, roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTableKind } from "../round-table/round-table.entity.js";
+import { RecommendationFilter } from "./recommendation-list.fields.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import { recommendationById, recommendationsOfItem, textsOf, versionsOf } from "./recommendation.loaders.js";
+import { shownRecommendationById, recommendationsOfItem, textsOf, versionsOf } from "./recommendation.loaders.js";
 import { Conformity, type RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
 
 @ObjectType({ description: "A text in one language." })
@@ -36,18 +38,19 @@ export class LocalizedText {
 export class RecommendationResolver {
   @guard(signedIn)
   @shareableFor(async (context, id) => {
-    const found = await context.load(recommendationById, id);
+    const found = await context.load(shownRecommendationById, id);
     return found && attributesAt(context, found.roundTableId);
   })
   @Query(() => Recommendation, {
     nullable: true,
-    description: "A recommendation; null if it does not exist or the viewer is not admitted to its round table.",
+    description:
+      "A recommendation; null if it does not exist, was removed, or the viewer is not admitted to its round table.",
   })
   async recommendation(
     @Arg("id", () => ID, { description: "Identifier." }) id: string,
     @Ctx() context: Context,
   ): Promise<Recommendation | null> {
-    const found = isUuid(id) ? await context.load(recommendationById, id.toLowerCase()) : null;
+    const found = isUuid(id) ? await context.load(shownRecommendationById, id.toLowerCase()) : null;
     return found && (await viewerRoleIn(context, found.roundTableId)) ? found : null;
   }
 
@@ -68,10 +71,8 @@ export class RecommendationResolver {
   @FieldResolver(() => RecommendationState, {
     description: "The current state. A recommendation that the plenary adopted is ENDORSED.",
   })
-  async state(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<RecommendationState> {
-    if (recommendation.state !== RecommendationState.ADOPTED) return recommendation.state;
-    const roundTable = await context.load(roundTableById, recommendation.roundTableId);
-    return roundTable?.kind === RoundTableKind.PLENARY ? RecommendationState.ENDORSED : recommendation.state;
+  state(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<RecommendationState> {
+    return shownStateOf(context, recommendation);
   }
 
   @shareable
@@ -134,9 +135,26 @@ export class RecommendationVersionResolver {
 export class AgendaItemRecommendationsResolver {
   @shareable
   @FieldResolver(() => [Recommendation], {
-    description: "The recommendations under this agenda item, in the order of their symbols.",
+    description: `The recommendations under this agenda item, in the order of their symbols. A round table has at most ${QUOTAS.textsWithForwarded}.`,
   })
-  recommendations(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Recommendation[]> {
-    return context.load(recommendationsOfItem, item.id);
+  async recommendations(
+    @Root() item: AgendaItem,
+    @Arg("filterBy", () => RecommendationFilter, {
+      nullable: true,
+      description: "Which recommendations to return; all if omitted.",
+    })
+    filterBy: RecommendationFilter | null,
+    @Ctx() context: Context,
+  ): Promise<Recommendation[]> {
+    const all = await context.load(recommendationsOfItem, item.id);
+    if (!filterBy?.state) return all;
+    const states = await Promise.all(all.map((one) => shownStateOf(context, one)));
+    return all.filter((_, index) => filterBy.state!.includes(states[index]!));
   }
+}
+
+async function shownStateOf(context: Context, { state, roundTableId }: Recommendation): Promise<RecommendationState> {
+  if (state !== RecommendationState.ADOPTED) return state;
+  const roundTable = await context.load(roundTableById, roundTableId);
+  return roundTable?.kind === RoundTableKind.PLENARY ? RecommendationState.ENDORSED : state;
 }

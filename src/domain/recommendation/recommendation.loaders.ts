@@ -11,9 +11,15 @@ import { RecommendationText, RecommendationVersion } from "./recommendation-vers
 import { Recommendation } from "./recommendation.entity.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 
+/** Also finds removed recommendations, to which events refer. Queries by id use `shownRecommendationById`. */
 export const recommendationById = rowBy(Recommendation, "id");
 
-export const recommendationsOfItem = rowsBy(Recommendation, "agendaItemId", { orderBy: "number" });
+export const shownRecommendationById = rowBy(Recommendation, "id", { where: "removed_at IS NULL" });
+
+export const recommendationsOfItem = rowsBy(Recommendation, "agendaItemId", {
+  where: "removed_at IS NULL",
+  orderBy: "number",
+});
 
 /** Returns all versions of each recommendation, oldest first. */
 export const versionsOf = rowsBy(RecommendationVersion, "recommendationId", { orderBy: "number" });

@@ -1,17 +1,25 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
-import { StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { StaleVersion, NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { Ballot } from "../ballot/ballot.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
-import { maySpeakForDelegation } from "../round-table/admission.policy.js";
-import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
+import { maySpeakForDelegation, mayPreside } from "../round-table/admission.policy.js";
+import { lockRow, requireNotOver, type RoundTableAccess, lockRoundTable, requireChair } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { limitRate } from "../round-table/limit-rate.js";
 import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { matchParagraphs } from "./paragraphs.rules.js";
-import { RecommendationRevisedEvent, RecommendationWithdrawnEvent } from "./recommendation.events.js";
+import {
+  RecommendationRevisedEvent,
+  RecommendationWithdrawnEvent,
+  RecommendationRemovedEvent,
+} from "./recommendation.events.js";
 import type { ReviseRecommendationInput } from "./recommendation.mutations.js";
 import { isEditable } from "./recommendation.rules.js";
 import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
@@ -21,7 +29,7 @@ import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 /** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
 const MAX_VERSIONS = 100;
 
-/** Lets the delegation that proposed a recommendation revise or withdraw it. */
+/** Lets the delegation that proposed a recommendation revise or withdraw it, and the chair remove it. */
 export class RecommendationService {
   constructor(private readonly transactions: Transactions) {}
 
@@ -33,6 +41,7 @@ export class RecommendationService {
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
       requireBelowVersionLimit(recommendation);
+      await limitRate(tx, admission, "drafting", RATES.drafting);
       const before = await readCurrentText(tx, recommendation);
       const paragraphs = matchParagraphs(before.paragraphs, contents, uuidv4);
       const title = newTitle ?? recommendation.title;
@@ -63,7 +72,32 @@ export class RecommendationService {
       await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN });
       const payload = { recommendationId: id };
       tx.publish(RecommendationWithdrawnEvent, roundTable.id, payload);
-      await lapseAmendmentsTo(tx, recommendation);
+      await lapseAmendmentsTo(tx, recommendation, "The recommendation was withdrawn.");
+    });
+  }
+
+  /**
+   * Removes a text on which no ballot was opened, and returns its agenda item. All its rows stay. It becomes WITHDRAWN too, so
+   * that no rule takes it for a text that can still be decided. Safe to repeat.
+   */
+  async remove(viewer: Viewer, recommendationId: string): Promise<AgendaItem> {
+    const id = requireId(recommendationId);
+    return this.transactions.run(viewer, async (tx) => {
+      const seen = await tx.findOne(Recommendation, { where: { id }, withDeleted: true });
+      if (!seen) return refuse(new NotFound());
+      const { roundTable, admission } = await lockRoundTable(tx, viewer, seen.roundTableId, "write");
+      const recommendation = await tx.findOneBy(Recommendation, { id });
+      if (!recommendation && !mayPreside(admission)) return refuse(new NotFound());
+      requireChair(admission, "Removing a text");
+      const item = await tx.findOneByOrFail(AgendaItem, { id: seen.agendaItemId });
+      if (!recommendation) return item;
+      requireNotOver(roundTable);
+      await requireRemovable(tx, recommendation);
+      await lapseAmendmentsTo(tx, recommendation, "The recommendation was removed.");
+      const removedAt = (): string => "clock_timestamp()";
+      await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN, removedAt });
+      tx.publish(RecommendationRemovedEvent, roundTable.id, { recommendationId: id, agendaItemId: item.id });
+      return item;
     });
   }
 
@@ -95,6 +129,16 @@ export class RecommendationService {
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+/** Throws `InvalidState` if the text is part of the record of a decision: by a ballot, or by its origin or use. */
+async function requireRemovable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
+  const { id, state } = recommendation;
+  if (await tx.existsBy(Ballot, { recommendationId: id }))
+    refuseState("TEXT_PUT_TO_VOTE", recommendation, "A ballot on this text was opened, so it stays in the record.");
+  if (!isEditable(state) && state !== RecommendationState.WITHDRAWN)
+    refuseState("RECOMMENDATION_STATE", recommendation, `The recommendation is ${state} and stays in the record.`);
+  await requireNoOrigins(tx, recommendation);
 }
 
 function requireBelowVersionLimit(recommendation: Recommendation): void {

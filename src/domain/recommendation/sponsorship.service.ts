@@ -4,9 +4,11 @@ import { requireId } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { RATES } from "../quotas.rules.js";
 import { refuseState, refuseViewer } from "../refusals.js";
-import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { maySpeakForDelegation, type Admission } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
+import { limitRate } from "../round-table/limit-rate.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
 import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recommendation.events.js";
@@ -19,9 +21,10 @@ export class SponsorshipService {
 
   /** Adds the viewer's delegation to the sponsors. Safe to repeat. */
   async sponsor(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
-    return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId, by }) => {
+    return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId, admission }) => {
       if (await activeSponsorship(tx, recommendation.id, delegationId)) return;
-      await addSponsor(tx, recommendation.id, delegationId, by);
+      await limitRate(tx, admission, "drafting", RATES.drafting);
+      await addSponsor(tx, recommendation.id, delegationId, admission.participationId);
       tx.publish(RecommendationSponsoredEvent, recommendation.roundTableId, {
         recommendationId: recommendation.id,
         delegationId,
@@ -61,7 +64,7 @@ export class SponsorshipService {
     work: (
       tx: Transaction,
       recommendation: Recommendation,
-      own: { readonly delegationId: string; readonly by: string },
+      own: { readonly delegationId: string; readonly admission: Admission },
     ) => Promise<void>,
   ): Promise<Recommendation> {
     const id = requireId(recommendationId);
@@ -77,7 +80,7 @@ export class SponsorshipService {
           recommendation,
           `The recommendation is ${state}. Its sponsors can no longer change.`,
         );
-      await work(tx, recommendation, { delegationId: admission.seat!.delegationId, by: admission.participationId });
+      await work(tx, recommendation, { delegationId: admission.seat!.delegationId, admission });
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }

@@ -76,7 +76,8 @@ export async function lockRow<Row extends { id: string; roundTableId: string }>(
   const seen = await tx.findOneBy(type, where);
   if (!seen) return refuse(new NotFound());
   const access = await lockRoundTable(tx, viewer, seen.roundTableId, mode);
-  return { ...access, row: await tx.findOneOrFail(type, { where, lock: { mode: "pessimistic_write" } }) };
+  const row = await tx.findOne(type, { where, lock: { mode: "pessimistic_write" } });
+  return row ? { ...access, row } : refuse(new NotFound());
 }
 
 /** Throws `InvalidState` if the round table is CLOSED or CANCELLED. */

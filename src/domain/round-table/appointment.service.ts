@@ -1,4 +1,4 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
@@ -8,7 +8,8 @@ import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot } from "./access.js";
@@ -48,6 +49,8 @@ export class AppointmentService {
         [id, personId, role],
       );
       if (existing[0]) return tx.findOneByOrFail(Appointment, { id: existing[0].id });
+      const count = await tx.countBy(Appointment, { participationId: personId, endedAt: IsNull() });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.appointmentsOfPerson, "A person can have {quota} appointments.");
       if (role === AppointmentRole.FACILITATOR) await requireNoFacilitator(tx, id);
       const presiding = await presidingOfficerOf(tx, roundTable);
       if (role === AppointmentRole.FACILITATOR && presiding === null)

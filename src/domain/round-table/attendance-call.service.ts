@@ -6,7 +6,8 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput } from "../refusals.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseInput, requireRoom } from "../refusals.js";
 import type { Admission } from "./admission.policy.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
 import type { CallAttendanceInput } from "./chair.mutations.js";
@@ -40,6 +41,8 @@ export class AttendanceCallService {
       requireChair(admission, "Calling attendance");
       requireNotOver(roundTable);
       requireValidEntries(entries);
+      const count = await tx.countBy(AttendanceCall, { roundTableId });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.attendanceCalls, "A round table can have {quota} attendance calls.");
       const before = await quorumStatusOf(tx, roundTableId);
       await updatePresence(tx, viewer, roundTableId, entries);
       const after = await quorumStatusOf(tx, roundTableId);

@@ -16,6 +16,7 @@ import { PresenceRecord } from "./presence-record.entity.js";
 import { PresenceService } from "./presence.service.js";
 import { AttendanceCallResolver, AttendanceEntryResolver, RoundTableQuorumResolver } from "./attendance-call.fields.js";
 import { AttendanceCallService } from "./attendance-call.service.js";
+import { RateCounter } from "./rate-counter.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import { RoundTableResolver } from "./round-table.fields.js";
 import { RoundTableMutations } from "./round-table.mutations.js";
@@ -41,6 +42,7 @@ export const roundTableModule: DomainModule = {
     AttendanceCall,
     AttendanceEntry,
     AgendaItem,
+    RateCounter,
   ],
   events: [roundTableEvents],
   create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen } }) => ({

@@ -8,7 +8,8 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Refusal, refuse } from "../../platform/kernel/refusal.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import { refuseViewer } from "../refusals.js";
+import { RATE_MINUTES, RATES } from "../quotas.rules.js";
+import { refuseViewer, requireRoom } from "../refusals.js";
 import { acquireRoundTableLock, requireNotOver } from "./access.js";
 import { admissionsOf } from "./admission.policy.js";
 import type { PresenceSource } from "./presence-record.entity.js";
@@ -104,6 +105,8 @@ function checkRequest(
     const wasPresent = [...newestNumbers.values()].some(isCheckedIn);
     let isPresent = wasPresent;
     if (isCheckedIn(newest) !== request.isCheckIn) {
+      const message = `A person can check in {quota} times in ${RATE_MINUTES} minutes. Try again later.`;
+      if (request.isCheckIn) requireRoom("TOO_FREQUENT", delegate.recentCheckIns, RATES.checkIns, message);
       const number = newest + 1;
       newestNumbers.set(delegateId, number);
       isPresent = [...newestNumbers.values()].some(isCheckedIn);
@@ -142,6 +145,8 @@ interface SeatedDelegate {
   /** Whether the quorum counts the delegation: observers are not members. */
   readonly isMember: boolean;
   readonly isAccredited: boolean;
+  /** How often the delegate has checked in during the last `RATE_MINUTES`. */
+  readonly recentCheckIns: number;
   /**
    * The number of the newest presence record of each delegate at the seat, by delegate id. All delegates of a seat share this
    * map, which `checkRequest` keeps up to date.
@@ -154,7 +159,9 @@ const admissionsHere = admissionsOf("t.id = $1 AND p.account_id = ANY($2::uuid[]
 const peopleStatement = (seatColumns: string): string => `
   SELECT a.account_id, a.delegate_id, t.state, ${seatColumns}, ${ACCREDITED_DELEGATION} AS is_accredited,
          (SELECT json_object_agg(delegate_id, newest) FROM (
-            SELECT delegate_id, max(number) AS newest FROM presence_record WHERE seat_id = s.id GROUP BY delegate_id) p) AS newest_numbers
+            SELECT delegate_id, max(number) AS newest FROM presence_record WHERE seat_id = s.id GROUP BY delegate_id) p) AS newest_numbers,
+         (SELECT count(*)::int FROM presence_record WHERE seat_id = s.id AND delegate_id = a.delegate_id
+            AND number % 2 = 1 AND source = 'SELF' AND at > now() - interval '${RATE_MINUTES} minutes') AS recent_check_ins
   FROM (${admissionsHere}) a
   JOIN round_table t ON t.id = a.round_table_id
   LEFT JOIN seat s ON s.id = a.seat_id
@@ -168,6 +175,7 @@ interface PersonRow {
   id: string | null;
   is_accredited: boolean | null;
   newest_numbers: Record<string, number> | null;
+  recent_check_ins: number;
 }
 
 /**
@@ -194,7 +202,15 @@ async function lockAndReadPeople(
       bySeat.set(seatId, newestNumbers);
       const seat = toEntity(tx, Seat, row);
       const isMember = seat.delegationKind === DelegationKind.MEMBER;
-      const delegate = { seat, delegateId, isMember, isAccredited: row.is_accredited === true, newestNumbers };
+      const isAccredited = row.is_accredited === true;
+      const delegate = {
+        seat,
+        delegateId,
+        isMember,
+        isAccredited,
+        recentCheckIns: row.recent_check_ins,
+        newestNumbers,
+      };
       return [accountId, { roundTable: { id: roundTableId, state }, delegate }];
     }),
   );

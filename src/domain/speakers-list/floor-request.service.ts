@@ -5,9 +5,11 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { QUOTAS, RATES } from "../quotas.rules.js";
+import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { lockRow, requireOpen, type RoundTableAccess } from "../round-table/access.js";
+import { limitRate } from "../round-table/limit-rate.js";
 import { requireCheckedIn } from "../round-table/presence.service.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
@@ -55,6 +57,8 @@ export class FloorRequestService {
       await requireCheckedIn(tx, access.admission.seat!);
       await requireListOpenFor(tx, item, kind);
       await requireNoOpenRequest(tx, item.id, access.admission.seat!.delegationId, kind);
+      if (kind !== POINT_OF_ORDER) await requireRoomOnLists(tx, item.roundTableId, access.admission.seat!.delegationId);
+      await limitRate(tx, access.admission, "floorRequests", RATES.floorRequests);
       const subject = await subjectOf(tx, { access, item, kind, recommendationId, ballotId });
       return kind === POINT_OF_ORDER
         ? this.raisePointOfOrder(tx, id, access, item, subject)
@@ -149,6 +153,19 @@ async function requireNoOpenRequest(
       other,
       `Your delegation already has a ${kind} on this item, which is ${other.state}.`,
     );
+}
+
+/** Counts the requests on all speakers' lists of the round table that have not ended. */
+async function requireRoomOnLists(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {
+  const [open]: { all: number; own: number }[] = await tx.query(
+    `SELECT count(*)::int AS all, (count(*) FILTER (WHERE delegation_id = $2))::int AS own
+     FROM intervention WHERE round_table_id = $1 AND ended_at IS NULL`,
+    [roundTableId, delegationId],
+  );
+  const own = "A delegation can have {quota} open requests for the floor at a round table. Withdraw one first.";
+  requireRoom("TOO_MANY_FLOOR_REQUESTS", open!.own, QUOTAS.floorRequestsOfDelegation, own);
+  const all = "The speakers' lists of the round table have {quota} open requests. Try again when they are shorter.";
+  requireRoom("TOO_MANY_FLOOR_REQUESTS", open!.all, QUOTAS.floorRequestsOfRoundTable, all);
 }
 
 interface NewIntervention {

@@ -7,7 +7,7 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById, presentDelegations } from "../round-table/round-table.loaders.js";
@@ -51,7 +51,7 @@ export class InterventionResolver {
     description: "The recommendation concerned; null unless this is an explanation of vote.",
   })
   recommendation(@Root() one: Intervention, @Ctx() context: Context): Promise<Recommendation | null> | null {
-    return one.recommendationId === null ? null : context.load(recommendationById, one.recommendationId);
+    return one.recommendationId === null ? null : context.load(shownRecommendationById, one.recommendationId);
   }
 
   @shareable

@@ -32,6 +32,8 @@ export const LIMITS = {
   directives: 5,
   /** How many rows an operation or event may load. They are counted while they are loaded (row-budget.ts). */
   rows: 10_000,
+  /** How many objects of a type with `@smallRows` count as one row. */
+  smallRows: 20,
   validationErrors: 5,
   coercionErrors: 5,
   pageSize: 100,

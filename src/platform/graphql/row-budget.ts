@@ -12,6 +12,7 @@ import {
   locatedError,
   responsePathAsArray,
 } from "graphql";
+import { Extensions } from "type-graphql";
 import { Semaphore } from "../kernel/semaphore.js";
 import { RequestError } from "./errors.js";
 import { LIMITS } from "./limits.js";
@@ -23,6 +24,12 @@ import { LIMITS } from "./limits.js";
 const PARALLEL_LISTS = 100;
 /** How long a list waits for its turn, in milliseconds. */
 const QUEUE_TIMEOUT_MS = 30_000;
+
+/**
+ * Marks a type whose objects are small parts of their parent, such as the pieces of an amendment. Several count as one row,
+ * because valid data can have hundreds for each parent. Lists in them count as usual.
+ */
+export const smallRows = Extensions({ hasSmallRows: true }) as ClassDecorator;
 
 /** Counts the rows that one operation or event really loads, and stops it when there are too many. */
 export class RowBudget {
@@ -40,12 +47,12 @@ export class RowBudget {
   }
 
   /** Loads a list or a page and counts its rows. Loads nothing if the operation is already above the limit. */
-  load<T>(work: () => T | Promise<T>, info: GraphQLResolveInfo): Promise<T> {
+  load<T>(work: () => T | Promise<T>, info: GraphQLResolveInfo, objectsPerRow: number): Promise<T> {
     this.charge(1, info);
     return this.lists.run(async () => {
       this.charge(0, info);
       const loaded = await work();
-      this.charge(rowsIn(loaded), info);
+      this.charge(Math.floor(rowsIn(loaded) / objectsPerRow), info);
       return loaded;
     });
   }
@@ -69,7 +76,9 @@ export function enforceRowBudget(schema: GraphQLSchema): void {
 
 function countRows(field: GraphQLField<unknown, { readonly rows: RowBudget }>): void {
   const resolve = field.resolve ?? defaultFieldResolver;
-  field.resolve = (source, args, context, info) => context.rows.load(() => resolve(source, args, context, info), info);
+  const objectsPerRow = getNamedType(field.type).extensions["hasSmallRows"] === true ? LIMITS.smallRows : 1;
+  field.resolve = (source, args, context, info) =>
+    context.rows.load(() => resolve(source, args, context, info), info, objectsPerRow);
 }
 
 /** Returns whether a field is a list of objects or a page. */

@@ -5,6 +5,7 @@ import { createClient } from "graphql-ws";
 import { WebSocket } from "ws";
 import { createLiveClient, overGraphqlWs } from "../../../clients/sdk/graphql-ws.js";
 import { resume } from "../../../clients/sdk/live.js";
+import { QUOTAS } from "../../../src/domain/quotas.rules.js";
 import type { Client } from "../../support/client.js";
 import { buildConference, type TestConference } from "../../support/conference.js";
 import { eventually } from "../../support/eventually.js";
@@ -142,7 +143,8 @@ export class Traffic {
   private nextWrite(client: Client, count: number): Write {
     const idempotencyKey = randomUUID();
     const { recommendationId } = this.roundTable;
-    if (count % 2 === 1) {
+    // A person can change a vote only so often.
+    if (count % 2 === 1 || count / 2 >= QUOTAS.votesOfPerson) {
       const body = `${idempotencyKey} ${"A long comment soon needs another page on the disk. ".repeat(20)}`;
       return { client, mutation: "postComment", input: { recommendationId, body, idempotencyKey } };
     }

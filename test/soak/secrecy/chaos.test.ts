@@ -111,8 +111,11 @@ async function killAndRestart(victim: Victim): Promise<void> {
   failures.keysWiped += before - keysOnDisk().length;
 }
 
+let texts = 0;
+
+/** The delegations take turns, because each has a quota of texts. */
 async function newText(): Promise<string> {
-  const [sponsor] = heads.values();
+  const sponsor = [...heads.values()][(texts += 1) % heads.size];
   const text = { agendaItemId: itemId, title: randomUUID(), text: `Text ${randomUUID()}.` };
   return (await sponsor!.execute("ProposeRecommendation", text)).recommendation.id as string;
 }

@@ -7,7 +7,8 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
-import { refuseState, refuseViewer } from "../../refusals.js";
+import { QUOTAS } from "../../quotas.rules.js";
+import { refuseState, refuseViewer, requireRoom } from "../../refusals.js";
 import { presidingOfficerOf } from "../../round-table/chair.service.js";
 import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
@@ -69,6 +70,8 @@ export class ReadInVoteService {
             "A vote of this delegation is waiting for confirmation. Confirm or reject it first.",
             [pendingVote],
           );
+        const count = await tx.countBy(ReadIn, { ballotId: locked.ballot.id });
+        requireRoom("QUOTA_REACHED", count, QUOTAS.readIns, "A ballot can have {quota} read-in votes.");
         // Without a working device, the delegate could not check in either.
         await checkInDelegate(tx, { id: delegate.seat_id, delegateId });
         await tx.insert(ReadIn, {

@@ -8,13 +8,15 @@ import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
-import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { QUOTAS, RATES } from "../../quotas.rules.js";
+import { refuseInput, refuseState, refuseViewer, requireRoom } from "../../refusals.js";
 import { MAX_PARAGRAPHS, type Paragraph } from "../paragraphs.rules.js";
 import type { Place } from "../place.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { readCurrentText } from "../text-versions.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { lockRow, requireOpen } from "../../round-table/access.js";
+import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
 import type { ProposeAmendmentInput } from "./amendment.mutations.js";
@@ -35,8 +37,6 @@ import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { AMENDMENT_ROWS } from "./amendment.audit.js";
 import { applyEdits } from "./word-edits.rules.js";
-
-export const MAX_AMENDMENTS = 200;
 
 export class AmendmentProposalService {
   constructor(private readonly transactions: Transactions) {}
@@ -61,7 +61,8 @@ export class AmendmentProposalService {
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
-      const number = await nextNumber(tx, recommendation);
+      const number = await nextNumber(tx, recommendation, admission.seat!.delegationId);
+      await limitRate(tx, admission, "drafting", RATES.drafting);
       const change = await this.checkAgainstText(tx, roundTable, recommendation, { id, number, ...requested });
       await tx.insert(Amendment, {
         id,
@@ -128,18 +129,22 @@ function withEdits(
   return { ...change, edits, text: applyEdits(before, edits) };
 }
 
-async function nextNumber(tx: EntityManager, { id, state }: Recommendation): Promise<number> {
-  const [row]: { last: number }[] = await tx.query(
-    "SELECT coalesce(max(number), 0)::int AS last FROM amendment WHERE recommendation_id = $1",
-    [id],
+/** Returns the number of the delegation's new amendment, or refuses if a quota is used up. Settled amendments count too. */
+async function nextNumber(tx: EntityManager, { id, state }: Recommendation, delegationId: string): Promise<number> {
+  const [row]: { last: number; own: number }[] = await tx.query(
+    `SELECT coalesce(max(number), 0)::int AS last, (count(*) FILTER (WHERE proposed_by_id = $2))::int AS own
+     FROM amendment WHERE recommendation_id = $1`,
+    [id, delegationId],
   );
-  if (row!.last >= MAX_AMENDMENTS)
+  if (row!.last >= QUOTAS.amendmentsToText)
     refuseState(
       "TOO_MANY_AMENDMENTS",
       state,
-      `The recommendation has ${MAX_AMENDMENTS} amendments. No more can be proposed.`,
+      `The recommendation has ${QUOTAS.amendmentsToText} amendments. No more can be proposed.`,
       [{ id }],
     );
+  const message = "A delegation can propose {quota} amendments to one text.";
+  requireRoom("TOO_MANY_OWN_AMENDMENTS", row!.own, QUOTAS.amendmentsOfDelegation, message);
   return row!.last + 1;
 }
 

@@ -2,6 +2,7 @@ import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Participation } from "../../conference/participation.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
@@ -147,6 +148,7 @@ export class Amendment {
   description: "The acceptance of an amendment by one sponsor. It is deleted if the text of the amendment changes.",
 })
 @guard(inherited)
+@smallRows
 @shareable
 @Entity("amendment_acceptance")
 export class AmendmentAcceptance {

@@ -6,6 +6,7 @@ import { shareable } from "../../../platform/graphql/sharing.js";
 import { isUuid } from "../../../platform/kernel/ids.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { QUOTAS } from "../../quotas.rules.js";
 import { toPieces } from "../paragraph.fields.js";
 import { Paragraph, ParagraphTextObject, TextPiece } from "../paragraph.types.js";
 import { ParagraphKind } from "../paragraph.enums.js";
@@ -13,8 +14,13 @@ import { Recommendation } from "../recommendation.entity.js";
 import { recommendationById } from "../recommendation.loaders.js";
 import { attributesAt, viewerRoleIn } from "../../round-table/admission.policy.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
-import { acceptancesOf, amendmentById, amendmentsOf, amendmentTextsOf } from "./amendment.loaders.js";
-import { MAX_AMENDMENTS } from "./amendment-proposal.service.js";
+import {
+  acceptancesOf,
+  amendmentById,
+  amendmentsOf,
+  amendmentTextsOf,
+  shownAmendmentById,
+} from "./amendment.loaders.js";
 import { amendmentSymbol } from "./amendment.rules.js";
 import { AmendmentSuggestion } from "./amendment.enums.js";
 import { AmendmentConsequence, AmendmentContradiction, VotingPlace } from "./amendment.types.js";
@@ -34,7 +40,7 @@ import {
 export class AmendmentResolver {
   @guard(signedIn)
   @shareableFor(async (context, id) => {
-    const found = await context.load(amendmentById, id);
+    const found = await context.load(shownAmendmentById, id);
     return found && attributesAt(context, found.roundTableId);
   })
   @Query(() => Amendment, {
@@ -45,7 +51,7 @@ export class AmendmentResolver {
     @Arg("id", () => ID, { description: "Identifier." }) id: string,
     @Ctx() context: Context,
   ): Promise<Amendment | null> {
-    const found = isUuid(id) ? await context.load(amendmentById, id.toLowerCase()) : null;
+    const found = isUuid(id) ? await context.load(shownAmendmentById, id.toLowerCase()) : null;
     return found && (await viewerRoleIn(context, found.roundTableId)) ? found : null;
   }
 
@@ -233,7 +239,7 @@ export class AmendmentAcceptanceResolver {
 export class RecommendationAmendmentsResolver {
   @shareable
   @FieldResolver(() => [Amendment], {
-    description: `The amendments to this recommendation, at most ${MAX_AMENDMENTS}, in the order of their numbers.`,
+    description: `The amendments to this recommendation, at most ${QUOTAS.amendmentsToText}, in the order of their numbers.`,
   })
   amendments(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<Amendment[]> {
     return context.load(amendmentsOf, recommendation.id);

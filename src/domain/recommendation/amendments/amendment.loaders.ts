@@ -4,6 +4,12 @@ import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
 
 export const amendmentById = rowBy(Amendment, "id");
 
+/** Finds no amendment to a removed recommendation. */
+export const shownAmendmentById = rowBy(Amendment, "id", {
+  join: "JOIN recommendation r ON r.id = amendment.recommendation_id",
+  where: "r.removed_at IS NULL",
+});
+
 /** Returns all amendments to each recommendation, in the order of their numbers. */
 export const amendmentsOf = rowsBy(Amendment, "recommendationId", { orderBy: "number" });
 

@@ -1,5 +1,6 @@
 import { Field, Float, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentEffect } from "./amendment.enums.js";
@@ -35,6 +36,7 @@ export class ContradictedPhrase {
 
 @ObjectType({ description: "What an adopted amendment contradicts in another one." })
 @guard(inherited)
+@smallRows
 @shareable
 export class AmendmentContradiction {
   @Field(() => Amendment, {

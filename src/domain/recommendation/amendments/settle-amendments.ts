@@ -143,9 +143,8 @@ export async function adaptAmendmentsToTranslation(
 }
 
 /** Marks all open amendments to a withdrawn recommendation as lapsed. */
-export async function lapseAmendmentsTo(tx: Transaction, { id }: Recommendation): Promise<void> {
+export async function lapseAmendmentsTo(tx: Transaction, { id }: Recommendation, reason: string): Promise<void> {
   const pending = await unsettledAmendments(tx, id);
-  const reason = "The recommendation was withdrawn.";
   await lapseAmendments(
     tx,
     pending.map((amendment) => ({ amendment, reason })),

@@ -9,6 +9,7 @@ import { refuseViewer } from "../../refusals.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../../round-table/access.js";
+import { limitRate } from "../../round-table/limit-rate.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
 import { CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
 import type { PostCommentInput } from "./comment.mutations.js";
@@ -22,7 +23,11 @@ const MAX_BODY_LENGTH = 5_000;
  * transaction they lock the round table, check what the viewer may do, write, and publish an event.
  */
 export class CommentService {
-  constructor(private readonly transactions: Transactions) {}
+  /** `rate`: how many comments a delegation can post at a round table in ten minutes. */
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly rate: number,
+  ) {}
 
   /** Posts a comment or a reply. Returns the earlier comment if this is a retry with the same idempotency key. */
   async post(viewer: Viewer, input: PostCommentInput): Promise<Comment> {
@@ -35,6 +40,7 @@ export class CommentService {
       const recommendation = await tx.findOneBy(Recommendation, { id: recommendationId });
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
+      if (!(await tx.existsBy(Recommendation, { id: recommendationId }))) return refuse(new NotFound()); // removed meanwhile
 
       const id = uuidv7();
       const values = { recommendationId, parentId, body, audience };
@@ -44,6 +50,7 @@ export class CommentService {
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
       if (parentId && (!parent || !mayReadComment(viewerRoleOf(admission), parent))) return refuse(new NotFound());
+      await limitRate(tx, admission, "comments", this.rate);
 
       await tx.insert(Comment, {
         ...values,

@@ -1,6 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { ParagraphKind } from "../paragraph.enums.js";
 import type { ArrangedConclusion, ArrangedConclusions } from "./conclusions.loaders.js";
@@ -17,6 +18,7 @@ export class ConclusionsText {
 
 @ObjectType({ description: "A paragraph of an endorsed recommendation." })
 @guard(inherited)
+@smallRows
 @shareable
 export class ConclusionsParagraph {
   @Field(() => ParagraphKind, { description: "The kind of paragraph." })

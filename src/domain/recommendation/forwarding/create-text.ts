@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Locale, Translations } from "../../../platform/graphql/locale.js";
 import { uuidv4 } from "../../../platform/kernel/ids.js";
+import { QUOTAS } from "../../quotas.rules.js";
 import type { ParagraphKind } from "../paragraph.enums.js";
 import { joinText } from "../paragraphs.rules.js";
 import { reserveSymbol } from "../proposal.service.js";
@@ -10,6 +11,7 @@ import { auditVersion } from "../recommendation.audit.js";
 import { Conformity, RecommendationVersion } from "../recommendation-version.entity.js";
 import { writeVersion } from "../text-versions.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
+import { requireRoomAtRoundTable } from "../text-quotas.js";
 import type { AssembledText, Source } from "./assemble-text.rules.js";
 import type { LineageRelation } from "./lineage.enums.js";
 
@@ -59,6 +61,7 @@ export async function readSource(tx: EntityManager, recommendation: Recommendati
 export async function createText(tx: Transaction, newText: TextFromSources): Promise<void> {
   const { id, agendaItemId, roundTable, title, titleTranslations, locale, proposedById, by, text, sources, relation } =
     newText;
+  await requireRoomAtRoundTable(tx, roundTable.id, QUOTAS.textsWithForwarded);
   await tx.insert(Recommendation, {
     id,
     agendaItemId,

@@ -60,10 +60,8 @@ export class ForwardingService {
           "This round table has no plenary to which it could forward recommendations.",
           [roundTable],
         );
-      const recommendation = await tx.findOneOrFail(Recommendation, {
-        where: { id },
-        lock: { mode: "pessimistic_write" },
-      });
+      const recommendation = await tx.findOne(Recommendation, { where: { id }, lock: { mode: "pessimistic_write" } });
+      if (!recommendation) return refuse(new NotFound());
       requireAdopted(recommendation);
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);

@@ -1,0 +1,35 @@
+/**
+ * How many things people can create. The values lie above real use, and together they keep each query of the web app below
+ * the limit of rows. docs/limits.md lists them, with the quotas that single modules keep.
+ */
+export const QUOTAS = {
+  textsOfDelegation: 30,
+  textsOfRoundTable: 500,
+  /** Higher, so that the texts of delegations cannot keep those of the regions out of the plenary. */
+  textsWithForwarded: 1_000,
+  amendmentsOfDelegation: 100,
+  amendmentsToText: 200,
+  floorRequestsOfDelegation: 30,
+  floorRequestsOfRoundTable: 2_000,
+  votesOfPerson: 1_000,
+  ballots: 2_000,
+  readIns: 2_000,
+  attendanceCalls: 500,
+  delegatesEverAdded: 500,
+  delegatesOfConference: 8_000,
+  credentialDecisions: 20,
+  votingRightRecords: 100,
+  appointmentsOfPerson: 90,
+  actionsOfCountry: 500,
+} as const;
+
+export const RATE_MINUTES = 10;
+
+/** How often something can be done at one round table in `RATE_MINUTES`. The rate of comments is the setting COMMENT_RATE. */
+export const RATES = {
+  /** Of a delegation: new texts, versions, amendments and sponsorships together. */
+  drafting: 300,
+  floorRequests: 100,
+  /** Of a person, so that nobody can keep a colleague from voting. */
+  checkIns: 100,
+} as const;

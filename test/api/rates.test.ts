@@ -1,0 +1,101 @@
+import { beforeAll, describe, expect, it } from "@jest/globals";
+import type { Client } from "../support/client.js";
+import { buildConference, type TestConference } from "../support/conference.js";
+import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { expectSuccess } from "../support/presentation.js";
+import { copiedId, copyRows, RATES } from "../support/quotas.js";
+import { useServer } from "../support/server.js";
+import { proposeText } from "../support/texts.js";
+
+const server = useServer({ COMMENT_RATE: "" }); // the default, which other tests raise
+let conference: TestConference;
+let roundTable: OpenRoundTable;
+const head = (country: string): Client => roundTable.heads.get(`head-${country}`)!;
+const draft = (client: Client) =>
+  client.mutate(
+    "draftRecommendation",
+    { agendaItemId: roundTable.agendaItemId, title: "Draft", text: "Urges action." },
+    "recommendation { id }",
+  );
+
+describe("the rates", () => {
+  const rateOf = (start: string): number => RATES.find(({ what }) => what.startsWith(start))!.limit;
+  /** Makes the counter look as if the delegation had sent `count` mutations of this kind. */
+  const setCount = (kind: string, count: number) =>
+    server.sql("UPDATE rate_counter SET count = $3 WHERE round_table_id = $1 AND kind = $2", [
+      roundTable.id,
+      kind,
+      count,
+    ]);
+  const TOO_FREQUENT = { code: "INVALID_STATE", reason: "TOO_FREQUENT" };
+  beforeAll(async () => {
+    conference = await buildConference(server, { furtherDelegates: ["ALTERNATE"] });
+    roundTable = await openRoundTable(conference);
+  });
+
+  it("count the comments of a delegation exactly, without retries, and begin again after ten minutes", async () => {
+    const post = (client: Client, more = {}) =>
+      client.mutate("postComment", { recommendationId: roundTable.recommendationId, body: "Yes.", ...more });
+    const people = [head("ke"), await conference.as("alternate-ke")];
+    await expectSuccess(post(head("ke"), { idempotencyKey: "once" }));
+    await setCount("comments", rateOf("comments") - 5);
+    const results = await Promise.all(Array.from({ length: 8 }, (_, index) => post(people[index % 2]!)));
+    expect(results.filter(({ code }) => !code)).toHaveLength(5);
+    expect(await post(head("ke"))).toMatchObject({
+      ...TOO_FREQUENT,
+      message: expect.stringMatching(/300 comments in 10 minutes\. Try again in \d+ seconds/),
+    });
+    await expectSuccess(post(head("ke"), { idempotencyKey: "once" }));
+    await expectSuccess(post(head("ng")));
+    await expectSuccess(post(roundTable.chair));
+    await server.sql("UPDATE rate_counter SET ends_at = now() WHERE round_table_id = $1", [roundTable.id]);
+    await expectSuccess(post(head("ke")));
+    await expectSuccess(post(head("ke")));
+  });
+
+  it("count texts, versions, amendments and sponsorships together", async () => {
+    const own = await proposeText(head("gh"), roundTable.agendaItemId);
+    const withdrawn = await proposeText(head("ng"), roundTable.agendaItemId);
+    await head("ng").mutate("withdrawRecommendation", { recommendationId: withdrawn.id });
+    await setCount("drafting", rateOf("texts") - 1);
+    await expectSuccess(draft(head("gh")));
+    const change = { recommendationId: own.id, expectedVersion: 1 };
+    for (const refused of [
+      draft(head("gh")),
+      head("gh").mutate("reviseRecommendation", { ...change, text: "Urges more." }),
+      head("gh").mutate("proposeAmendment", { ...change, kind: "DELETE", paragraphId: own.paragraphIds[2] }),
+      head("gh").mutate("sponsorRecommendation", { recommendationId: roundTable.recommendationId }),
+      head("gh").mutate("takeUpRecommendation", { recommendationId: withdrawn.id }),
+    ])
+      expect(await refused).toMatchObject(TOO_FREQUENT);
+  });
+
+  it("count requests for the floor, also those that were withdrawn", async () => {
+    const input = { agendaItemId: roundTable.agendaItemId, kind: "POINT_OF_ORDER" };
+    const raiseAndWithdraw = async () => {
+      const { intervention } = await expectSuccess(head("tz").mutate("requestFloor", input, "intervention { id }"));
+      await expectSuccess(head("tz").mutate("withdrawRequest", { interventionId: intervention.id }));
+    };
+    await raiseAndWithdraw();
+    await setCount("floorRequests", rateOf("requests") - 1);
+    await raiseAndWithdraw();
+    expect(await head("tz").mutate("requestFloor", input)).toMatchObject(TOO_FREQUENT);
+  });
+
+  it("count the check-ins of each person, so that a colleague can still come and vote", async () => {
+    const input = { roundTableId: roundTable.id };
+    const { data } = await head("ug").send("{ viewer { id } }");
+    const first = `r.recorded_by = '${data.viewer.id}'`;
+    await copyRows(server, "presence_record", first, [2, 2 * rateOf("check-ins") - 2], {
+      id: copiedId("r.id"),
+      number: "n",
+    });
+    await expectSuccess(head("ug").mutate("checkIn", input));
+    await expectSuccess(head("ug").mutate("checkIn", input));
+    await expectSuccess(head("ug").mutate("checkOut", input));
+    expect(await head("ug").mutate("checkIn", input)).toMatchObject(TOO_FREQUENT);
+    await expectSuccess((await conference.as("alternate-ug")).mutate("checkIn", input));
+    await server.advanceClock(601);
+    await expectSuccess((await conference.as("head-ug")).mutate("checkIn", input));
+  });
+});
