@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect } from "@jest/globals";
-import type { Browser, BrowserContext, BrowserType, Locator, Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserType, Locator, Page, Request } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
 import { volume } from "../support/quick.mjs";
@@ -43,6 +43,8 @@ export interface Visit {
   readonly height?: number;
   readonly reducedMotion?: "reduce" | "no-preference";
   readonly forcedColors?: "active" | "none";
+  /** Gets every request of the page, from the first one on. */
+  readonly onRequest?: (request: Request) => unknown;
   /** Other options for the browser context. */
   readonly context?: Parameters<Browser["newContext"]>[0];
 }
@@ -139,7 +141,7 @@ async function open(
   errors: string[],
   code: string,
   path: string,
-  { language = "en", width = 1280, height = 800, reducedMotion, forcedColors, context: more }: Visit,
+  { language = "en", width = 1280, height = 800, reducedMotion, forcedColors, onRequest, context: more }: Visit,
 ): Promise<BrowserSession> {
   const context = await browser.newContext({
     viewport: { width, height },
@@ -157,6 +159,7 @@ async function open(
     if (["http:", "https:", "ws:", "wss:"].includes(url.protocol) && url.host !== new URL(origin).host)
       errors.push(`${code} ${path}: asked for ${request.url()}`);
   });
+  if (onRequest) page.on("request", onRequest);
   await page.goto(`${origin}/${language}${path}#code=${encodeURIComponent(code)}`);
   return { page, context, frames };
 }

@@ -114,7 +114,16 @@ const VOTER = gql`
 `;
 
 /** The fields of Query whose results can contain objects that events change. */
-const FIELDS_WITH_LIVE_DATA = ["roundTable", "ballot", "recommendation", "conference", "viewer", "node", "nodes"];
+const FIELDS_WITH_LIVE_DATA = [
+  "roundTable",
+  "ballot",
+  "recommendation",
+  "amendment",
+  "conference",
+  "viewer",
+  "node",
+  "nodes",
+];
 
 /**
  * Creates the cache of the web app. Graphcache stores the objects in an event by itself. Values that belong to the

@@ -1,19 +1,21 @@
-import type { TypedDocumentNode } from "urql";
+import type { CombinedError, TypedDocumentNode } from "urql";
 import { type EndReason, type Live, resume } from "../../../sdk/live.js";
 import { overUrql } from "../../../sdk/urql.js";
 import type { Api } from "../api/client.js";
 import { RoundTableEventsDocument } from "../api/generated/events.js";
-import type { Locale, RoundTableEventsSubscription } from "../api/generated/types.js";
+import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from "../api/generated/types.js";
 import { locale } from "../messages/messages.js";
 import { type Connection, type Phase, watchConnection } from "./connection.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
 
 export type RoundTableEvent = RoundTableEventsSubscription["roundTableEvents"];
 
+export type RoundTableVariables = { id: string; locale: Locale; texts?: RecommendationFilter };
+
 /** The main query of a page. It must select `liveCursor`. */
 export type RoundTableDocument = TypedDocumentNode<
   { readonly roundTable: { readonly liveCursor: string } | null },
-  { id: string; locale: Locale }
+  RoundTableVariables
 >;
 
 export interface FeedState {
@@ -26,6 +28,10 @@ export interface FeedState {
   readonly ended: EndReason | null;
   /** How often the round table has been loaded. When this changes, other queries must be repeated. */
   readonly loadCount: number;
+  /** The variable `texts` of the main query. Set only if the round table has too many texts to load them all. */
+  readonly texts?: RecommendationFilter | undefined;
+  /** Why the last attempt to load the round table has failed. */
+  readonly error?: CombinedError | undefined;
 }
 
 /** Events that change the round table but do not contain the new values. After them, the page loads it again. */
@@ -33,7 +39,20 @@ const EVENTS_THAT_NEED_A_RELOAD = [
   "AgendaChangedEvent",
   "AgendaItemSuspendedEvent",
   "InterventionRestoredEvent",
+  "RecommendationRemovedEvent",
   "RoundTableOpeningUndoneEvent",
+];
+
+const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
+
+/**
+ * Which texts the main query loads: all, or fewer and fewer if the server refuses. Releases without quotas accepted more texts
+ * than one query can load, and the ballots must still be reached.
+ */
+const TEXT_FILTERS: readonly (RecommendationFilter | undefined)[] = [
+  undefined,
+  { state: ["PROPOSED", ...PUT_TO_VOTE] },
+  { state: [...PUT_TO_VOTE] },
 ];
 
 /**
@@ -101,7 +120,7 @@ export class RoundTableFeed {
         if (!data) return;
         for (const listener of this.eventListeners) listener(data.roundTableEvents);
         // Spread over one second, so that the devices in a hall do not all load the round table at once.
-        if (EVENTS_THAT_NEED_A_RELOAD.includes(data.roundTableEvents.__typename))
+        if (this.needsReload(data.roundTableEvents))
           this.reloadTimer ??= setTimeout(() => this.restart(), Math.random() * 1_000);
       },
       onState: (state) => this.connection.setState(state),
@@ -114,13 +133,24 @@ export class RoundTableFeed {
     return live;
   }
 
-  private async load(): Promise<string | null> {
-    const variables = { id: this.roundTableId, locale: locale() };
+  private needsReload({ __typename }: RoundTableEvent): boolean {
+    const mayAddText = __typename === "BallotOpenedEvent" || __typename.startsWith("Recommendation");
+    return EVENTS_THAT_NEED_A_RELOAD.includes(__typename) || (this.state.texts !== undefined && mayAddText);
+  }
+
+  private async load(attempt = 0): Promise<string | null> {
+    const texts = TEXT_FILTERS[attempt];
+    const variables = { id: this.roundTableId, locale: locale(), ...(texts && { texts }) };
     const { data, error } = await this.api.urql
       .query(this.document, variables, { requestPolicy: "network-only" })
       .toPromise();
-    if (!data) throw error ?? new Error("The round table could not be loaded.");
-    if (data.roundTable) this.set({ isLoaded: true, loadCount: this.state.loadCount + 1 });
+    const isTooLarge = error?.graphQLErrors.some(({ extensions }) => extensions["code"] === "LIMIT_EXCEEDED");
+    if (isTooLarge && attempt + 1 < TEXT_FILTERS.length) return this.load(attempt + 1);
+    if (!data || (error && !data.roundTable)) {
+      this.set({ error });
+      throw error ?? new Error("The round table could not be loaded.");
+    }
+    if (data.roundTable) this.set({ isLoaded: true, loadCount: this.state.loadCount + 1, texts, error: undefined });
     return data.roundTable?.liveCursor ?? null;
   }
 

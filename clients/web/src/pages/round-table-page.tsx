@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
 import { t, withMessages } from "../messages/messages.js";
+import { causeOf } from "../parts/failure.js";
 import { lazy } from "../parts/lazy.js";
 import { useQuery } from "../parts/use-query.js";
 
@@ -34,7 +35,7 @@ export default function RoundTablePage(props: {
   if (page === "hall") return <Hall id={id} />;
   return (
     <main className="page">
-      <p role="status">{fetching ? t("page.loading") : t(error ? "refusal.UNANSWERED" : "connection.notAdmitted")}</p>
+      <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("connection.notAdmitted")}</p>
       {!fetching && (
         <button type="button" className="button" onClick={() => refetch({ requestPolicy: "network-only" })}>
           {t("page.tryAgain")}

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { AnyVariables, TypedDocumentNode } from "urql";
+import type { AnyVariables, CombinedError, TypedDocumentNode } from "urql";
 import { useFeed, useFeedState } from "./app-context.js";
 import { useQuery } from "./use-query.js";
 import type { RoundTableEvent } from "../live/round-table-feed.js";
@@ -45,7 +45,7 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
   query: TypedDocumentNode<Data, Variables>,
   variables: Variables,
   { changedBy, pause = false, spread = 0 }: RoundTableQueryOptions = {},
-): { readonly data: Data | undefined; readonly hasFailed: boolean; readonly refetch: () => void } {
+): { readonly data: Data | undefined; readonly error: CombinedError | undefined; readonly refetch: () => void } {
   const feed = useFeed();
   const { loadCount } = useFeedState();
   const [{ data, error, fetching, stale }, execute] = useQuery({
@@ -85,5 +85,5 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
       off();
     };
   }, [feed, pause, spread]);
-  return { data, hasFailed: error !== undefined && !fetching && !stale, refetch };
+  return { data, error: isLoading ? undefined : error, refetch };
 }

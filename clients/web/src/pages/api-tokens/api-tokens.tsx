@@ -26,7 +26,7 @@ export default function ApiTokens({ id }: { readonly id: string }) {
       <h1>{t("token.title")}</h1>
       <p>{t("token.words")}</p>
       <NewToken conferenceId={id} onSent={reload} />
-      {!tokens && <Loading hasFailed={error !== undefined} retry={reload} />}
+      {!tokens && <Loading error={error} retry={reload} />}
       {tokens?.map((token) => (
         <Token key={token.id} token={token} hasExpired={Date.parse(token.expiresAt) <= Date.parse(data!.serverTime)} />
       ))}

@@ -22,10 +22,7 @@ export default function Conclusions({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const document = data?.conference?.conclusionsDocument;
-  if (!document)
-    return (
-      <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="conclusionsDocument.notPublished" />
-    );
+  if (!document) return <MissingPage isLoading={fetching} error={error} reason="conclusionsDocument.notPublished" />;
   return (
     <TimesProvider conference={data.conference!}>
       <Sheet conference={data.conference!} document={document} />

@@ -30,8 +30,7 @@ export default function ConsultationPage({ id }: { readonly id: string }) {
     return () => clearInterval(timer);
   }, [execute]);
   const conference = data?.conference;
-  if (!conference)
-    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.myParticipation?.isSecretariat) return <Secretariat id={id} page="consultation" />;
   const delegate = conference.myParticipation?.delegate;
   return (

@@ -31,7 +31,7 @@ export default function ConsultationDesk({ id }: { readonly id: string }) {
   /** The id of the consultation that is being prepared, or "new". */
   const [edited, setEdited] = useState<string | null>(null);
   const conference = data?.conference;
-  if (!conference) return <Loading hasFailed={error !== undefined} retry={reload} />;
+  if (!conference) return <Loading error={error} retry={reload} />;
   const form = (consultationId: string | null) => (
     <PrepareForm
       conference={conference}

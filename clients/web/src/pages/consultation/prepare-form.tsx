@@ -51,7 +51,7 @@ export function PrepareForm(props: PrepareFormProps) {
   const [one, other] = [texts.data?.node, options.data?.node];
   // If somebody saves the consultation between the two queries, their versions differ.
   if (one?.__typename !== "Consultation" || other?.__typename !== "Consultation" || one.version !== other.version)
-    return <Loading hasFailed={!texts.fetching && !options.fetching} retry={reload} />;
+    return <Loading error={texts.error ?? options.error} retry={reload} />;
   const present = readPrepared(one, other, conference.timeZone);
   return <Form {...props} present={present} version={one.version} reload={reload} />;
 }

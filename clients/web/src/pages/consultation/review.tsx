@@ -39,7 +39,7 @@ export function Review({ languages, consultationId, onPublished }: ReviewProps) 
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
   const consultation = data?.node;
-  if (consultation?.__typename !== "Consultation") return <Loading hasFailed={error !== undefined} retry={reload} />;
+  if (consultation?.__typename !== "Consultation") return <Loading error={error} retry={reload} />;
   return <Editor languages={languages} consultation={consultation} reload={reload} onPublished={onPublished} />;
 }
 

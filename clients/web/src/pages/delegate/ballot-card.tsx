@@ -3,6 +3,7 @@ import { useApp } from "../../parts/app-context.js";
 import { Countdown, useSecondsUntil } from "../../parts/countdown.js";
 import { enumLabel } from "../../parts/action.js";
 import { t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { placeOf } from "../../parts/text/voting-order.js";
@@ -23,7 +24,7 @@ interface CardProps {
 /** One ballot: the question, the rules and the form to vote; afterwards the result. */
 export function BallotCard({ id, viewer, read }: CardProps) {
   const { session } = useApp();
-  const { ballot, hasFailed } = useBallot(id);
+  const { ballot, error, refetch } = useBallot(id);
   const hasVoted = ballot ? ballot.myVote !== null || ballot.hasVoted === true : false;
   useOwnVote(id, hasVoted);
   const heading = useId();
@@ -42,7 +43,7 @@ export function BallotCard({ id, viewer, read }: CardProps) {
       <h2 id={heading} tabIndex={-1}>
         {ballot ? t(ballot.amendment ? "delegate.ballot.change" : "delegate.ballot.text") : t("page.loading")}
       </h2>
-      {!ballot && hasFailed && <p className="problem">{t("refusal.UNANSWERED")}</p>}
+      {!ballot && error && <Loading error={error} retry={refetch} />}
       {ballot && (
         <>
           <p className="passage" dir="auto">

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import type { CombinedError } from "urql";
 import { DelegateBallotDocument, DelegateOwnVoteDocument } from "../../api/generated/delegate.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
@@ -13,8 +14,12 @@ const EVERY = 5_000;
  * Returns a ballot. The cache updates it from events; it is queried again after events that do not contain the new
  * values.
  */
-export function useBallot(id: string): { readonly ballot: Ballot | undefined; readonly hasFailed: boolean } {
-  const { data, hasFailed } = useRoundTableQuery(
+export function useBallot(id: string): {
+  readonly ballot: Ballot | undefined;
+  readonly error: CombinedError | undefined;
+  readonly refetch: () => void;
+} {
+  const { data, error, refetch } = useRoundTableQuery(
     DelegateBallotDocument,
     { id, locale: locale() },
     {
@@ -22,7 +27,7 @@ export function useBallot(id: string): { readonly ballot: Ballot | undefined; re
       spread: SHORT_SPREAD,
     },
   );
-  return { ballot: data?.ballot ?? undefined, hasFailed };
+  return { ballot: data?.ballot ?? undefined, error, refetch };
 }
 
 /** Returns a ballot from the cache, for parts of the page outside of its card. */

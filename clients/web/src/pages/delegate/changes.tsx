@@ -7,6 +7,7 @@ import { Select } from "../../parts/select.js";
 import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import type { Text } from "./types.js";
 
 type Change = NonNullable<DelegateTextChangesQuery["recommendation"]>["currentVersion"]["diff"][number];
@@ -40,13 +41,13 @@ export function Changes({ text }: { readonly text: Text }) {
 }
 
 function Since({ id, since }: { readonly id: string; readonly since: number }) {
-  const { data, hasFailed } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     DelegateTextChangesDocument,
     { id, since },
     { changedBy: ({ __typename }) => __typename === "RecommendationRevisedEvent", spread: LONG_SPREAD },
   );
   const version = data?.recommendation?.currentVersion;
-  if (!version) return <p>{t(hasFailed ? "refusal.UNANSWERED" : "page.loading")}</p>;
+  if (!version) return <Loading error={error} retry={refetch} />;
   const changes = version.diff.filter(({ change, isMoved }) => change !== "UNCHANGED" || isMoved);
   if (changes.length === 0) return <p className="quiet">{t("changes.none")}</p>;
   return (

@@ -80,7 +80,8 @@ export function DelegatePage({
   };
   const discussed = currentText(roundTable);
   const followed = useHeld(discussed, (id) => id !== undefined && isWriting(commentDraft(id)));
-  const textId = chosenText ?? followed;
+  const isRemoved = useIsRemoved(roundTable, chosenText);
+  const textId = (isRemoved ? null : chosenText) ?? followed;
   const read = (id: string): void => go("text", id);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
@@ -186,6 +187,14 @@ function Tabs({ tabs, tab, go }: TabsProps) {
       ))}
     </nav>
   );
+}
+
+/** Returns whether a text has left the agenda. One that was never there may be so new that its event has not arrived. */
+function useIsRemoved({ agendaItems }: Viewer["roundTable"], textId: string | null): boolean {
+  const lastListed = useRef<string | null>(null);
+  const isListed = agendaItems.some(({ recommendations }) => recommendations.some(({ id }) => id === textId));
+  if (isListed) lastListed.current = textId;
+  return !isListed && lastListed.current === textId;
 }
 
 /** Moves the focus to the heading of a ballot that opens, unless the user has the focus elsewhere. */

@@ -4,10 +4,11 @@ import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { StatusStrip } from "../../parts/status-strip.js";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
+import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { viewerIn } from "./viewer.js";
 import { DelegatePage } from "./delegate-page.js";
-import { useQuery } from "../../parts/use-query.js";
 
 /**
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
@@ -17,20 +18,15 @@ export default function Delegate({ id, textId }: { readonly id: string; readonly
   return (
     feed && (
       <FeedProvider value={feed}>
-        <LoadedPage id={id} textId={textId} />
+        <LoadedPage textId={textId} />
       </FeedProvider>
     )
   );
 }
 
-function LoadedPage({ id, textId }: { readonly id: string; readonly textId: string | undefined }) {
-  const { isLoaded, phase } = useFeedState();
-  const [{ data }] = useQuery({
-    query: DelegateRoundTableDocument,
-    variables: { id, locale: locale() },
-    requestPolicy: "cache-only",
-    pause: !isLoaded,
-  });
+function LoadedPage({ textId }: { readonly textId: string | undefined }) {
+  const { error, phase } = useFeedState();
+  const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
@@ -40,7 +36,7 @@ function LoadedPage({ id, textId }: { readonly id: string; readonly textId: stri
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (
           <main className="page">
-            <p role="status">{t(data ? "connection.notAdmitted" : "page.loading")}</p>
+            <p role="status">{error ? causeOf(error) : t(data ? "connection.notAdmitted" : "page.loading")}</p>
           </main>
         )}
       </div>

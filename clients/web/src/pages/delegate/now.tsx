@@ -1,6 +1,6 @@
 import { Suspense } from "react";
 import { useLocation } from "wouter";
-import { useApp, useTimes } from "../../parts/app-context.js";
+import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
@@ -37,6 +37,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const { roundTable, seat } = viewer;
   const { clock } = useApp();
   const times = useTimes();
+  const { texts } = useFeedState();
   const [, navigate] = useLocation();
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
@@ -63,6 +64,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
           <BallotCard id={id} viewer={viewer} read={read} />
         </ErrorBoundary>
       ))}
+      {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
       {ballots.length === 0 && !mustCheckIn && <Discussion viewer={viewer} read={read} />}
       {item?.presentation && (
         <ErrorBoundary>

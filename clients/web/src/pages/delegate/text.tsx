@@ -10,6 +10,7 @@ import { News } from "../../parts/text/news.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { language, locale, t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
 import { TextActions } from "./text-actions.js";
@@ -37,7 +38,7 @@ export function TextPanel({
   const [amended, setAmended] = useState<string | null>(null);
   const [isRevising, setRevising] = useState(false);
   const [proposed, setProposed] = useState<string | null>(null);
-  const { data, hasFailed } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     DelegateTextDocument,
     { id, locale: locale() },
     {
@@ -47,7 +48,11 @@ export function TextPanel({
   );
   const text = data?.recommendation;
   if (!text)
-    return <p className="panel">{t(hasFailed ? "refusal.UNANSWERED" : data ? "refusal.NOT_FOUND" : "page.loading")}</p>;
+    return (
+      <div className="panel">
+        {data && !error ? <p>{t("refusal.NOT_FOUND")}</p> : <Loading error={error} retry={refetch} />}
+      </div>
+    );
   if (amended)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>

@@ -50,11 +50,7 @@ export function AllPresentDialog({ onClose }: { readonly onClose: () => void }) 
         </>
       }
     >
-      {data ? (
-        <p>{t("allHere.explanation", { count: absent.length })}</p>
-      ) : (
-        <Loading hasFailed={error !== undefined} retry={refetch} />
-      )}
+      {data ? <p>{t("allHere.explanation", { count: absent.length })}</p> : <Loading error={error} retry={refetch} />}
       <Problem message={record.problem} />
     </Dialog>
   );

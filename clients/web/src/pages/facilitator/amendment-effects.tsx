@@ -1,13 +1,19 @@
 import { FacilitatorRuleOnAlternativesDocument } from "../../api/generated/facilitator-actions.js";
+import { FacilitatorAmendmentEffectsDocument } from "../../api/generated/facilitator.js";
+import type { FacilitatorAmendmentEffectsQuery } from "../../api/generated/types.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { nameOf } from "../../parts/names.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { useRoundTable } from "./round-table-context.js";
+import { changesText } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
 
-type Effect = Amendment["ifAdopted"][number];
+type Effects = NonNullable<FacilitatorAmendmentEffectsQuery["amendment"]>;
+type Effect = Effects["ifAdopted"][number];
 
 interface Props {
   readonly text: TextDetails;
@@ -33,7 +39,14 @@ export function Contradictions({ text, amendment: { contradictions } }: Props) {
 }
 
 /** One line for each other amendment that the chair has to know about before a vote on this one. */
-export function OtherAmendments({ text, amendment }: Props) {
+export function OtherAmendments({ text, amendment: { id } }: Props) {
+  const { data, error, refetch } = useRoundTableQuery(
+    FacilitatorAmendmentEffectsDocument,
+    { id },
+    { changedBy: changesText },
+  );
+  const amendment = data?.amendment;
+  if (!amendment) return <Loading error={error} retry={refetch} />;
   const adopted = amendment.possibleAlternatives.filter(({ settledAt }) => settledAt !== null);
   const effects = amendment.ifAdopted.filter((one) => linesFor(text, one).length > 0);
   if (adopted.length + effects.length === 0) return null;
@@ -48,7 +61,7 @@ export function OtherAmendments({ text, amendment }: Props) {
       {effects.map((one) => (
         <li key={one.amendment.id}>
           {linesFor(text, one).join(" ")}{" "}
-          {amendment.possibleAlternatives.some(({ id }) => id === one.amendment.id) && (
+          {amendment.possibleAlternatives.some((other) => other.id === one.amendment.id) && (
             <AlternativesButton amendment={amendment} other={one.amendment} />
           )}
         </li>
@@ -62,7 +75,7 @@ function AlternativesButton({
   amendment,
   other,
 }: {
-  readonly amendment: Amendment;
+  readonly amendment: Effects;
   readonly other: { readonly id: string };
 }) {
   const { roundTable, isVoting, mayPreside } = useRoundTable();

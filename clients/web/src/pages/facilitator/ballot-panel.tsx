@@ -15,6 +15,7 @@ import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { Objections } from "./objections.js";
 import { ReadIns } from "./read-ins.js";
 import { AfterResult, Result } from "./result.js";
@@ -29,12 +30,16 @@ const CHANGED_BY =
   /^(Admitted|DelegationsPassedOver|ReadIn|Annulment|BallotAnnulled|BallotClosed|BallotExtended|CountdownStopped|DecisionDeclared|ConsensusObjected|SealFault|BallotOpened)/;
 
 export function useBallot(id: string | null): Ballot | null {
-  const { data } = useRoundTableQuery(
+  return useBallotQuery(id).ballot;
+}
+
+function useBallotQuery(id: string | null) {
+  const { data, ...rest } = useRoundTableQuery(
     FacilitatorBallotDocument,
     { id: id ?? "", locale: locale() },
     { pause: id === null, changedBy: (event) => CHANGED_BY.test(event.__typename) },
   );
-  return id === null ? null : (data?.ballot ?? null);
+  return { ballot: id === null ? null : (data?.ballot ?? null), ...rest };
 }
 
 /** The names of the delegations that are present and have not voted. Nobody knows them in a secret ballot. */
@@ -49,11 +54,11 @@ export function presentWithoutVote(ballot: Ballot, seats: ReadonlyMap<string, Se
 /** One ballot: what is voted on, the time left, the votes and the result. Nothing moves while people vote. */
 export function BallotPanel({ id }: { readonly id: string }) {
   const { mayPreside } = useRoundTable();
-  const ballot = useBallot(id);
+  const { ballot, error, refetch } = useBallotQuery(id);
   if (!ballot)
     return (
       <section className="ballot-panel" aria-label={t("ballot.title")}>
-        <p>{t("page.loading")}</p>
+        <Loading error={error} retry={refetch} />
       </section>
     );
   const takesVotes = ballot.state === "OPEN" || ballot.state === "LOCKING";
@@ -77,7 +82,7 @@ export function BallotPanel({ id }: { readonly id: string }) {
 
 /** The question, and the paragraph with its change or the whole text. */
 function Question({ ballot }: { readonly ballot: Ballot }) {
-  const { text } = useText(ballot.recommendation.id);
+  const { text, error, refetch } = useText(ballot.recommendation.id);
   const question = useQuestion(ballot);
   const amendment = text?.amendments.find(({ id }) => id === ballot.amendment?.id);
   const subject = amendment
@@ -94,6 +99,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
         </div>
         <Timing ballot={ballot} />
       </div>
+      {!text && error && <Loading error={error} retry={refetch} />}
       {text && (
         <div
           className="passage"

@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
@@ -39,8 +40,15 @@ interface ChangeProps {
 /** An amendment in its place in the text. The one that is voted on next is open, the others can be opened. */
 export function Change({ text, amendment, isNext = false }: ChangeProps) {
   const reason = text.votingOrder.find((one) => one.amendment.id === amendment.id)?.reason;
+  const [isInView, setInView] = useState(isNext);
   return (
-    <details className="change" open={isNext} data-next={isNext || undefined} id={`change-${amendment.id}`}>
+    <details
+      className="change"
+      open={isNext}
+      data-next={isNext || undefined}
+      id={`change-${amendment.id}`}
+      onToggle={({ currentTarget }) => setInView(currentTarget.open)}
+    >
       <summary>
         {isOpen(amendment) && <span className="rank number">{placeOf(text, amendment.id).number}</span>}
         <ChangeTitle amendment={amendment} />
@@ -54,7 +62,7 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
         </p>
       )}
       <Contradictions text={text} amendment={amendment} />
-      <OtherAmendments text={text} amendment={amendment} />
+      {isInView && isOpen(amendment) && <OtherAmendments text={text} amendment={amendment} />}
       <div className="change-foot">
         <span>
           <bdi className="symbol quiet">{shortSymbol(amendment)}</bdi> ·{" "}

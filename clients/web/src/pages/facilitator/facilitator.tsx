@@ -33,7 +33,7 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
   if (!feed) return <p className="first-words">{t("page.loading")}</p>;
   return (
     <FeedProvider value={feed}>
-      <RoundTableProvider id={id} textId={textId}>
+      <RoundTableProvider textId={textId}>
         {(roundTable) => <FacilitatorPage roundTable={roundTable} />}
       </RoundTableProvider>
     </FeedProvider>
@@ -49,7 +49,7 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
 };
 
 function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
-  const { phase } = useFeedState();
+  const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
   const { liveBallotId } = useRoundTable();
@@ -70,6 +70,7 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
             <Agenda roundTable={roundTable} onChoose={showNow} />
           </ErrorBoundary>
           <main className="facilitator-main" data-part="now">
+            {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
             {roundTable.resumesAt && (
               <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
             )}

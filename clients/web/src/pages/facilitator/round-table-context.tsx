@@ -2,9 +2,10 @@ import { createContext, type ReactNode, use, useMemo, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import type { BallotState, FacilitatorRoundTableQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeedState } from "../../parts/app-context.js";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
-import { useQuery } from "../../parts/use-query.js";
+import { useRoundTableData } from "../../parts/use-round-table-data.js";
 
 export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
 export type Item = RoundTable["agendaItems"][number];
@@ -44,29 +45,22 @@ const TAKES_VOTES: readonly BallotState[] = ["OPEN", "LOCKING"];
 
 /** Provides the round table from the cache, with the ballot and the text that are shown. */
 export function RoundTableProvider({
-  id,
   textId,
   children,
 }: {
-  readonly id: string;
   /** The text that is shown first. */
   readonly textId: string | undefined;
   readonly children: (roundTable: RoundTable) => ReactNode;
 }) {
-  const { isLoaded, ended } = useFeedState();
-  const [{ data }] = useQuery({
-    query: FacilitatorRoundTableDocument,
-    variables: { id, locale: locale() },
-    requestPolicy: "cache-only",
-    pause: !isLoaded,
-  });
+  const { error, ended } = useFeedState();
+  const data = useRoundTableData(FacilitatorRoundTableDocument);
   const [chosen, choose] = useState<string | null>(textId ?? null);
   const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
   const value = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
   if (!roundTable || !value)
     return (
       <main className="page">
-        <p role="status">{t(ended ? "connection.notAdmitted" : "page.loading")}</p>
+        <p role="status">{error ? causeOf(error) : t(ended ? "connection.notAdmitted" : "page.loading")}</p>
         <a className="button" href="/">
           {t("page.toLobby")}
         </a>

@@ -32,7 +32,8 @@ export function Steps({ roundTable }: { readonly roundTable: RoundTable }) {
         <p className="steps-follow">{t(roundTable.state === "CLOSED" ? "steps.over" : "steps.follow")}</p>
       </footer>
     );
-  const isLoading = (liveBallotId !== null && !ballot) || (currentTextId !== null && !text);
+  // The steps of a ballot do not need its text, so they work even if the text cannot be loaded.
+  const isLoading = liveBallotId !== null ? !ballot : currentTextId !== null && !text;
   const situation = isLoading ? null : situationOf(roundTable, ballot, text, seats);
   const step = situation && nextStep(situation);
   const place = step ? PLACES[step] : 0;

@@ -7,8 +7,10 @@ import { nameOf } from "../../parts/names.js";
 import { News } from "../../parts/text/news.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
+import { RemoveText } from "./remove-text.js";
 import { useRoundTable } from "./round-table-context.js";
 import { isOpen, openAmendments, useText } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
@@ -18,17 +20,13 @@ const CommentsPanel = lazy(async () => ({ default: (await import("./comments.js"
 
 /** The chosen text with its amendments in their places. */
 export function TextPanel({ id }: { readonly id: string }) {
-  const { text, hasFailed, refetch } = useText(id);
+  const { text, error, refetch } = useText(id);
   const { roundTable } = useRoundTable();
   if (!text)
     return (
       <section aria-label={t("text.title")}>
-        <p role="status">{t(hasFailed ? "refusal.UNANSWERED" : "page.loading")}</p>
-        {hasFailed && (
-          <button type="button" className="button" onClick={refetch}>
-            {t("page.tryAgain")}
-          </button>
-        )}
+        <Loading error={error} retry={refetch} />
+        {error && <RemoveText id={id} />}
       </section>
     );
   const settled = text.amendments.filter((one) => !isOpen(one));
@@ -66,6 +64,7 @@ export function TextPanel({ id }: { readonly id: string }) {
         <p>
           <CopyButton text={linkToText(roundTable.id, text.id)} label={t("page.copyLink")} />
         </p>
+        <RemoveText id={id} />
         <Versions text={text} />
         <Suspense>
           <CommentsPanel textId={text.id} />

@@ -6,7 +6,7 @@ import type { TextDetails } from "./types.js";
 
 export { decidedAmendments, isOpen, openAmendments, placeOf } from "../../parts/text/voting-order.js";
 
-const changesText = (event: RoundTableEvent): boolean =>
+export const changesText = (event: RoundTableEvent): boolean =>
   /^(Amendment|Translation|Sponsorship|Recommendation|DecisionDeclared|BallotClosed|BallotOpened|BallotAnnulled)/.test(
     event.__typename,
   );

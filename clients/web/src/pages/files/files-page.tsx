@@ -15,8 +15,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const conference = data?.conference;
-  if (!conference)
-    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   const files = conference.files.filter(({ kind }) => kind !== "FOLLOW_UP" || conference.followUp.length > 0);
   return (
     <div>

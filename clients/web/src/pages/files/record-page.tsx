@@ -20,8 +20,7 @@ export default function RecordPage({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const roundTable = data?.roundTable;
-  if (!roundTable)
-    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  if (!roundTable) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   return (
     <TimesProvider conference={roundTable.conference}>
       <div className="record">

@@ -22,8 +22,7 @@ export function ConclusionDetails({ conferenceId, conclusion, after = null }: Co
     requestPolicy: "cache-and-network",
   });
   const found = data?.conference?.followUp.flatMap(({ conclusions }) => conclusions)[0];
-  if (!found)
-    return <Loading hasFailed={error !== undefined} retry={() => execute({ requestPolicy: "network-only" })} />;
+  if (!found) return <Loading error={error} retry={() => execute({ requestPolicy: "network-only" })} />;
   const ownIds = conclusion.myActions.map(({ id }) => id);
   const actions = found.actions.edges.map(({ node }) => node).filter(({ id }) => !ownIds.includes(id));
   const { hasNextPage, endCursor } = found.actions.pageInfo;

@@ -12,6 +12,6 @@ export default function FollowUpDesk({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  if (!data?.conference) return <Loading hasFailed={error !== undefined} retry={reload} />;
+  if (!data?.conference) return <Loading error={error} retry={reload} />;
   return <FollowUp conference={data.conference} reload={reload} />;
 }

@@ -17,8 +17,7 @@ export default function FollowUpPage({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const conference = data?.conference;
-  if (!conference)
-    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_FOUND" />;
+  if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.myParticipation?.isSecretariat) return <Secretariat id={id} page="follow-up" />;
   return (
     <TimesProvider conference={conference}>

@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from "react";
+import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
 import type { TallyVisibility } from "../../api/generated/types.js";
 import type { RoundTableEvent } from "../../live/round-table-feed.js";
 import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { Header } from "./header.js";
 import { useProjector } from "./projector.js";
@@ -19,10 +21,10 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
   const roundTable = useRoundTable(leave);
   useNewPresentations();
   const languages = useLoadedLanguages(roundTable?.conference.workingLanguages);
-  const content = useHallContent(roundTable);
-  const { ended } = useFeedState();
+  const { content, contentError } = useHallContent(roundTable);
+  const { ended, error = contentError } = useFeedState();
   if (ended === "REVOKED" || ended === "NOT_FOUND") return <Message text={t("connection.notAdmitted")} />;
-  if (!roundTable || !languages || !content) return <Message text={t("page.loading")} />;
+  if (!roundTable || !languages || !content) return <Message text={error ? causeOf(error) : t("page.loading")} />;
   const { kind } = content.scene;
   return (
     <TimesProvider conference={roundTable.conference}>
@@ -46,10 +48,10 @@ const Message = ({ text }: { readonly text: string }) => (
 /** Returns the round table from the cache. If the cache is incomplete for a moment, returns the previous value. */
 function useRoundTable(leave: () => void): HallRoundTable | null {
   const feed = useFeed();
-  const { isLoaded } = useFeedState();
+  const { isLoaded, texts } = useFeedState();
   const [{ data }] = useQuery({
     query: HallRoundTableDocument,
-    variables: { id: feed.roundTableId, locale: locale() },
+    variables: { id: feed.roundTableId, locale: locale(), ...(texts && { texts }) },
     requestPolicy: "cache-first",
     pause: !isLoaded,
   });
@@ -67,24 +69,29 @@ function useRoundTable(leave: () => void): HallRoundTable | null {
  * Returns the current scene. It keeps the previous one until the data of the next has loaded, so the screen is never
  * half empty.
  */
-function useHallContent(roundTable: HallRoundTable | null): HallContent | null {
+function useHallContent(roundTable: HallRoundTable | null): {
+  readonly content: HallContent | null;
+  readonly contentError: CombinedError | undefined;
+} {
   const now = useServerTime();
   const [declared, setDeclared] = useState<Readonly<Record<string, string>>>({});
   const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now);
   const ballotId = scene?.kind === "ballot" ? scene.ballotId : null;
   const textId = scene?.kind === "text" ? scene.textId : null;
   const visibility = useRef<TallyVisibility>(undefined);
-  const ballot = useRoundTableQuery(
+  const ballotQuery = useRoundTableQuery(
     HallBallotDocument,
     { id: ballotId ?? "", locale: locale() },
     { pause: ballotId === null, changedBy: (event) => concernsBallot(event, ballotId, visibility.current) },
-  ).data?.ballot;
+  );
+  const ballot = ballotQuery.data?.ballot;
   visibility.current = ballot?.tallyVisibility;
-  const text = useRoundTableQuery(
+  const textQuery = useRoundTableQuery(
     HallTextDocument,
     { id: textId ?? "", locale: locale() },
     { pause: textId === null, changedBy: (event) => concernsText(event, textId) },
-  ).data?.recommendation;
+  );
+  const text = textQuery.data?.recommendation;
   const declaredAt = ballot?.declaredAt;
   const declaredId = ballot?.id;
   useEffect(() => {
@@ -93,7 +100,7 @@ function useHallContent(roundTable: HallRoundTable | null): HallContent | null {
   const kept = useRef<HallContent | null>(null);
   const isWhole = scene && (ballotId === null || ballot?.id === ballotId) && (textId === null || text?.id === textId);
   if (isWhole) kept.current = { scene, roundTable, ballot: ballot ?? null, text: text ?? null };
-  return kept.current;
+  return { content: kept.current, contentError: ballotQuery.error ?? textQuery.error };
 }
 
 /** Returns the server's time, updated every 5 seconds. It decides when a result has been shown long enough. */

@@ -6,6 +6,7 @@ import { MyAdmissionDocument } from "../../api/generated/session.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp } from "../../parts/app-context.js";
 import { t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { HallScreen } from "./hall-screen.js";
 import { useQuery } from "../../parts/use-query.js";
 
@@ -29,9 +30,7 @@ export default function Hall({ id }: { readonly id: string }) {
   if (standing) return <ObserverRequired id={id} />;
   return (
     <main className="page">
-      <p role="status">
-        {error ? t("refusal.UNANSWERED") : fetching ? t("page.loading") : t("connection.notAdmitted")}
-      </p>
+      <p role="status">{error ? causeOf(error) : fetching ? t("page.loading") : t("connection.notAdmitted")}</p>
     </main>
   );
 }

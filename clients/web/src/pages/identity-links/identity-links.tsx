@@ -21,13 +21,13 @@ const MAX_LINKS = 500;
 
 /** The secretariat decides who can use single sign-on: it types or pastes addresses, checks them and saves them together. */
 export default function IdentityLinks({ id }: { readonly id: string }) {
-  const { described, hasFailed, reload } = useDescribedPeople(id);
+  const { described, error, reload } = useDescribedPeople(id);
   const link = useAction(SecretariatLinkIdentitiesDocument);
   const [kind, setKind] = useState<Kind>("email");
   const [search, setSearch] = useState("");
   const [wrong, setWrong] = useState<readonly string[]>([]);
   const draft = useDraft(`identity links ${id} ${kind}`, "{}");
-  if (!described || hasFailed) return <Loading hasFailed={hasFailed} retry={reload} />;
+  if (!described || error) return <Loading error={error} retry={reload} />;
   const entries = JSON.parse(draft.text) as Entries;
   const enter = (more: Entries): void => draft.write(JSON.stringify({ ...entries, ...more }));
   const people = described.map(({ person }) => person);

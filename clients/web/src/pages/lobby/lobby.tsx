@@ -10,6 +10,7 @@ import { nameOf } from "../../parts/names.js";
 import { ConferenceTimes, day } from "../../messages/formats.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { causeOf } from "../../parts/failure.js";
 import { lazy } from "../../parts/lazy.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
@@ -52,7 +53,7 @@ export function Lobby() {
       {!data && fetching && <p>{t("page.loading")}</p>}
       {!data && error && !fetching && (
         <p className="notice is-wrong" role="alert">
-          {t("refusal.UNANSWERED")}{" "}
+          {causeOf(error)}{" "}
           <button type="button" className="button is-small" onClick={() => refetch({ requestPolicy: "network-only" })}>
             {t("page.tryAgain")}
           </button>

@@ -4,6 +4,7 @@ import { useLocation } from "wouter";
 import { SecretariatNewConferenceDocument } from "../../api/generated/secretariat.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { Imported } from "../secretariat/import-preview.js";
 import { useConferenceImport } from "../secretariat/use-conference-import.js";
 import { CheckStep } from "./check-step.js";
@@ -23,7 +24,7 @@ export default function NewConference() {
   const [{ data, error }] = useQuery({ query: SecretariatNewConferenceDocument, variables: { locale: locale() } });
   const editions = useMemo(() => data?.lastEditions?.map((file) => JSON.parse(file) as Edition), [data]);
   const countries = useMemo(() => new Map(data?.countries.map(({ code, name }) => [code, name])), [data]);
-  if (!editions) return <p role="status">{t(error ? "refusal.UNANSWERED" : "page.loading")}</p>;
+  if (!editions) return <p role="status">{error ? causeOf(error) : t("page.loading")}</p>;
   return <Form editions={editions} countries={countries} />;
 }
 

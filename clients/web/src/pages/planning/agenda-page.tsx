@@ -34,7 +34,7 @@ export default function AgendaPage({ id }: { readonly id: string }) {
   });
   const roundTable = data?.roundTable;
   if (!data || !roundTable?.myAdmission.mayPreside)
-    return <MissingPage isLoading={fetching} hasFailed={error !== undefined} reason="refusal.NOT_ENTITLED" />;
+    return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_ENTITLED" />;
   return (
     <TimesProvider conference={roundTable.conference}>
       <div className="agenda-page">

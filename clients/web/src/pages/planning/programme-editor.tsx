@@ -50,7 +50,7 @@ export default function ProgrammeEditor({ id }: { readonly id: string }) {
     return () => clearInterval(timer);
   }, [execute]);
   const plan = data?.conference;
-  if (!plan) return <Loading hasFailed={error !== undefined} retry={reload} />;
+  if (!plan) return <Loading error={error} retry={reload} />;
   return <Editor plan={plan} reload={reload} />;
 }
 

@@ -81,7 +81,7 @@ export function SourcesDialog({ roundTable, item, name, onClose, reload }: Sourc
       }
     >
       <p dir="auto">{name}</p>
-      {!conference && <Loading hasFailed={error !== undefined} retry={() => execute()} />}
+      {!conference && <Loading error={error} retry={() => execute()} />}
       {conference && isEmpty && <p>{t("plan.noSources")}</p>}
       {group(
         t("plan.themes"),

@@ -10,8 +10,8 @@ import { type Presentation, usePresentation } from "./use-presentation.js";
 
 /** A presentation for the people who listen: open polls first, then questions from the floor. */
 export default function Audience({ id }: { readonly id: string }) {
-  const { presentation, hasFailed, refetch } = usePresentation(id, { spread: LONG_SPREAD });
-  if (!presentation) return <Loading hasFailed={hasFailed} retry={refetch} />;
+  const { presentation, error, refetch } = usePresentation(id, { spread: LONG_SPREAD });
+  if (!presentation) return <Loading error={error} retry={refetch} />;
   const isOpen = ({ state }: { readonly state: string }): boolean => state === "OPEN";
   const cards = (polls: Presentation["polls"]) => polls.map((poll) => <PollCard key={poll.id} poll={poll} />);
   return (

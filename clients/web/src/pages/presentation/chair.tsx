@@ -29,8 +29,8 @@ interface ChairProps {
 
 /** A presentation for the chair: the questions from the floor, those with the most support first, and the polls. */
 export default function Chair({ id, mayPreside }: ChairProps) {
-  const { presentation, hasFailed, refetch } = usePresentation(id, { isChair: true });
-  if (!presentation) return <Loading hasFailed={hasFailed} retry={refetch} />;
+  const { presentation, error, refetch } = usePresentation(id, { isChair: true });
+  if (!presentation) return <Loading error={error} retry={refetch} />;
   return (
     <div className="presentation stack">
       <section aria-label={t("presentation.about")}>

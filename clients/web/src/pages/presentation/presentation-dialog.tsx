@@ -86,7 +86,7 @@ export default function PresentationDialog({ agendaItemId, title, languages, onC
           onUploaded={reload}
         />
       ) : (
-        <Loading hasFailed={error !== undefined} retry={reload} />
+        <Loading error={error} retry={reload} />
       )}
     </Dialog>
   );

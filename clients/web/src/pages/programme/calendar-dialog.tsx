@@ -78,7 +78,7 @@ export default function CalendarDialog({ conferenceId, onClose }: CalendarDialog
       ) : (
         <>
           <p>{t("calendar.words")}</p>
-          {!data && <Loading hasFailed={error !== undefined} retry={refetch} />}
+          {!data && <Loading error={error} retry={refetch} />}
           {path === null && hasCalendar && <p>{t("calendar.exists")}</p>}
           {path !== null && <Address path={path} />}
           <p className="notice is-warning">{t("calendar.secret")}</p>

@@ -13,8 +13,8 @@ const Secretariat = lazy(() => withMessages("secretariat", import("../secretaria
 
 /** The programme of a conference. The secretariat sees it as one of its pages, where it can change it. */
 export default function ProgrammePage({ id }: { readonly id: string }) {
-  const { conference, viewer, hasFailed, isLoading } = useProgramme(id);
-  if (!conference) return <MissingPage isLoading={isLoading} hasFailed={hasFailed} reason="refusal.NOT_FOUND" />;
+  const { conference, viewer, error, isLoading } = useProgramme(id);
+  if (!conference) return <MissingPage isLoading={isLoading} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.programmeVersion !== null) return <Secretariat id={id} page="programme" />;
   return (
     <TimesProvider conference={conference}>

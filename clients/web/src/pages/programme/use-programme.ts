@@ -24,5 +24,5 @@ export function useProgramme(id: string) {
     }, INTERVAL);
     return () => clearInterval(timer);
   }, [execute, isSecretariat]);
-  return { conference: data?.conference, viewer: data?.viewer, hasFailed: error !== undefined, isLoading: fetching };
+  return { conference: data?.conference, viewer: data?.viewer, error, isLoading: fetching };
 }

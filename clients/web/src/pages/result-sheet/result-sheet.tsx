@@ -7,6 +7,7 @@ import { enumLabel } from "../../parts/action.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { decisionSentence, quorumSentence, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { CHOICES } from "../../parts/ballot/tally-bars.js";
+import { causeOf } from "../../parts/failure.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -25,7 +26,7 @@ export default function ResultSheet({ id }: { readonly id: string }) {
   if (!ballot)
     return (
       <main className="page">
-        <p role="status">{t(fetching ? "page.loading" : error ? "refusal.UNANSWERED" : "page.nothing")}</p>
+        <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("page.nothing")}</p>
       </main>
     );
   return (

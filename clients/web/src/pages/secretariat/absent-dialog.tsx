@@ -39,7 +39,7 @@ export function AbsentDialog({ roundTableId, name, onClose }: AbsentDialogProps)
           ))}
         </ul>
       ) : (
-        <Loading hasFailed={error !== undefined} retry={refetch} />
+        <Loading error={error} retry={refetch} />
       )}
     </Dialog>
   );

@@ -21,7 +21,7 @@ interface AppointmentsDialogProps {
 
 /** Who has a function at a round table. The secretariat appoints people here, such as the facilitator. */
 export function AppointmentsDialog({ conferenceId, roundTableId, name, onClose }: AppointmentsDialogProps) {
-  const { participants, hasFailed, reload } = useParticipants(conferenceId);
+  const { participants, error, reload } = useParticipants(conferenceId);
   const end = useAction(SecretariatEndAppointmentDocument);
   const appointed = (participants ?? []).flatMap((person) =>
     (person.appointments ?? [])
@@ -39,7 +39,7 @@ export function AppointmentsDialog({ conferenceId, roundTableId, name, onClose }
         </button>
       }
     >
-      {(!participants || hasFailed) && <Loading hasFailed={hasFailed} retry={reload} />}
+      {(!participants || error) && <Loading error={error} retry={reload} />}
       {participants && appointed.length === 0 && <p>{t("appointment.none")}</p>}
       <ul className="members">
         {appointed.map(({ id, role, person }) => (

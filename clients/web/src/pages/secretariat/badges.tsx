@@ -31,7 +31,7 @@ const placeOf = ({ person, lines }: { readonly person: Participant; readonly lin
 
 /** Issues access codes and prints them as badges, for selected people or again for one person. */
 export function Badges({ conference }: { readonly conference: Conference }) {
-  const { described, names, hasFailed, reload } = useDescribedPeople(conference.id);
+  const { described, names, error, reload } = useDescribedPeople(conference.id);
   const issue = useAction(SecretariatIssueAccessCodesDocument);
   const [search, setSearch] = useState("");
   /** Whether the list shows only people without a valid code. */
@@ -41,7 +41,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const [replace, setReplace] = useState(false);
   const [badges, setBadges] = useState<readonly Badge[] | null>(null);
-  if (!described || !names) return <Loading hasFailed={hasFailed} retry={reload} />;
+  if (!described || !names) return <Loading error={error} retry={reload} />;
   const shown = described.filter(
     ({ person, lines }) =>
       searchable([person.displayName, ...lines].join(" ")).includes(searchable(search)) &&
@@ -159,7 +159,7 @@ export function useDescribedPeople(conferenceId: string) {
     loading.reload();
     refetch();
   };
-  return { described, names, hasFailed: loading.hasFailed || error !== undefined, reload };
+  return { described, names, error: loading.error ?? error, reload };
 }
 
 interface PeopleListProps {

@@ -5,13 +5,14 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf, searchable, sortByName } from "../../parts/names.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { DelegationDialog } from "./delegation-dialog.js";
 import type { Conference, Delegation } from "./types.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** All delegations, with a search field. A click on a delegation opens its dialog. */
 export function Delegations({ conference }: { readonly conference: Conference }) {
-  const [{ data, fetching }, refetch] = useQuery({
+  const [{ data, fetching, error }, refetch] = useQuery({
     query: SecretariatDelegationsDocument,
     variables: { id: conference.id, locale: locale() },
     requestPolicy: "cache-and-network",
@@ -26,7 +27,7 @@ export function Delegations({ conference }: { readonly conference: Conference })
     return searchable(words.join(" ")).includes(searchable(search));
   });
   const chosen = delegations.find(({ id }) => id === openId);
-  if (!data) return <p role="status">{t(fetching ? "page.loading" : "refusal.UNANSWERED")}</p>;
+  if (!data) return <p role="status">{fetching ? t("page.loading") : causeOf(error)}</p>;
   return (
     <>
       <h1>{t("desk.delegations")}</h1>

@@ -16,6 +16,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
 import { isDue, type Sitting } from "./tasks.js";
 
@@ -57,10 +58,10 @@ const CHANGES_TEXTS = new Set([
 
 function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
   const openDialog = useDialogs();
-  const { isLoaded } = useFeedState();
+  const { isLoaded, texts, error } = useFeedState();
   const [{ data }] = useQuery({
     query: SecretariatRoundTableDocument,
-    variables: { id, locale: locale() },
+    variables: { id, locale: locale(), ...(texts && { texts }) },
     requestPolicy: "cache-first",
     pause: !isLoaded,
   });
@@ -80,7 +81,7 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
   if (!roundTable)
     return (
       <tr>
-        <td colSpan={5}>{t("page.loading")}</td>
+        <td colSpan={5}>{error ? causeOf(error) : t("page.loading")}</td>
       </tr>
     );
   const name = nameOfRoundTable(roundTable);

@@ -8,6 +8,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { type Key, t, withMessages } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { Badges } from "./badges.js";
 import { ConferenceFile } from "./conference-file.js";
 import { Delegations } from "./delegations.js";
@@ -69,7 +70,7 @@ interface SecretariatProps {
 /** The form for a new conference, or the upload of a finished conference file. */
 function NewConference({ isFile }: { readonly isFile: boolean }) {
   const [{ data, error }] = useQuery({ query: SecretariatViewerDocument, requestPolicy: "network-only" });
-  if (!data) return <Waiting message={t(error ? "refusal.UNANSWERED" : "page.loading")} />;
+  if (!data) return <Waiting message={error ? causeOf(error) : t("page.loading")} />;
   const { isAdmin, displayName } = data.viewer;
   return (
     <Layout title={t("signIn.title")} who={displayName}>
@@ -100,7 +101,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
   const conference = data?.conference;
   if (!conference || !data)
     return (
-      <Waiting message={t(fetching ? "page.loading" : error ? "refusal.UNANSWERED" : "refusal.NOT_FOUND")}>
+      <Waiting message={fetching ? t("page.loading") : error ? causeOf(error) : t("refusal.NOT_FOUND")}>
         {!fetching && (
           <button type="button" className="button" onClick={() => refetch({ requestPolicy: "network-only" })}>
             {t("page.tryAgain")}

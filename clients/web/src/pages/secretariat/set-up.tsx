@@ -6,6 +6,7 @@ import { day, list, number } from "../../messages/formats.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { majorityLabel } from "../../parts/ballot/majority-label.js";
 import { locale, t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
 import { ConferenceState } from "./conference-state.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
@@ -20,9 +21,9 @@ type SetUpConference = NonNullable<SecretariatSetUpQuery["conference"]>;
  */
 export function SetUp({ conference }: { readonly conference: Conference }) {
   const variables = { id: conference.id, locale: locale() };
-  const [{ data, fetching }] = useQuery({ query: SecretariatSetUpDocument, variables });
+  const [{ data, fetching, error }] = useQuery({ query: SecretariatSetUpDocument, variables });
   const full = data?.conference;
-  if (!full) return <p role="status">{t(fetching ? "page.loading" : "refusal.UNANSWERED")}</p>;
+  if (!full) return <p role="status">{fetching ? t("page.loading") : causeOf(error)}</p>;
   return (
     <>
       <h1>{t("desk.setUp")}</h1>

@@ -4,6 +4,7 @@ import type { Locale, TextsAmendmentsQuery } from "../../api/generated/types.js"
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
+import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { changeOf } from "../../parts/text/change-of.js";
@@ -24,11 +25,12 @@ interface AmendmentTranslationsProps {
 
 /** The open amendments with new words, each beside its translation. */
 export function AmendmentTranslations({ textId, to, rows }: AmendmentTranslationsProps) {
-  const { data } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     TextsAmendmentsDocument,
     { id: textId, locale: locale() },
     { changedBy: ({ __typename }) => /^(Amendment|RecommendationRevised|DecisionDeclared)/.test(__typename) },
   );
+  if (error && !data) return <Loading error={error} retry={refetch} />;
   const all = data?.recommendation?.amendments ?? [];
   const open = all.filter(({ kind, settledAt }) => settledAt === null && (kind === "ADD" || kind === "REPLACE"));
   if (open.length === 0) return null;

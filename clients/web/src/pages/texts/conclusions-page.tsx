@@ -48,15 +48,15 @@ function LoadedConclusions({ conference, plenary }: LoadedConclusionsProps) {
     { id: plenary.id, locale: locale() },
     { changedBy: changesTexts },
   );
-  const { data, hasFailed, refetch } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     ConclusionsDraftDocument,
     { id: conference.id },
     { changedBy: ({ __typename }) => __typename === "ConclusionsPublishedEvent" },
   );
   /** What this page has saved last. It is shown until the query returns it or a later version. */
   const [answer, setAnswer] = useState<SavedConclusions | null>(null);
-  if (!texts) return <Loading hasFailed={textsLoading.hasFailed} retry={textsLoading.refetch} />;
-  if (!data) return <Loading hasFailed={hasFailed} retry={refetch} />;
+  if (!texts) return <Loading error={textsLoading.error} retry={textsLoading.refetch} />;
+  if (!data) return <Loading error={error} retry={refetch} />;
   const loaded = data.conference?.conclusionsDocument ?? null;
   const saved = answer && answer.version > (loaded?.version ?? 0) ? answer : loaded;
   const endorsed = texts

@@ -33,14 +33,14 @@ export function MergePage({ conference }: { readonly conference: Conference }) {
 }
 
 function ChooseTexts({ conference, plenary }: { readonly conference: Conference; readonly plenary: RoundTable }) {
-  const { data, hasFailed, refetch } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     TextsOfRoundTableDocument,
     { id: plenary.id, locale: locale() },
     { changedBy: changesTexts },
   );
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const texts = data?.roundTable?.agendaItems.flatMap(({ recommendations }) => recommendations).filter(isVotable);
-  if (!texts) return <Loading hasFailed={hasFailed} retry={refetch} />;
+  if (!texts) return <Loading error={error} retry={refetch} />;
   // A text that was merged or decided meanwhile can no longer be chosen.
   const ids = chosen.filter((id) => texts.some((one) => one.id === id));
   if (texts.length < 2)
@@ -76,7 +76,7 @@ function ChooseTexts({ conference, plenary }: { readonly conference: Conference;
 }
 
 function ChosenTexts({ conference, ids }: { readonly conference: Conference; readonly ids: readonly string[] }) {
-  const { data, hasFailed, refetch } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     TextsToMergeDocument,
     { ids: [...ids] },
     { changedBy: changesTexts },
@@ -85,7 +85,7 @@ function ChosenTexts({ conference, ids }: { readonly conference: Conference; rea
   const [choices, setChoices] = useState(NO_CHOICES);
   /** The version of each text when it was chosen. */
   const versions = useRef(new Map<string, number>());
-  if (!data) return <Loading hasFailed={hasFailed} retry={refetch} />;
+  if (!data) return <Loading error={error} retry={refetch} />;
   const sources = data.nodes.filter((one): one is Source => one?.__typename === "Recommendation");
   const languages = commonLanguages(sources);
   const language = languages.find((one) => one === wanted) ?? languages[0];

@@ -53,7 +53,7 @@ interface TextsOfRoundTableProps {
 
 function TextsOfRoundTable({ conferenceId, roundTable, needsTranslations, isFirst }: TextsOfRoundTableProps) {
   const times = useTimes();
-  const { data, hasFailed, refetch } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     TextsOfRoundTableDocument,
     { id: roundTable.id, locale: locale() },
     { changedBy: changesTexts },
@@ -79,7 +79,7 @@ function TextsOfRoundTable({ conferenceId, roundTable, needsTranslations, isFirs
           </>
         )}
       </div>
-      {!texts && <Loading hasFailed={hasFailed} retry={refetch} />}
+      {!texts && <Loading error={error} retry={refetch} />}
       {texts?.length === 0 && <p className="quiet">{t("texts.none")}</p>}
       {texts && texts.length > 0 && (
         <ul className="sheet tasks">

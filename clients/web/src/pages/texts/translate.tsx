@@ -7,6 +7,7 @@ import { locale, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
+import { causeOf } from "../../parts/failure.js";
 import { Loading } from "../../parts/loading.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -42,7 +43,7 @@ export function Translate({ textId, ...props }: TranslateProps) {
   const [{ data, fetching, error }] = useQuery({ query: TextsPlaceDocument, variables: { id: textId } });
   const roundTableId = data?.recommendation?.agendaItem.roundTable.id;
   if (!roundTableId)
-    return <p role="status">{t(fetching ? "page.loading" : error ? "refusal.UNANSWERED" : "refusal.NOT_FOUND")}</p>;
+    return <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("refusal.NOT_FOUND")}</p>;
   return (
     <FollowedRoundTable id={roundTableId}>
       {(roundTable) => <LoadedText {...props} textId={textId} roundTable={roundTable} />}
@@ -51,13 +52,13 @@ export function Translate({ textId, ...props }: TranslateProps) {
 }
 
 function LoadedText({ textId, ...props }: TranslateProps & { readonly roundTable: RoundTable }) {
-  const { data, hasFailed, refetch } = useRoundTableQuery(
+  const { data, error, refetch } = useRoundTableQuery(
     TextsTranslationDocument,
     { id: textId },
     { changedBy: changesTexts },
   );
   const text = data?.recommendation;
-  return text ? <Translation {...props} text={text} /> : <Loading hasFailed={hasFailed} retry={refetch} />;
+  return text ? <Translation {...props} text={text} /> : <Loading error={error} retry={refetch} />;
 }
 
 interface TranslationProps {

@@ -32,8 +32,7 @@ export function DeliveryLog({
     const timer = setInterval(() => document.hidden || execute({ requestPolicy: "network-only" }), REFRESH_MS);
     return () => clearInterval(timer);
   }, [execute]);
-  if (!data)
-    return <Loading hasFailed={error !== undefined} retry={() => execute({ requestPolicy: "network-only" })} />;
+  if (!data) return <Loading error={error} retry={() => execute({ requestPolicy: "network-only" })} />;
   const page = data.conference?.webhooks?.[0]?.deliveries;
   if (!page) return <p className="quiet">{t("refusal.NOT_FOUND")}</p>;
   const { hasNextPage, endCursor } = page.pageInfo;

@@ -20,7 +20,7 @@ export default function Webhooks({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  if (!data?.conference?.webhooks) return <Loading hasFailed={error !== undefined} retry={reload} />;
+  if (!data?.conference?.webhooks) return <Loading error={error} retry={reload} />;
   const { allowsWebhooks, webhooks } = data.conference;
   const add = (): void => openDialog((close) => <NewWebhookDialog conferenceId={id} reload={reload} onClose={close} />);
   return (

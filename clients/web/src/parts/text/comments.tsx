@@ -46,12 +46,12 @@ export const useComments = (textId: string, after: string | null) =>
 
 function Page({ after, ...props }: CommentsProps & { readonly after: string | null }) {
   const [wantsMore, setMore] = useState(false);
-  const { data, hasFailed, refetch } = useComments(props.textId, after);
+  const { data, error, refetch } = useComments(props.textId, after);
   const page = data?.recommendation?.comments;
   if (!page)
     return (
       <li>
-        <Loading hasFailed={hasFailed} retry={refetch} />
+        <Loading error={error} retry={refetch} />
       </li>
     );
   const comments = page.edges.map(({ node }) => node);
