@@ -192,7 +192,7 @@ async function addColumnsDuringBackup(url: string): Promise<void> {
 
 /** Returns how many operations a node has answered, according to the access log of nginx. */
 function writesOn(port: number): number {
-  return proxy.log.match(new RegExp(`"POST /graphql" 200 \\S+ 127.0.0.1:${port}$`, "gm"))?.length ?? 0;
+  return proxy.log.match(new RegExp(`"POST /graphql" 200 \\S+ 127.0.0.1:${port} 200$`, "gm"))?.length ?? 0;
 }
 
 function untilSubscribed(): Promise<void> {
