@@ -15,11 +15,12 @@ export interface DatabaseIdentity {
   readonly database: string;
 }
 
-const identityWith = (timeline: string): string => `
-  SELECT s.system_identifier::text AS cluster, ${timeline} AS timeline, d.oid::text AS database
-  FROM pg_control_system() s, pg_database d WHERE d.datname = current_database() AND NOT pg_is_in_recovery()`;
-/** The name of a WAL file begins with the timeline, as eight hexadecimal digits. */
-const TIMELINE = "('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int";
+// Every name has its schema. Otherwise the owner of the database could feign a failover with a function in `search_path`.
+const identityWith = (walFile: string): string => `
+  SELECT s.system_identifier::pg_catalog.text AS cluster, ${walFile} AS "walFile", d.oid::pg_catalog.text AS database
+  FROM pg_catalog.pg_control_system() s, pg_catalog.pg_database d
+  WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database() AND NOT pg_catalog.pg_is_in_recovery()`;
+const WAL_FILE = "pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn())";
 /** A function is forbidden, missing or not supported, or needs another `wal_level`, as on Amazon Aurora. */
 const NOT_OFFERED = /^(42501|42883|0A000|55000)$/;
 const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('live_incarnation', 0))";
@@ -27,14 +28,17 @@ const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('live_incarnation', 
 /** Reads as much of the identity as the host shows. Cheap enough to run every second. */
 export class IdentityReader {
   /** A query that the host has refused is not sent again, because PostgreSQL would log each attempt. */
-  private queries = [identityWith(TIMELINE), identityWith("NULL")];
+  private queries = [identityWith(WAL_FILE), identityWith("NULL")];
 
   /** Returns null if the host shows nothing. Call it outside of a transaction first, because a refused query ends one. */
   async read(tx: EntityManager): Promise<DatabaseIdentity | null> {
     for (const sql of this.queries) {
       try {
-        const [identity]: DatabaseIdentity[] = await tx.query(sql);
-        return identity ?? null;
+        const [row]: { cluster: string; walFile: string | null; database: string }[] = await tx.query(sql);
+        if (!row) return null;
+        // The name of a WAL file begins with the timeline, as eight hexadecimal digits.
+        const timeline = row.walFile === null ? null : Number.parseInt(row.walFile.slice(0, 8), 16);
+        return { cluster: row.cluster, timeline, database: row.database };
       } catch (error) {
         if (!NOT_OFFERED.test(sqlState(error) ?? "")) throw error;
         this.queries = this.queries.filter((other) => other !== sql);

@@ -159,11 +159,11 @@ it("a server works on a host that refuses the functions of the WAL, as Amazon Au
   await sql(
     postgres.url,
     `CREATE SEQUENCE attempts;
-     CREATE FUNCTION public.pg_current_wal_lsn() RETURNS pg_lsn LANGUAGE plpgsql AS $$ BEGIN
+     ALTER FUNCTION pg_catalog.pg_current_wal_lsn() RENAME TO replaced;
+     CREATE FUNCTION pg_catalog.pg_current_wal_lsn() RETURNS pg_lsn LANGUAGE plpgsql AS $$ BEGIN
        PERFORM nextval('attempts');
        RAISE object_not_in_prerequisite_state USING MESSAGE = 'wal_level must be set to ''logical''';
-     END $$;
-     ALTER DATABASE postgres SET search_path = public, pg_catalog`,
+     END $$`,
   );
   const node = await servers.startNode(postgres.url);
   const conference = await buildConference(node);

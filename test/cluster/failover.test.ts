@@ -153,6 +153,17 @@ it("leaves a primary that has become read-only, loses nothing, and takes no late
   await expectStuck();
 });
 
+it("stays stuck if the owner of the database feigns a failover with a function of their own", async () => {
+  await node.sql(`
+    CREATE FUNCTION public.pg_walfile_name(pg_lsn) RETURNS text LANGUAGE sql AS $$ SELECT '000000090000000000000001' $$;
+    ALTER ROLE CURRENT_USER SET search_path = public, pg_catalog`);
+  await cutTrailAt(1);
+  await node.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'rotunda'");
+  await expectService(node, "after");
+  await expectStuck();
+  expect(await timelineEntries()).toEqual([]);
+});
+
 it("stays stuck, and doctor fails, if the audit trail was cut before the failover", async () => {
   const doctor = () => runCommand(node, "doctor", [], { PORT: "0" });
   await cutTrailAt(1);

@@ -169,7 +169,13 @@ export class Chain {
 
   /** The entry explains a loss but excuses none: a kept head that the audit trail no longer contains stays a finding. */
   private noteTimeline({ at, body }: JsonObject): void {
-    const { timeline, lostHead } = isObject(body) ? body : ({} as JsonObject);
+    const { timeline, previousTimeline, lostHead } = isObject(body) ? body : ({} as JsonObject);
+    if (previousTimeline === null && lostHead === null) {
+      this.findings.note(
+        `Entry ${this.number}: at ${toText(at)}, PostgreSQL was on timeline ${toText(timeline)}. Earlier entries name none, so the last failover or restore may be older than this audit trail.`,
+      );
+      return;
+    }
     const loss = isObject(lostHead)
       ? `Changes were lost: a server had written the audit trail up to ${toText(lostHead["number"])}:${toText(lostHead["hash"])}.`
       : "Changes before this time may have been lost. Use --since with a head that was kept.";
