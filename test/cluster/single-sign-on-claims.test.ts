@@ -52,16 +52,20 @@ describe("with OIDC_SUBJECT_CLAIM", () => {
     expect(await signOn()).toBe(participationId);
   });
 
-  it("links by `sub` and by address keep working", async () => {
-    for (const values of [{ subject: sub }, { email }]) {
-      await link(values);
-      expect([await signOn(), await signOn()]).toEqual([participationId, participationId]);
-    }
+  it("links by address work", async () => {
+    await link({ email });
+    expect([await signOn(), await signOn()]).toEqual([participationId, participationId]);
   });
 
-  it.each([undefined, "", 7])("`sub` counts and the log says so if the claim is %j", async (value) => {
+  it("a person does not get the link of somebody whose claim is the same as the own `sub`", async () => {
+    await link({ subject: sub });
+    expect(await finish()).toMatchObject({ status: 200, participations: [] });
+  });
+
+  it.each([undefined, "", 7])("the sign-in is rejected and the log says why if the claim is %j", async (value) => {
     provider.accounts.set(sub, { oid: value });
-    expect(await finish()).toMatchObject({ status: 200, subject: sub });
+    await link({ subject: sub });
+    expect((await finish()).status).toBe(401);
     expect(server.logged.join()).toContain("the ID token has no text in the claim oid");
   });
 });
@@ -77,7 +81,7 @@ describe.each<[string, boolean, (response: ServerResponse) => unknown]>([
   });
 
   it("the ID token is enough for a link by subject, and to show the subject", async () => {
-    await link({ subject: sub });
+    await link({ subject: oid });
     expect(await signOn()).toBe(participationId);
     await link({ subject: "somebody else" });
     expect(await finish()).toEqual({ status: 200, subject: oid, email: null, participations: [] });

@@ -18,18 +18,18 @@ const LINKS = `
   SELECT c.id, c.subject, f.id AS "conferenceId", f.title AS "conferenceTitle", p.display_name AS "displayName"
   FROM access_code c JOIN account a ON a.id = c.account_id
   JOIN participation p ON p.account_id = a.id JOIN conference f ON f.id = p.conference_id
-  WHERE c.issuer = $1 AND (c.subject = ANY($2) OR (c.subject IS NULL AND c.email = $3)) AND ${VALID_CODE}
+  WHERE c.issuer = $1 AND (c.subject = $2 OR (c.subject IS NULL AND c.email = $3)) AND ${VALID_CODE}
   ORDER BY f.starts_on DESC, c.id DESC`;
 
 /** Returns the participations that are linked to an identity, newest conference first. */
 export async function offerParticipations(
   tx: EntityManager,
   keys: Keys,
-  { issuer, subject, sub, email }: Identity,
+  { issuer, subject, email }: Identity,
 ): Promise<OfferedParticipation[]> {
   const links: (Omit<OfferedParticipation, "accessCode"> & { id: string; subject: string | null })[] = await tx.query(
     LINKS,
-    [issuer, [subject, sub], email && normalEmail(email)],
+    [issuer, subject, email && normalEmail(email)],
   );
   const offered: OfferedParticipation[] = [];
   for (const { id, subject: linked, ...names } of links)

@@ -21,10 +21,8 @@ export interface ProviderSettings {
 /** A person whom the provider has confirmed. */
 export interface Identity {
   readonly issuer: string;
-  /** The value of `subjectClaim`, or `sub` if the ID token lacks it. */
+  /** The value of `subjectClaim`. No other claim may stand in for it, because it can have the same value for somebody else. */
   readonly subject: string;
-  /** The claim `sub`, which links can name whatever `subjectClaim` is. */
-  readonly sub: string;
   /** Null unless the provider says that it has verified the address. */
   readonly email: string | null;
   /** True if an outage has kept the provider from telling the address. */
@@ -86,9 +84,9 @@ export class IdentityProvider {
     const claims = tokens.claims()!; // an expected nonce makes the ID token mandatory
     const { subjectClaim } = this.settings;
     const subject = claims[subjectClaim];
-    const hasSubject = typeof subject === "string" && subject !== "";
-    if (!hasSubject) warn(`the ID token has no text in the claim ${subjectClaim}, so only sub is used`);
-    const person = { issuer: new URL(claims.iss).href, subject: hasSubject ? subject : claims.sub, sub: claims.sub };
+    if (typeof subject !== "string" || subject === "")
+      throw new ResponseRejected(`the ID token has no text in the claim ${subjectClaim}`);
+    const person = { issuer: new URL(claims.iss).href, subject };
     try {
       const { email, email_verified: isVerified } =
         ("email" in claims && "email_verified" in claims) || !configuration.serverMetadata().userinfo_endpoint
