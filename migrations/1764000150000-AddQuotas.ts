@@ -14,7 +14,10 @@ export class AddQuotas1764000150000 implements MigrationInterface {
         ends_at timestamptz NOT NULL,
         CONSTRAINT rate_counter_pkey PRIMARY KEY (round_table_id, actor_id, kind)
       )`);
-    await runner.query("ALTER TABLE recommendation ADD COLUMN removed_at timestamptz");
+    // Nodes of the previous release see a removed text as WITHDRAWN. The constraint keeps them from proposing it again.
+    await runner.query(`
+      ALTER TABLE recommendation ADD COLUMN removed_at timestamptz,
+        ADD CONSTRAINT recommendation_removed CHECK (removed_at IS NULL OR state = 'WITHDRAWN')`);
   }
 
   async down(runner: QueryRunner): Promise<void> {

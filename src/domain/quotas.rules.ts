@@ -8,6 +8,8 @@ export const QUOTAS = {
   /** Higher, so that the texts of delegations cannot keep those of the regions out of the plenary. */
   textsWithForwarded: 1_000,
   amendmentsOfDelegation: 100,
+  /** Pages also load the words of withdrawn amendments. */
+  amendmentCharactersOfDelegation: 100_000,
   amendmentsToText: 200,
   floorRequestsOfDelegation: 30,
   floorRequestsOfRoundTable: 2_000,

@@ -91,6 +91,7 @@ describe("removing a text", () => {
       [head("ke"), "takeUpRecommendation", { recommendationId: id }],
       [head("ke"), "sponsorRecommendation", { recommendationId: id }],
       [head("ke"), "postComment", { recommendationId: id, body: "Still there?" }],
+      [head("ke"), "withdrawComment", { commentId: comment.id }],
       [head("ke"), "proposeAmendment", change],
       [head("ke"), "withdrawAmendment", { amendmentId: amendment.id }],
       [head("ke"), "removeRecommendation", { recommendationId: id }],
@@ -99,6 +100,9 @@ describe("removing a text", () => {
       expect([name, (await client.mutate(name, input)).code]).toEqual([name, "NOT_FOUND"]);
     const kept = await server.sql("SELECT title FROM recommendation_version WHERE recommendation_id = $1", [id]);
     expect(kept).toEqual([{ title: "Unwanted" }]);
+    // What a node of 0.2.0 would do to take it up.
+    const revival = server.sql("UPDATE recommendation SET state = 'PROPOSED' WHERE id = $1", [id]);
+    await expect(revival).rejects.toThrow("recommendation_removed");
   });
 
   it("is only for the chair and the secretariat", async () => {

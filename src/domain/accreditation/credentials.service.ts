@@ -148,7 +148,7 @@ async function recordDecision(
   const id = uuidv7();
   const count = await tx.countBy(CredentialDecision, { delegationId });
   const message = "There can be {quota} decisions on the credentials of a delegation, and then only their rejection.";
-  if (decision !== "REJECTED") requireRoom("QUOTA_REACHED", count, QUOTAS.credentialDecisions, message);
+  if (decision !== CredentialsRuling.REJECTED) requireRoom("QUOTA_REACHED", count, QUOTAS.credentialDecisions, message);
   await tx.update(Delegation, { id: delegationId }, { credentials: Credentials[decision] });
   await tx.insert(CredentialDecision, {
     id,

@@ -51,6 +51,7 @@ registerEnumType(RecommendationState, {
 @Unique(["id", "roundTableId"])
 @ForeignKey(() => AgendaItem, ["agendaItemId", "roundTableId"], ["id", "roundTableId"])
 @Check("recommendation_number", "number > 0")
+@Check("recommendation_removed", "removed_at IS NULL OR state = 'WITHDRAWN'")
 @Check("recommendation_version", "current_version > 0")
 @Check(
   "recommendation_state",

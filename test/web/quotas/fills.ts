@@ -147,6 +147,19 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => amend(scene, "ng", 3);
     },
   },
+  "characters in the amendments of a delegation to a text, with settled ones": {
+    pages: [],
+    async fill({ head, plenary: { recommendationId } }, limit) {
+      const addAndWithdraw = async (length: number) => {
+        const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "x".repeat(length) };
+        const result = await head("gh").mutate("proposeAmendment", input, "amendment { id }");
+        if (result.amendment) await head("gh").mutate("withdrawAmendment", { amendmentId: result.amendment.id });
+        return result;
+      };
+      for (let left = limit - 1; left > 0; left -= 20_000) await expectSuccess(addAndWithdraw(Math.min(left, 20_000)));
+      return () => addAndWithdraw(1);
+    },
+  },
   "open requests for the floor of a delegation at a round table": {
     pages: [],
     async fill(scene, limit) {

@@ -138,7 +138,8 @@ export class RoundTableFeed {
     return EVENTS_THAT_NEED_A_RELOAD.includes(__typename) || (this.state.texts !== undefined && mayAddText);
   }
 
-  private async load(attempt = 0): Promise<string | null> {
+  /** Begins with the filter that has worked last, because a query that is too large costs the server the most. */
+  private async load(attempt = TEXT_FILTERS.indexOf(this.state.texts)): Promise<string | null> {
     const texts = TEXT_FILTERS[attempt];
     const variables = { id: this.roundTableId, locale: locale(), ...(texts && { texts }) };
     const { data, error } = await this.api.urql

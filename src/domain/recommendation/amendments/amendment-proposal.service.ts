@@ -64,6 +64,7 @@ export class AmendmentProposalService {
       const number = await nextNumber(tx, recommendation, admission.seat!.delegationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       const change = await this.checkAgainstText(tx, roundTable, recommendation, { id, number, ...requested });
+      await requireRoomForWords(tx, recommendationId, admission.seat!.delegationId, requested.text);
       await tx.insert(Amendment, {
         id,
         recommendationId,
@@ -146,6 +147,21 @@ async function nextNumber(tx: EntityManager, { id, state }: Recommendation, dele
   const message = "A delegation can propose {quota} amendments to one text.";
   requireRoom("TOO_MANY_OWN_AMENDMENTS", row!.own, QUOTAS.amendmentsOfDelegation, message);
   return row!.last + 1;
+}
+
+async function requireRoomForWords(
+  tx: EntityManager,
+  recommendationId: string,
+  delegationId: string,
+  text: string | null,
+): Promise<void> {
+  if (text === null) return;
+  const [row]: { length: number }[] = await tx.query(
+    "SELECT (coalesce(sum(length(text)), 0) + length($3))::int AS length FROM amendment WHERE recommendation_id = $1 AND proposed_by_id = $2",
+    [recommendationId, delegationId, text],
+  );
+  const message = "The amendments of a delegation to one text can have {quota} characters together, with settled ones.";
+  requireRoom("TOO_MANY_OWN_AMENDMENTS", row!.length - 1, QUOTAS.amendmentCharactersOfDelegation, message);
 }
 
 /** Throws `NotFound` if the amendment to amend does not belong to this recommendation. */

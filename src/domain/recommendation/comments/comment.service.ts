@@ -75,6 +75,7 @@ export class CommentService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: comment, roundTable, admission } = await lockRow(tx, viewer, Comment, id);
 
+      if (!(await tx.existsBy(Recommendation, { id: comment.recommendationId }))) return refuse(new NotFound()); // removed
       if (!mayReadComment(viewerRoleOf(admission), comment)) return refuse(new NotFound());
       if (!mayWithdrawComment(admission, comment)) refuseViewer("AUTHOR_ONLY");
       if (comment.withdrawnAt) return comment;

@@ -38,14 +38,7 @@ export function TextPanel({
   const [amended, setAmended] = useState<string | null>(null);
   const [isRevising, setRevising] = useState(false);
   const [proposed, setProposed] = useState<string | null>(null);
-  const { data, error, refetch } = useRoundTableQuery(
-    DelegateTextDocument,
-    { id, locale: locale() },
-    {
-      changedBy: ({ __typename }) => /^(Amendment|Recommendation|Sponsorship|Translation|Ballot)/.test(__typename),
-      spread: LONG_SPREAD,
-    },
-  );
+  const { data, error, refetch } = useText(id);
   const text = data?.recommendation;
   if (!text)
     return (
@@ -205,5 +198,16 @@ function Paragraphs({
         </button>
       )}
     </>
+  );
+}
+
+function useText(id: string) {
+  return useRoundTableQuery(
+    DelegateTextDocument,
+    { id, locale: locale() },
+    {
+      changedBy: ({ __typename }) => /^(Amendment|Recommendation|Sponsorship|Translation|Ballot)/.test(__typename),
+      spread: LONG_SPREAD,
+    },
   );
 }
