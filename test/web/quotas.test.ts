@@ -121,6 +121,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     await chair.getByRole("button", { name: "Remove this text" }).click();
     await chair.getByRole("button", { name: "Remove for everybody" }).click();
     for (const page of [chair, delegate]) await expectCount(page.getByText("Unwanted"), 0);
+    await expectText(delegate.locator(".room-side"), "The chair has removed this text.");
 
     const error = { message: "Too many rows.", path: ["recommendation"], extensions: { code: "LIMIT_EXCEEDED" } };
     for (const page of [delegate, chair]) {

@@ -80,8 +80,8 @@ export function DelegatePage({
   };
   const discussed = currentText(roundTable);
   const followed = useHeld(discussed, (id) => id !== undefined && isWriting(commentDraft(id)));
-  const isRemoved = useIsRemoved(roundTable, chosenText);
-  const textId = (isRemoved ? null : chosenText) ?? followed;
+  const textId = chosenText ?? followed;
+  const isRemoved = useIsRemoved(roundTable, textId);
   const read = (id: string): void => go("text", id);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
@@ -108,10 +108,10 @@ export function DelegatePage({
                 <TextNotice textId={textId} sentText={sentText} discussed={discussed} viewer={viewer} read={read} />
               )}
               {tab === "text" &&
-                (textId ? (
+                (textId && !isRemoved ? (
                   <TextPanel id={textId} viewer={viewer} onPropose={() => read(textId)} key={textId} />
                 ) : (
-                  <NoText />
+                  <NoText isRemoved={isRemoved} />
                 ))}
               {tab === "agenda" && (
                 <Agenda
@@ -166,7 +166,11 @@ function TextNotice({ textId, sentText, discussed, viewer, read }: TextNoticePro
   );
 }
 
-const NoText = () => <p className="panel">{t("delegate.text.none")}</p>;
+const NoText = ({ isRemoved }: { readonly isRemoved: boolean }) => (
+  <p className="panel" role="status">
+    {t(isRemoved ? "delegate.text.removed" : "delegate.text.none")}
+  </p>
+);
 
 const ICONS: Partial<Record<Tab, IconName>> = { now: "now", agenda: "list", floor: "speaker" };
 
@@ -190,8 +194,8 @@ function Tabs({ tabs, tab, go }: TabsProps) {
 }
 
 /** Returns whether a text has left the agenda. One that was never there may be so new that its event has not arrived. */
-function useIsRemoved({ agendaItems }: Viewer["roundTable"], textId: string | null): boolean {
-  const lastListed = useRef<string | null>(null);
+function useIsRemoved({ agendaItems }: Viewer["roundTable"], textId: string | undefined): boolean {
+  const lastListed = useRef<string | undefined | null>(null);
   const isListed = agendaItems.some(({ recommendations }) => recommendations.some(({ id }) => id === textId));
   if (isListed) lastListed.current = textId;
   return !isListed && lastListed.current === textId;

@@ -107,9 +107,10 @@ function Texts({ item }: { readonly item: Item }) {
           >
             {one.title}
           </button>
-          {isDecided(one) && one.ballots.every(({ state }) => state !== "CLOSED") && (
-            <span className="item-state">{enumLabel("textState", one.state)}</span>
-          )}
+          {(isDecided(one) || one.state === "DRAFT" || one.state === "WITHDRAWN") &&
+            one.ballots.every(({ state }) => state !== "CLOSED") && (
+              <span className="item-state">{enumLabel("textState", one.state)}</span>
+            )}
           {one.id === currentTextId && <Questions textId={one.id} />}
         </li>
       ))}
