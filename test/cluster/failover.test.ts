@@ -158,7 +158,9 @@ it("stays stuck if the owner of the database feigns a failover with a function o
     CREATE FUNCTION public.pg_walfile_name(pg_lsn) RETURNS text LANGUAGE sql AS $$ SELECT '000000090000000000000001' $$;
     ALTER ROLE CURRENT_USER SET search_path = public, pg_catalog`);
   await cutTrailAt(1);
-  await node.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'rotunda'");
+  await node.sql(
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'rotunda'",
+  );
   await expectService(node, "after");
   await expectStuck();
   expect(await timelineEntries()).toEqual([]);
