@@ -55,7 +55,8 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
     requestPolicy: "cache-and-network",
   });
   const refetch = (): void => execute({ requestPolicy: "network-only" });
-  const isLoading = fetching || stale;
+  // urql can leave a failed result marked as stale although it sends no further request.
+  const isLoading = fetching || (stale && !error);
   const latest = useRef({ refetch, changedBy, isLoading });
   latest.current = { refetch, changedBy, isLoading };
   // urql ignores a query that is already running, so the repetition waits until the response has arrived.
