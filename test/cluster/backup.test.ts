@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import { execSync } from "node:child_process";
+import { execSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -129,7 +129,12 @@ function hasPrograms(): boolean {
       KEY_DIR: server.keyDir,
     };
     const cwd = mkdtempSync(join(folder, "drill-"));
-    const output = execSync(`set -e; ${rotunda}\n${commands}`, { cwd, env, encoding: "utf8", stdio: "pipe" });
+    const {
+      status,
+      stdout: output,
+      stderr,
+    } = spawnSync("sh", ["-c", `set -e; ${rotunda}\n${commands}`], { cwd, env, encoding: "utf8" });
+    if (status !== 0) throw new Error(`${output}${stderr}`);
     expect(output).toMatch(/was restored[^]*every decision matches its rows[^]*the audit trail is intact[^]*0 errors/);
   }, 120_000);
 

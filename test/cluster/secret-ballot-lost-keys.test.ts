@@ -75,7 +75,7 @@ describe("while one node lacks the key of a ballot", () => {
     expect(await castSecretVote(head(healthy), ballotId, options.FOR)).toMatchObject(CAST);
     expect((await readBallot(head(healthy), ballotId)).box).toMatchObject({ state: "SEALED", fault: null });
     expect((await readBallot(head(other), ballotId)).box).toMatchObject({ state: "FAULTY", fault: "KEY_MISSING" });
-    expect(await doctorOnKeys(mount)).toEqual([expect.stringMatching(`^error .*${ballotId} is missing`)]);
+    expect(await doctorOnKeys(mount)).toEqual([expect.stringMatching(`^warning .*${ballotId} is missing`)]);
     await withoutTriggers(`UPDATE ballot SET closes_at = clock_timestamp() WHERE id = '${ballotId}'`);
     await eventually(async () => (await readBallot(head(healthy), ballotId)).state === "CLOSED");
     expect((await readBallot(roundTable.chair, ballotId)).decision).toMatchObject({ paperCount: 1 });

@@ -60,7 +60,7 @@ async function* checkTrails(client: pg.ClientBase, own: readonly number[]): Asyn
     yield isServed
       ? error(
           "audit trail",
-          `${waiting}, although a server runs. Its log says why. If the audit trail was rewritten, run \`${commandLine("audit", "verify --since HEAD")}\` with a head that you kept before you restart a server.`,
+          `${waiting}, although a server runs. Its log says why. If the audit trail was rewritten, run \`${commandLine("audit", `verify ${scopeId} --since NUMBER:HASH`)}\` with a head that you kept before you restart a server.`,
         )
       : warning("audit trail", `${waiting}. The next server that starts adds them.`);
   }
