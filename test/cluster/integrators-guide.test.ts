@@ -4,7 +4,6 @@ import { describe, expect, it } from "@jest/globals";
 import { buildSchema, type GraphQLUnionType, parse, validate } from "graphql";
 import { problemOf, recoveryFor } from "../../clients/sdk/error-handling.js";
 import { packageRoot } from "../../src/platform/package-root.js";
-import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CLOSE, CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { EVENTS, ROUND_TABLE, ROUND_TABLES, VOTE } from "../integrators/examples/rotunda.js";
 
@@ -64,21 +63,9 @@ describe("docs/integrators.md", () => {
   });
 
   it("states the limits of the server", () => {
-    const text = section("Paging, limits and errors").replaceAll(/\s+/g, " ");
-    const { payloadBytes, tokens, depth, aliases, rows, pageSize } = LIMITS;
-    const number = (value: number): string => value.toLocaleString("en");
-    expect(text).toContain(`at most ${pageSize}`);
-    expect(text).toContain(
-      `${payloadBytes / 1024} KB, ${number(tokens)} tokens, depth ${depth} and ${aliases} aliases, and load ${number(rows)} rows`,
-    );
-    const { socketsPerIdentity, subscriptionsPerSocket, messagesPerMinute, messageBurst } = CONNECTION_LIMITS;
-    expect(text).toContain(`it runs ${CONNECTION_LIMITS.anonymousOperationsPerSocket} operations at a time`);
-    expect(text).toContain(`at most ${socketsPerIdentity} sockets`);
-    expect(text).toContain(
-      `${subscriptionsPerSocket} subscriptions and ${messagesPerMinute} messages a minute, with ${messageBurst} at once`,
-    );
+    expect(section("Paging, limits and errors")).toContain("(limits.md)"); // limits.test.ts checks that page
     expect(GUIDE).toContain(`within ${CONNECTION_INTERVALS.initWait / 1_000} seconds`);
-    expect(GUIDE).toContain(`up to ${subscriptionsPerSocket} at a time`);
+    expect(GUIDE).toContain(`up to ${CONNECTION_LIMITS.subscriptionsPerSocket} at a time`);
   });
 });
 
