@@ -53,6 +53,32 @@ describe("the quota of texts", () => {
   });
 });
 
+describe("the filter of the texts of an agenda item", () => {
+  const filtered = (selection: string, state: string[]) =>
+    roundTable.chair.send(
+      `query ($id: ID!, $filter: RecommendationFilter) { roundTable(id: $id) { agendaItems { ${selection} } } }`,
+      {
+        id: roundTable.id,
+        filter: { state },
+      },
+    );
+
+  it("returns the texts in these states", async () => {
+    const { id } = (await draft(head("ng"))).recommendation;
+    const { data } = await filtered("recommendations(filterBy: $filter) { id state }", ["DRAFT", "MERGED"]);
+    const texts = data.roundTable.agendaItems[0].recommendations;
+    expect(texts).toContainEqual({ id, state: "DRAFT" });
+    expect(texts.filter(({ state }: any) => state !== "DRAFT")).toEqual([]);
+  });
+
+  it("counts its states as rows, so that a long filter that matches nothing is not free", async () => {
+    const nested = "recommendations { agendaItem { recommendations(filterBy: $filter) { id } } }";
+    expect((await filtered(nested, ["MERGED"])).errors).toBeUndefined();
+    const { errors } = await filtered(nested, Array(6_000).fill("MERGED"));
+    expect(errors?.[0]?.extensions.code).toBe("LIMIT_EXCEEDED");
+  });
+});
+
 describe("removing a text", () => {
   it("hides it with its amendments and comments from everybody, tells the pages, and keeps its rows", async () => {
     const { id, paragraphIds } = await proposeText(head("zm"), roundTable.agendaItemId, "Unwanted");

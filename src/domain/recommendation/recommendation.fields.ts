@@ -1,4 +1,5 @@
-import { Arg, Ctx, Field, FieldResolver, ID, ObjectType, Query, Resolver, Root } from "type-graphql";
+import type { GraphQLResolveInfo } from "graphql";
+import { Arg, Ctx, Field, FieldResolver, ID, Info, ObjectType, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
@@ -71,8 +72,9 @@ export class RecommendationResolver {
   @FieldResolver(() => RecommendationState, {
     description: "The current state. A recommendation that the plenary adopted is ENDORSED.",
   })
-  state(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<RecommendationState> {
-    return shownStateOf(context, recommendation);
+  async state(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<RecommendationState> {
+    if (recommendation.state !== RecommendationState.ADOPTED) return recommendation.state;
+    return shownState(recommendation.state, (await context.load(roundTableById, recommendation.roundTableId))!.kind);
   }
 
   @shareable
@@ -145,16 +147,19 @@ export class AgendaItemRecommendationsResolver {
     })
     filterBy: RecommendationFilter | null,
     @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
   ): Promise<Recommendation[]> {
+    if (!filterBy?.state) return context.load(recommendationsOfItem, item.id);
+    context.rows.charge(filterBy.state.length, info); // a long filter costs time even if it matches nothing
+    const states = new Set(filterBy.state);
+    const roundTable = await context.load(roundTableById, item.roundTableId);
     const all = await context.load(recommendationsOfItem, item.id);
-    if (!filterBy?.state) return all;
-    const states = await Promise.all(all.map((one) => shownStateOf(context, one)));
-    return all.filter((_, index) => filterBy.state!.includes(states[index]!));
+    return all.filter(({ state }) => states.has(shownState(state, roundTable!.kind)));
   }
 }
 
-async function shownStateOf(context: Context, { state, roundTableId }: Recommendation): Promise<RecommendationState> {
-  if (state !== RecommendationState.ADOPTED) return state;
-  const roundTable = await context.load(roundTableById, roundTableId);
-  return roundTable?.kind === RoundTableKind.PLENARY ? RecommendationState.ENDORSED : state;
+function shownState(stored: RecommendationState, kind: RoundTableKind): RecommendationState {
+  return stored === RecommendationState.ADOPTED && kind === RoundTableKind.PLENARY
+    ? RecommendationState.ENDORSED
+    : stored;
 }
