@@ -1,3 +1,4 @@
+import { expect } from "@jest/globals";
 import { prepareConsultation, QUESTIONS, timeIn } from "../../support/consultation.js";
 import { participationOf } from "../../support/delegations.js";
 import { planAction } from "../../support/follow-up.js";
@@ -13,6 +14,8 @@ type Create = () => Promise<any>;
 export interface Fill {
   /** Leaves room for exactly one more thing. */
   readonly fill: (scene: Scene, limit: number) => Promise<Create>;
+  /** Checks what else must hold while the quota is used up. */
+  readonly check?: (scene: Scene) => Promise<unknown>;
   /** The pages that show these things; keys of PAGES in quotas.test.ts. */
   readonly pages: readonly string[];
 }
@@ -169,6 +172,11 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   "open requests for the floor at a round table; points of order stay possible": {
+    async check({ head, plenary }) {
+      const input = { agendaItemId: plenary.agendaItemId, kind: "POINT_OF_ORDER" };
+      const { intervention } = await expectSuccess(head("ke").mutate("requestFloor", input, "intervention { id }"));
+      await expectSuccess(head("ke").mutate("withdrawRequest", { interventionId: intervention.id }));
+    },
     pages: ROOM,
     async fill(scene, limit) {
       await scene.server.sql(
@@ -277,6 +285,14 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   "delegates of a conference": {
+    async check({ secretariat, conference }) {
+      const input = {
+        conferenceId: conference.id,
+        dryRun: false,
+        rows: [{ country: "NG", name: "One more", function: "ADVISER" }],
+      };
+      expect(await secretariat.mutate("enrolDelegates", input)).toMatchObject({ reason: "QUOTA_REACHED" });
+    },
     pages: ["delegations", "chair"],
     async fill(scene, limit) {
       const { server, conference, delegations } = scene;
@@ -303,6 +319,10 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   "decisions on the credentials of a delegation; a rejection stays possible": {
+    async check({ conference, delegations }) {
+      const input = { delegationId: delegations.get("ug")!.id, decision: "REJECTED", reason: "Forged." };
+      await expectSuccess((await conference.as("officer")).mutate("decideCredentials", input));
+    },
     pages: ["delegations"],
     async fill({ server, conference, delegations }, limit) {
       const officer = await conference.as("officer");
