@@ -92,6 +92,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
         const create = await FILLS[what]!.fill(scene, limit);
         await expectSuccess(create());
         expect(await create()).toMatchObject({ reason, message: expect.stringContaining(String(limit)) });
+        await FILLS[what]!.check?.(scene);
         for (const name of FILLS[what]!.pages) await expectLoads(scene, name);
       });
     await vote(await visit(scene, "head-gh", table(scene)));
@@ -118,10 +119,14 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     const delegate = await visit(scene, "head-zm", `${table(scene)}/text/${unwanted.id}`);
     const chair = await visit(scene, "facilitator-plenary", `${table(scene)}/text/${unwanted.id}`);
     await expectText(delegate.locator(".room-side"), "Unwanted");
+    await delegate.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
+    const sent: string[] = [];
+    delegate.on("request", (request) => sent.push(request.postData() ?? ""));
     await chair.getByRole("button", { name: "Remove this text" }).click();
     await chair.getByRole("button", { name: "Remove for everybody" }).click();
     for (const page of [chair, delegate]) await expectCount(page.getByText("Unwanted"), 0);
     await expectText(delegate.locator(".room-side"), "The chair has removed this text.");
+    expect(sent.filter((body) => body.includes("DelegateRoundTable"))).toEqual([]);
 
     const error = { message: "Too many rows.", path: ["recommendation"], extensions: { code: "LIMIT_EXCEEDED" } };
     for (const page of [delegate, chair]) {

@@ -39,15 +39,14 @@ const EVENTS_THAT_NEED_A_RELOAD = [
   "AgendaChangedEvent",
   "AgendaItemSuspendedEvent",
   "InterventionRestoredEvent",
-  "RecommendationRemovedEvent",
   "RoundTableOpeningUndoneEvent",
 ];
 
 const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
 
 /**
- * Which texts the main query loads: all, or fewer and fewer if the server refuses. Releases without quotas accepted more texts
- * than one query can load, and the ballots must still be reached.
+ * Which texts the main query loads: all, or fewer and fewer if the server refuses. A database can hold more texts than the quotas
+ * allow, and people must still reach the ballots.
  */
 const TEXT_FILTERS: readonly (RecommendationFilter | undefined)[] = [
   undefined,
@@ -133,9 +132,10 @@ export class RoundTableFeed {
     return live;
   }
 
+  /** Events do not update a filtered list of texts. */
   private needsReload({ __typename }: RoundTableEvent): boolean {
-    const mayAddText = __typename === "BallotOpenedEvent" || __typename.startsWith("Recommendation");
-    return EVENTS_THAT_NEED_A_RELOAD.includes(__typename) || (this.state.texts !== undefined && mayAddText);
+    const mayChangeTexts = __typename === "BallotOpenedEvent" || __typename.startsWith("Recommendation");
+    return EVENTS_THAT_NEED_A_RELOAD.includes(__typename) || (this.state.texts !== undefined && mayChangeTexts);
   }
 
   /** Begins with the filter that has worked last, because a query that is too large costs the server the most. */
