@@ -5,9 +5,12 @@ import { useFeed, useFeedState } from "./app-context.js";
 import { useQuery } from "./use-query.js";
 
 /** Returns the result of the main query of the feed from the cache, where the events keep it up to date. */
-export function useRoundTableData<Data>(query: TypedDocumentNode<Data, RoundTableVariables>): Data | undefined {
+export function useRoundTableData<Data>(
+  query: TypedDocumentNode<Data, RoundTableVariables>,
+  requestPolicy: "cache-only" | "cache-first" = "cache-only",
+): Data | undefined {
   const { roundTableId: id } = useFeed();
   const { isLoaded, texts } = useFeedState();
   const variables = { id, locale: locale(), ...(texts && { texts }) };
-  return useQuery({ query, variables, requestPolicy: "cache-only", pause: !isLoaded })[0].data;
+  return useQuery({ query, variables, requestPolicy, pause: !isLoaded })[0].data;
 }

@@ -3,18 +3,18 @@ import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
 import type { TallyVisibility } from "../../api/generated/types.js";
 import type { RoundTableEvent } from "../../live/round-table-feed.js";
-import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
+import { TimesProvider, useApp, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
+import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { Header } from "./header.js";
 import { useProjector } from "./projector.js";
 import { type HallRoundTable, sceneOf } from "./scene.js";
 import { type HallContent, Stage } from "./stage.js";
 import { NextSpeakers } from "./speaker-scene.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "./hall-languages.js";
-import { useQuery } from "../../parts/use-query.js";
 
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
@@ -47,14 +47,7 @@ const Message = ({ text }: { readonly text: string }) => (
 
 /** Returns the round table from the cache. If the cache is incomplete for a moment, returns the previous value. */
 function useRoundTable(leave: () => void): HallRoundTable | null {
-  const feed = useFeed();
-  const { isLoaded, texts } = useFeedState();
-  const [{ data }] = useQuery({
-    query: HallRoundTableDocument,
-    variables: { id: feed.roundTableId, locale: locale(), ...(texts && { texts }) },
-    requestPolicy: "cache-first",
-    pause: !isLoaded,
-  });
+  const data = useRoundTableData(HallRoundTableDocument, "cache-first");
   const kept = useRef<HallRoundTable | null>(null);
   if (data?.roundTable) kept.current = data.roundTable;
   const standing = kept.current?.myAdmission.standing;

@@ -12,11 +12,11 @@ import { Countdown } from "../../parts/countdown.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
-import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
+import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
 import { isDue, type Sitting } from "./tasks.js";
 
@@ -58,13 +58,8 @@ const CHANGES_TEXTS = new Set([
 
 function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
   const openDialog = useDialogs();
-  const { isLoaded, texts, error } = useFeedState();
-  const [{ data }] = useQuery({
-    query: SecretariatRoundTableDocument,
-    variables: { id, locale: locale(), ...(texts && { texts }) },
-    requestPolicy: "cache-first",
-    pause: !isLoaded,
-  });
+  const { error } = useFeedState();
+  const data = useRoundTableData(SecretariatRoundTableDocument, "cache-first");
   const { data: translations } = useRoundTableQuery(
     SecretariatTranslationsDocument,
     { id, locale: locale() },
