@@ -15,7 +15,7 @@ export interface OfferedParticipation {
 
 // Once a link has a subject, its email address no longer counts: the provider may give the address to somebody else.
 const LINKS = `
-  SELECT c.id, c.subject, f.id AS "conferenceId", f.title AS "conferenceTitle", p.display_name AS "displayName"
+  SELECT c.id, f.id AS "conferenceId", f.title AS "conferenceTitle", p.display_name AS "displayName"
   FROM access_code c JOIN account a ON a.id = c.account_id
   JOIN participation p ON p.account_id = a.id JOIN conference f ON f.id = p.conference_id
   WHERE c.issuer = $1 AND (c.subject = $2 OR (c.subject IS NULL AND c.email = $3)) AND ${VALID_CODE}
@@ -27,13 +27,14 @@ export async function offerParticipations(
   keys: Keys,
   { issuer, subject, email }: Identity,
 ): Promise<OfferedParticipation[]> {
-  const links: (Omit<OfferedParticipation, "accessCode"> & { id: string; subject: string | null })[] = await tx.query(
-    LINKS,
-    [issuer, subject, email && normalEmail(email)],
-  );
+  const links: (Omit<OfferedParticipation, "accessCode"> & { id: string })[] = await tx.query(LINKS, [
+    issuer,
+    subject,
+    email && normalEmail(email),
+  ]);
   const offered: OfferedParticipation[] = [];
-  for (const { id, subject: linked, ...names } of links)
-    offered.push({ ...names, accessCode: await issueOneTimeCode(tx, keys, id, linked ?? subject) });
+  for (const { id, ...names } of links)
+    offered.push({ ...names, accessCode: await issueOneTimeCode(tx, keys, id, subject) });
   return offered;
 }
 
