@@ -2,7 +2,7 @@
 # Raises two limits in the main file of nginx, which a file in conf.d cannot change. Safe to repeat.
 #
 # Each WebSocket needs two connections, and one worker can get all of them. Debian allows 768 connections and 1,024 open
-# files, so votes would fail from about 380 sockets for each worker. These values are enough for two nodes with
+# files, which is too few for a plenary. These values are enough for two nodes with
 # MAX_SOCKETS=2000 and as many HTTP requests.
 set -eu
 file=${1:-/etc/nginx/nginx.conf}

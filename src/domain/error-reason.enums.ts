@@ -111,7 +111,8 @@ export const REASONS = {
   TEXT_CHANGED: "The text that the amendment would change no longer exists.",
   TEXT_FROM_OTHER_ROUND_TABLES: "The text comes from other recommendations and changes only by amendments.",
   TOO_MANY_AMENDMENTS: "The recommendation has the maximum number of amendments.",
-  TOO_MANY_OWN_AMENDMENTS: "The delegation has proposed the maximum number of amendments to this recommendation.",
+  TOO_MANY_OWN_AMENDMENTS:
+    "The delegation has proposed the maximum number or length of amendments to this recommendation.",
   TOO_MANY_OWN_TEXTS: "The delegation has written the maximum number of texts at this round table.",
   TOO_MANY_TEXTS: "The round table has the maximum number of texts.",
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",

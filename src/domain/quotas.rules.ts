@@ -1,5 +1,5 @@
 /**
- * How many things people can create. The values lie above real use, and together they keep each query of the web app below
+ * How many things people can create. The values lie above real use, and keep the queries of a round table's pages below
  * the limit of rows. docs/limits.md lists them, with the quotas that single modules keep.
  */
 export const QUOTAS = {
