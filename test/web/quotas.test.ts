@@ -126,6 +126,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     await chair.getByRole("button", { name: "Remove for everybody" }).click();
     for (const page of [chair, delegate]) await expectCount(page.getByText("Unwanted"), 0);
     await expectText(delegate.locator(".room-side"), "The chair has removed this text.");
+    await delegate.waitForTimeout(1_500); // a page that reloads does so within a second
     expect(sent.filter((body) => body.includes("DelegateRoundTable"))).toEqual([]);
 
     const error = { message: "Too many rows.", path: ["recommendation"], extensions: { code: "LIMIT_EXCEEDED" } };
