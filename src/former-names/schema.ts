@@ -68,7 +68,7 @@ class FormerSchema {
     const interfaces = [...type.getInterfaces()];
     // Newer versions of GraphQL reject a field that is deprecated here but not in the interface that it comes from.
     const inherited = interfaces.flatMap((one) => Object.entries(one.toConfig().fields));
-    const fields = { ...Object.fromEntries(inherited), ...this.outputFields(type, entry) };
+    const fields = { ...this.outputFields(type, entry), ...Object.fromEntries(inherited) };
     const description = `Deprecated: the former name of \`${type.name}\`, which is the \`__typename\` of these objects.`;
     (type.getInterfaces() as GraphQLInterfaceType[]).push(
       new GraphQLInterfaceType({ name, description, interfaces, fields }),

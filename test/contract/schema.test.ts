@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import {
+  assertInterfaceType,
   getNamedType,
   type GraphQLNamedType,
   isEnumType,
@@ -84,6 +85,18 @@ describe("events", () => {
         kinds.set(field.name, (kinds.get(field.name) ?? new Set()).add(String(field.type)));
     expect([...kinds].filter(([, found]) => found.size > 1)).toEqual([]);
     expect(kinds.size).toBeGreaterThan(15);
+  });
+
+  it.each([
+    ["ballot", "BallotEvent"],
+    ["recommendation", "RecommendationEvent"],
+    ["amendment", "AmendmentEvent"],
+    ["comment", "CommentEvent"],
+    ["intervention", "InterventionEvent"],
+  ])("with the field %s implement %s, so that one fragment serves them all", (field, name) => {
+    const implementers = (of: string) => builtSchema.getPossibleTypes(assertInterfaceType(builtSchema.getType(of)));
+    const withField = implementers("RoundTableEvent").filter((type) => field in type.getFields());
+    expect(implementers(name).map(String).sort()).toEqual(withField.map(String).sort());
   });
 });
 

@@ -7,13 +7,15 @@ import { DelegateFunction } from "../conference/delegations/delegate.enums.js";
 import { Credentials, Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import { actorForNobody, actorForStaff } from "../round-table/actor.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { ParticipationEvent } from "../round-table/round-table.events.js";
 
 // These events are published in the topic of the conference and in each round table in which the delegation has a seat.
 // Events about a credentials officer are published in all round tables.
 
-@ObjectType()
+@eventInterface(
+  "An event about a delegation with a seat in the round table: its credentials, its voting rights or its people.",
+)
 abstract class DelegationEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { delegationId: string } & More
 > {

@@ -1,8 +1,8 @@
-import { Ctx, Field, Int, ObjectType } from "type-graphql";
+import { Ctx, Field, Int } from "type-graphql";
 import type { NoPayload, Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import type { Turnout } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
 import type { Outcome, VoteChoice, VoteSource } from "./ballot.enums.js";
@@ -12,7 +12,7 @@ import { EligibleDelegation } from "./eligible-delegation.types.js";
 import type { Tally } from "./majority.rules.js";
 import { actorForViewersOfVotes, visibleTally, visibleVoter } from "./visible-votes.js";
 
-@ObjectType()
+@eventInterface("An event about a ballot.")
 export abstract class BallotEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { ballotId: string } & More
 > {
@@ -22,7 +22,12 @@ export abstract class BallotEvent<More extends Payload = NoPayload> extends Roun
   }
 }
 
-@ObjectType()
+@eventInterface(
+  "An event that changed the state of a ballot or the time of its close, from the opening to the decision and its annulment.",
+)
+export abstract class BallotStateEvent<More extends Payload = NoPayload> extends BallotEvent<More> {}
+
+@eventInterface("An event that changed how many delegations have voted in a ballot.")
 export abstract class TurnoutEvent<More extends Payload = NoPayload> extends BallotEvent<{ turnout: Turnout } & More> {
   @Field(() => TurnoutObject, { description: "The turnout after this event." })
   turnout(): TurnoutObject {
@@ -30,7 +35,7 @@ export abstract class TurnoutEvent<More extends Payload = NoPayload> extends Bal
   }
 }
 
-@ObjectType()
+@eventInterface("A vote was cast or changed in a ballot that is not secret.")
 abstract class VoteEvent extends TurnoutEvent<{
   delegationId: string;
   choice: VoteChoice;
@@ -55,7 +60,7 @@ abstract class VoteEvent extends TurnoutEvent<{
 }
 
 @roundTableEvent("BALLOT_OPENED", actorForEveryone, "A ballot was opened; delegations can vote now.")
-export class BallotOpenedEvent extends BallotEvent<{ turnout: Turnout }> {}
+export class BallotOpenedEvent extends BallotStateEvent<{ turnout: Turnout }> {}
 
 @roundTableEvent("VOTE_CAST", actorForViewersOfVotes, "A delegation voted.")
 export class VoteCastEvent extends VoteEvent {}
@@ -66,7 +71,7 @@ export class VoteChangedEvent extends VoteEvent {}
 @roundTableEvent("BALLOT_CLOSED", actorForEveryone, "A ballot was closed and counted, and its decision was recorded.", {
   isSigned: true,
 })
-export class BallotClosedEvent extends BallotEvent<{
+export class BallotClosedEvent extends BallotStateEvent<{
   outcome: Outcome;
   turnout: Turnout;
   tally: Tally | null;
@@ -76,7 +81,7 @@ export class BallotClosedEvent extends BallotEvent<{
 @roundTableEvent("BALLOT_CANCELLED", actorForEveryone, "A ballot was cancelled and not counted.", {
   freeText: ["reason"],
 })
-export class BallotCancelledEvent extends BallotEvent<{ reason: string }> {
+export class BallotCancelledEvent extends BallotStateEvent<{ reason: string }> {
   @Field(() => String, { description: "The reason." })
   reason(): string {
     return this.payload.reason;
@@ -86,14 +91,14 @@ export class BallotCancelledEvent extends BallotEvent<{ reason: string }> {
 @roundTableEvent("DECISION_DECLARED", actorForEveryone, "The chair declared the decision of a ballot.", {
   isSigned: true,
 })
-export class DecisionDeclaredEvent extends BallotEvent {}
+export class DecisionDeclaredEvent extends BallotStateEvent {}
 
 @roundTableEvent(
   "BALLOT_LOCKING",
   actorForEveryone,
   "The chair announced the close of a ballot. The countdown is running.",
 )
-export class BallotLockingEvent extends BallotEvent<{ seconds: number; closesAt: string }> {
+export class BallotLockingEvent extends BallotStateEvent<{ seconds: number; closesAt: string }> {
   @Field(() => Int, { description: "Length of the countdown in seconds." })
   seconds(): number {
     return this.payload.seconds;
@@ -110,14 +115,14 @@ export class BallotLockingEvent extends BallotEvent<{ seconds: number; closesAt:
   actorForEveryone,
   "The chair stopped the countdown to the close of a ballot. The ballot is OPEN again.",
 )
-export class CountdownStoppedEvent extends BallotEvent {}
+export class CountdownStoppedEvent extends BallotStateEvent {}
 
 @roundTableEvent(
   "BALLOT_EXTENDED",
   actorForEveryone,
   "The chair scheduled the close of a ballot later, or scheduled one for a ballot that had none.",
 )
-export class BallotExtendedEvent extends BallotEvent<{ closesAt: string }> {
+export class BallotExtendedEvent extends BallotStateEvent<{ closesAt: string }> {
   @Field(() => Date, { description: "When the ballot closes, by the clock of the database." })
   closesAt(): Date {
     return new Date(this.payload.closesAt);

@@ -6,12 +6,14 @@ import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { recommendationById } from "./recommendation.loaders.js";
 
-@ObjectType()
+@eventInterface(
+  "An event about a recommendation. Its amendments, comments and ballots have events of their own, and so has its removal.",
+)
 export abstract class RecommendationEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { recommendationId: string } & More
 > {

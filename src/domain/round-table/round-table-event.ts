@@ -1,4 +1,4 @@
-import { Ctx, Field, Int, InterfaceType, ObjectType } from "type-graphql";
+import { type ClassType, Ctx, Field, Int, InterfaceType, ObjectType } from "type-graphql";
 import { encodeCursor } from "../../event-log/cursor.js";
 import {
   type AuditTerms,
@@ -22,7 +22,7 @@ type RowsById<Row> = (reader: Reader, ids: readonly string[]) => Promise<(Row | 
  * The fields that all events have. With them a client can also process kinds of events that are newer than the client.
  *
  * Fields that several types of events share are in abstract classes between this class and those types. Such a class has
- * `@ObjectType()` without `implements`. Otherwise the events would have its type instead of their own.
+ * `@eventInterface()` if clients should see it, or else `@ObjectType()` without `implements`.
  */
 @InterfaceType({
   description:
@@ -73,6 +73,7 @@ export abstract class RoundTableEvent<Own extends Payload = NoPayload> extends D
 }
 
 const actorPolicies = new WeakMap<object, ActorPolicy>();
+const interfaces = new WeakSet<object>([RoundTableEvent]);
 
 /**
  * Declares a class as a kind of event and as its GraphQL type. `kind`: its stored name. `actorPolicy`: who may know the
@@ -86,9 +87,24 @@ export function roundTableEvent<Needed, Key extends string = never>(
 ) {
   return <Own extends Payload & Needed>(Class: WithFreeText<Own, Key>): void => {
     eventKind(kind, terms)<Own>(Class);
-    ObjectType({ implements: RoundTableEvent, description })(Class);
+    ObjectType({ implements: interfacesAbove(Class), description })(Class);
     guard(inherited)(Class);
     shareable(Class);
     actorPolicies.set(Class, actorPolicy as ActorPolicy);
   };
+}
+
+/** Declares an abstract class as a GraphQL interface, which all events that extend the class implement. */
+export function eventInterface(description: string): ClassDecorator {
+  return (Class) => {
+    InterfaceType({ implements: interfacesAbove(Class), description })(Class);
+    interfaces.add(Class);
+  };
+}
+
+/** Returns the interfaces among the classes that a class extends, the most general first. */
+function interfacesAbove(Class: object): ClassType[] {
+  const parent = Object.getPrototypeOf(Class) as ClassType | null;
+  if (!parent) return [];
+  return interfaces.has(parent) ? [...interfacesAbove(parent), parent] : interfacesAbove(parent);
 }

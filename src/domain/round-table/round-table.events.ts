@@ -11,12 +11,12 @@ import { AgendaItem } from "./agenda-item.entity.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import { attendanceCallById } from "./attendance-call.loaders.js";
 import { QuorumState } from "./quorum.types.js";
-import { RoundTableEvent, roundTableEvent } from "./round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "./round-table-event.js";
 import { RoundTable } from "./round-table.entity.js";
 import { agendaItemById, roundTableById, seatById } from "./round-table.loaders.js";
 import { Seat } from "./seat.entity.js";
 
-@ObjectType()
+@eventInterface("An event that changed the state, the agenda or the programme of the round table.")
 export abstract class SittingEvent<More extends Payload = NoPayload> extends RoundTableEvent<More> {
   @Field(() => RoundTable, { description: "The round table in its current state." })
   async roundTable(@Ctx() context: Context): Promise<RoundTable> {
@@ -24,7 +24,7 @@ export abstract class SittingEvent<More extends Payload = NoPayload> extends Rou
   }
 }
 
-@ObjectType()
+@eventInterface("An event about an agenda item or about whether its speakers' list is open.")
 export abstract class AgendaItemEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { agendaItemId: string } & More
 > {
@@ -42,7 +42,7 @@ export abstract class ParticipationEvent extends RoundTableEvent<{ participation
   }
 }
 
-@ObjectType()
+@eventInterface("An event that has the quorum after it.")
 abstract class QuorumEvent<More extends Payload = NoPayload> extends RoundTableEvent<{ quorum: QuorumCount } & More> {
   // Nullable in all event types, because clients can select a field from several types in one query only if its type
   // is the same.
@@ -56,7 +56,7 @@ abstract class QuorumEvent<More extends Payload = NoPayload> extends RoundTableE
   }
 }
 
-@ObjectType()
+@eventInterface("A check-in or a check-out.")
 abstract class PresenceEvent extends QuorumEvent<{ seatId: string; isPresent: boolean; present: number }> {
   @Field(() => Seat, { description: "The delegation's seat in its current state." })
   seat(@Ctx() context: Context): Promise<Seat> {
@@ -74,7 +74,7 @@ abstract class PresenceEvent extends QuorumEvent<{ seatId: string; isPresent: bo
   }
 }
 
-@ObjectType()
+@eventInterface("An event that changed who presides.")
 abstract class ChairEvent extends RoundTableEvent<{ participationId: string | null; previousId: string | null }> {
   @Field(() => Participation, {
     nullable: true,

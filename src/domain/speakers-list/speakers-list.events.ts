@@ -2,7 +2,7 @@ import { Ctx, Field, Int, ObjectType } from "type-graphql";
 import type { NoPayload, Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { actorForEveryone } from "../round-table/actor.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { AgendaItemEvent } from "../round-table/round-table.events.js";
 import { Intervention } from "./intervention.entity.js";
 import { interventionById } from "./speakers-list.loaders.js";
@@ -15,7 +15,7 @@ export type InterventionPayload = {
   secondsUsed: number;
 };
 
-@ObjectType()
+@eventInterface("An event about a request for the floor, a speech or a point of order.")
 abstract class InterventionEvent<More extends Payload = NoPayload> extends RoundTableEvent<InterventionPayload & More> {
   @Field(() => Intervention, { description: "The intervention in its current state." })
   intervention(@Ctx() context: Context): Promise<Intervention> {

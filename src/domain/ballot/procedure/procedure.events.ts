@@ -7,7 +7,7 @@ import { actorForEveryone, actorForStaff } from "../../round-table/actor.policy.
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { roundTableEvent } from "../../round-table/round-table-event.js";
 import type { Turnout } from "../ballot-counts.js";
-import { BallotEvent } from "../ballot.events.js";
+import { BallotEvent, BallotStateEvent } from "../ballot.events.js";
 import { maySeeProposals } from "../ballot.policy.js";
 import { TurnoutObject } from "../ballot.types.js";
 import { EligibleDelegation } from "../eligible-delegation.types.js";
@@ -116,7 +116,7 @@ export class AnnulmentWithdrawnEvent extends BallotEvent {}
   "Two people annulled a ballot. The round table can vote on the same question again.",
   { freeText: ["reason"], isSigned: true },
 )
-export class BallotAnnulledEvent extends BallotEvent<{ reason: string }> {
+export class BallotAnnulledEvent extends BallotStateEvent<{ reason: string }> {
   @Field(() => String, { description: "The reason." })
   reason(): string {
     return this.payload.reason;

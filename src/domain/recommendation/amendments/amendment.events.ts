@@ -1,15 +1,15 @@
-import { Ctx, Field, ObjectType } from "type-graphql";
+import { Ctx, Field } from "type-graphql";
 import type { NoPayload, Payload } from "../../../event-log/declared-event.js";
 import type { Context } from "../../../platform/graphql/context.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { actorForEveryone } from "../../round-table/actor.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
 import { Amendment } from "./amendment.entity.js";
 import { amendmentById } from "./amendment.loaders.js";
 
-@ObjectType()
+@eventInterface("An event about an amendment.")
 abstract class AmendmentEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { amendmentId: string; recommendationId: string } & More
 > {

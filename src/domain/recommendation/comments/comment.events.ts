@@ -1,13 +1,13 @@
-import { Ctx, Field, ObjectType } from "type-graphql";
+import { Ctx, Field } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
 import { Comment, type CommentAudience } from "./comment.entity.js";
 import { commentById } from "./comment.loaders.js";
 import { mayReadComment } from "./comment.policy.js";
 
 /** The payload never has the text, which can be withdrawn. */
-@ObjectType()
+@eventInterface("An event about a comment.")
 abstract class CommentEvent extends RoundTableEvent<{
   commentId: string;
   recommendationId: string;

@@ -1,7 +1,7 @@
 import { Ctx, Field } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { actorForEveryone, actorForNobody } from "../../round-table/actor.policy.js";
-import { roundTableEvent, RoundTableEvent } from "../../round-table/round-table-event.js";
+import { roundTableEvent } from "../../round-table/round-table-event.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { RecommendationEvent } from "../recommendation.events.js";
 import { recommendationById } from "../recommendation.loaders.js";
@@ -16,25 +16,16 @@ export class RecommendationForwardedEvent extends RecommendationEvent {}
 @roundTableEvent(
   "RECOMMENDATION_RECEIVED",
   actorForNobody,
-  "The plenary received a recommendation from another round table.",
+  "The plenary received a recommendation from another round table. `recommendation` is the plenary's copy.",
 )
-export class RecommendationReceivedEvent extends RoundTableEvent<{ recommendationId: string }> {
-  @Field(() => Recommendation, { description: "The plenary's copy in its current state." })
-  recommendation(@Ctx() context: Context): Promise<Recommendation> {
-    return this.load(context, recommendationById, this.payload.recommendationId);
-  }
-}
+export class RecommendationReceivedEvent extends RecommendationEvent {}
 
-@roundTableEvent("RECOMMENDATIONS_MERGED", actorForEveryone, "Several recommendations were merged into a new one.")
-export class RecommendationsMergedEvent extends RoundTableEvent<{
-  recommendationId: string;
-  sourceIds: readonly string[];
-}> {
-  @Field(() => Recommendation, { description: "The new recommendation in its current state." })
-  recommendation(@Ctx() context: Context): Promise<Recommendation> {
-    return this.load(context, recommendationById, this.payload.recommendationId);
-  }
-
+@roundTableEvent(
+  "RECOMMENDATIONS_MERGED",
+  actorForEveryone,
+  "Several recommendations were merged. `recommendation` is the new one.",
+)
+export class RecommendationsMergedEvent extends RecommendationEvent<{ sourceIds: readonly string[] }> {
   @Field(() => [Recommendation], { description: "The merged recommendations in their current state." })
   sources(@Ctx() context: Context): Promise<Recommendation[]> {
     const ids = this.payload.sourceIds;
