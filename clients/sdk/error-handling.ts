@@ -5,6 +5,7 @@ export interface Problem {
    * - `extensions.code` of the server (docs/errors.md)
    * - `CLOSE_1012` and the like: the close code of the WebSocket
    * - `GAP`: an event was missing
+   * - `ROUND_TABLE_JOINED`: an event came from a round table that has no cursor in the list
    * - `BEHIND`: more than `maxPending` events were waiting
    * - `NO_CURSOR`: a message had no `extensions.live`
    * - `SIGNED_OUT`: `token` returned null
@@ -54,6 +55,7 @@ const RECOVERIES: Readonly<Record<string, Recovery>> = {
   CURSOR_EXPIRED: "reload",
   CURSOR_AHEAD: "reload",
   EPOCH_CHANGED: "reload",
+  ROUND_TABLE_JOINED: "reload",
   UNAUTHENTICATED: "renew token",
   CLOSE_4401: "renew token",
   // Too many sockets of one person: a client that reconnects at once would disconnect another one.

@@ -1,20 +1,26 @@
 import { isObject, problem, type Problem, problemOf } from "./error-handling.js";
-import type { LiveEvent, Message, Sink } from "./types.js";
+import type { After, LiveEvent, Message, Sink } from "./types.js";
 
 /** Repeated events are recognised among this many recent ones. An older repetition counts as a gap, which is also safe. */
 const RECENT_EVENTS = 256;
 
 export interface EventQueueOptions {
   /** The cursor at which the subscription starts; null if it is unknown, as for `followState`. */
-  readonly after: string | null;
+  readonly after: After | null;
   /** Each message contains the whole state: only the newest one is kept, and gaps are allowed. */
   readonly states: boolean;
   /** How many events may wait. */
   readonly limit: number;
   readonly opened: () => void;
-  readonly accepted: (event: LiveEvent<unknown>) => void;
+  readonly accepted: (after: After) => void;
   /** Called once, before `take` returns null. */
   readonly ended: (problem: Problem | null) => void;
+}
+
+export interface QueuedEvent {
+  readonly event: LiveEvent<unknown>;
+  /** Where to resume once this event is handled. */
+  readonly after: After;
 }
 
 /**
@@ -25,19 +31,19 @@ export class EventQueue implements Sink {
   /** Why it ended. Null while it is open, and if the server completed the subscription. */
   problem: Problem | null = null;
   isOpen = true;
-  private last: string | null;
+  private last: After | null;
   private isFirst = true;
-  private readonly waiting: LiveEvent<unknown>[] = [];
+  private readonly waiting: QueuedEvent[] = [];
   private readonly recent = new Set<string>();
   private wake: (() => void) | null = null;
 
   constructor(private readonly options: EventQueueOptions) {
     this.last = options.after;
-    if (options.after !== null) this.recent.add(options.after);
+    for (const cursor of [options.after ?? []].flat()) this.recent.add(cursor);
   }
 
   /** Waits for the next event. Returns null when the queue is empty and has ended. */
-  async take(): Promise<LiveEvent<unknown> | null> {
+  async take(): Promise<QueuedEvent | null> {
     while (this.waiting.length === 0 && this.isOpen) await new Promise<void>((resolve) => (this.wake = resolve));
     return this.waiting.shift() ?? null;
   }
@@ -59,7 +65,7 @@ export class EventQueue implements Sink {
       return false;
     }
     if (!this.options.states && !this.isNext(position)) return false;
-    this.accept({ data: message.data ?? null, errors, cursor: position.cursor });
+    this.accept({ data: message.data ?? null, errors, cursor: position.cursor }, position);
     return true;
   }
 
@@ -96,27 +102,36 @@ export class EventQueue implements Sink {
   /** Whether this event directly follows the last one. Ends the subscription at a gap and when too many events are waiting. */
   private isNext({ cursor, previous }: Position): boolean {
     if (this.recent.has(cursor)) return false;
+    const { last } = this;
     // Older servers send no `previous` with their first message. In a later message it means that the transport started again.
-    const follows = previous === null ? this.isFirst : previous === this.last || this.last === null;
-    if (!follows) this.end(problem("GAP", "An event did not follow the one before it."));
+    const follows = previous === null ? this.isFirst : previous === last || last === null;
+    // Cursors are opaque, so in a list a gap looks like a new round table. Loading again is right for both.
+    if (isList(last) && !last.some((one) => one === previous))
+      this.end(problem("ROUND_TABLE_JOINED", "An event came from a round table that was not loaded."));
+    else if (!isList(last) && !follows) this.end(problem("GAP", "An event did not follow the one before it."));
     else if (this.waiting.length >= this.options.limit)
       this.end(problem("BEHIND", "Too many events are waiting to be handled."));
     return this.isOpen;
   }
 
-  private accept(event: LiveEvent<unknown>): void {
+  private accept(event: LiveEvent<unknown>, { cursor, previous }: Position): void {
     this.isFirst = false;
-    this.last = event.cursor;
-    this.recent.add(event.cursor);
+    const after = isList(this.last) ? this.last.map((one) => (one === previous ? cursor : one)) : cursor;
+    this.last = after;
+    this.recent.add(cursor);
     for (const oldest of this.recent) {
       if (this.recent.size <= RECENT_EVENTS) break;
       this.recent.delete(oldest);
     }
     if (this.options.states) this.clear();
-    this.waiting.push(event);
-    this.options.accepted(event);
+    this.waiting.push({ event, after });
+    this.options.accepted(after);
     this.wake?.();
   }
+}
+
+function isList(after: After | null): after is readonly string[] {
+  return Array.isArray(after);
 }
 
 interface Position {

@@ -1,6 +1,7 @@
 import type { Client, ClientOptions } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
 import { problemOf } from "./error-handling.js";
+import { socketWithFallback } from "./fallback-socket.js";
 import { jitter } from "./timers.js";
 
 export interface LiveClientSettings {
@@ -13,11 +14,16 @@ export interface LiveClientSettings {
    * after a delay.
    */
   readonly token: (rejected: boolean) => string | null | Promise<string | null>;
-  /** Required in Node.js before version 22, which has no `WebSocket`: pass the one of the package `ws`. */
+  /** Node.js before version 22 has no `WebSocket`. Pass the one of the package `ws`, or server-sent events are used. */
   readonly webSocketImpl?: unknown;
+  /** Uses only this transport. Default: a WebSocket, and server-sent events while WebSockets are blocked. */
+  readonly transport?: "websocket" | "sse";
   /** The random delay before a new connection, in milliseconds (see `jitter`). Default: 500 to 10,000. */
   readonly backoff?: { readonly from: number; readonly to: number };
-  /** How often to ping the server, and how long to wait for its response, in milliseconds. Default: 10,000 and 5,000. */
+  /**
+   * How often to ping the server, and how long to wait for its response, in milliseconds. Default: 10,000 and 5,000. With
+   * server-sent events, the response is the heartbeat that comes every 3 seconds, so the sum must be more than that.
+   */
   readonly ping?: { readonly every: number; readonly answerWithin: number };
 }
 
@@ -42,16 +48,18 @@ export function createLiveClient(
   });
   client.on("message", clearTimer);
   client.on("closed", clearTimer);
+  connectionOf(client);
   return client;
 }
 
 /** Returns only the settings of `createLiveClient`, so that you can change some of them. */
-export function liveClientOptions({ url, token, webSocketImpl, backoff, ping }: LiveClientSettings): ClientOptions {
+export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
+  const { url, token, webSocketImpl, transport, backoff, ping } = settings;
   let rejected = false;
   let id = 0;
   return {
     url,
-    ...(webSocketImpl ? { webSocketImpl } : {}),
+    webSocketImpl: transport === "websocket" ? webSocketImpl : socketWithFallback(settings),
     connectionParams: async () => {
       const accessToken = await token(rejected);
       if (accessToken === null) throw new SignedOut();
@@ -77,38 +85,54 @@ export function liveClientOptions({ url, token, webSocketImpl, backoff, ping }: 
   };
 }
 
-/** Subscribes through a graphql-ws client. Call it once, directly after you create the client. */
+/** Subscribes through a graphql-ws client. */
 export function overGraphqlWs(client: Client): Subscribe<string> {
   return withConnection(client, (payload, sink) => client.subscribe(payload, sink));
 }
 
 /** Reports the connection state of a graphql-ws client to the sinks. Every transport over such a client needs this. */
 export function withConnection<Query>(client: Client, subscribe: Subscribe<Query>): Subscribe<Query> {
-  const sinks = new Set<Sink>();
-  let isConnected = false;
-  const connected = (): void => {
-    if (isConnected) return;
-    isConnected = true;
-    for (const sink of sinks) sink.opened();
-  };
-  client.on("connected", connected);
-  client.on("message", ({ type }) => String(type) !== "connection_ack" && connected());
-  client.on("closed", (event) => {
-    // If the first connection fails, the client retries with the same payload, except after close codes 44xx.
-    const isFatal = /^CLOSE_44/.test(problemOf(event).code);
-    const affected = isConnected || isFatal ? [...sinks] : [];
-    isConnected = false;
-    for (const sink of affected) sink.lost(event);
-  });
+  const connection = connectionOf(client);
   return (payload, sink) => {
-    sinks.add(sink);
+    connection.sinks.add(sink);
     const unsubscribe = subscribe(payload, sink);
-    if (isConnected) sink.opened();
+    if (connection.isOpen) sink.opened();
     return () => {
-      sinks.delete(sink);
+      connection.sinks.delete(sink);
       unsubscribe();
     };
   };
+}
+
+interface Connection {
+  readonly sinks: Set<Sink>;
+  isOpen: boolean;
+}
+
+const connections = new WeakMap<Client, Connection>();
+
+/** Watches the connection of a client from the first call on. */
+function connectionOf(client: Client): Connection {
+  const known = connections.get(client);
+  if (known) return known;
+  const connection: Connection = { sinks: new Set(), isOpen: false };
+  connections.set(client, connection);
+  const opened = (): void => {
+    if (connection.isOpen) return;
+    connection.isOpen = true;
+    for (const sink of connection.sinks) sink.opened();
+  };
+  // A proxy may hold back a stream of server-sent events, so it counts as open only when something has arrived.
+  client.on("connected", (_socket, payload) => payload?.["transport"] !== "sse" && opened());
+  client.on("message", ({ type }) => String(type) !== "connection_ack" && opened());
+  client.on("closed", (event) => {
+    // If the first connection fails, the client retries with the same payload, except after close codes 44xx.
+    const isFatal = /^CLOSE_44/.test(problemOf(event).code);
+    const affected = connection.isOpen || isFatal ? [...connection.sinks] : [];
+    connection.isOpen = false;
+    for (const sink of affected) sink.lost(event);
+  });
+  return connection;
 }
 
 /** `token` returned null. */

@@ -13,6 +13,16 @@ export function resume<Data, Query = string>(options: ResumeOptions<Data, Query>
 }
 
 /**
+ * Like `resume`, for `conferenceEvents`. `load` returns `Conference.liveCursors`, and `after` and `cursor` are such lists. The
+ * events of each round table come exactly once and in order. If another round table admits the person, `load` is called again.
+ */
+export function resumeConference<Data, Query = string>(
+  options: ResumeOptions<Data, Query, readonly string[]>,
+): Live<readonly string[]> {
+  return new ResumableSubscription({ ...options, variables: { ...options.variables } });
+}
+
+/**
  * Follows a subscription without `after` that starts with the current state, such as `ballotTally`. If `onEvent` is slow, it
  * skips older states but always gets the newest one. After a reconnection the same state may come again.
  */

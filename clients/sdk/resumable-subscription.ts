@@ -2,6 +2,7 @@ import { endsLoading, type Problem, problemOf, recoveryFor } from "./error-handl
 import { EventQueue } from "./event-queue.js";
 import { CancellableDelay, IdleDetector, jitter } from "./timers.js";
 import type {
+  After,
   Ended,
   EndReason,
   FollowStateOptions,
@@ -12,7 +13,8 @@ import type {
   ResumeOptions,
 } from "./types.js";
 
-export type SubscriptionOptions<Data, Query> = FollowStateOptions<Data, Query> & Partial<ResumeOptions<Data, Query>>;
+export type SubscriptionOptions<Data, Query, Cursor extends After = string> = FollowStateOptions<Data, Query> &
+  Partial<ResumeOptions<Data, Query, Cursor>>;
 
 /** Delays between attempts, in milliseconds. */
 const BACKOFF = { from: 500, to: 10_000 };
@@ -25,10 +27,10 @@ const PATIENCE = 1_000;
  * Subscribes again whenever a subscription ends, from the last event that was handled. Without `load` it follows a
  * subscription that sends states.
  */
-export class ResumableSubscription<Data, Query> implements Live {
+export class ResumableSubscription<Data, Query, Cursor extends After = string> implements Live<Cursor> {
   state: LiveState = "connecting";
-  cursor: string | null;
-  readonly ended: Promise<Ended>;
+  cursor: Cursor | null;
+  readonly ended: Promise<Ended<Cursor>>;
   private why: Problem | null = null;
   private wasStateReported = false;
   private result: Pick<Ended, "reason" | "problem"> | null = null;
@@ -39,7 +41,7 @@ export class ResumableSubscription<Data, Query> implements Live {
   private readonly delay = new CancellableDelay();
   private readonly idle: IdleDetector;
 
-  constructor(private readonly options: SubscriptionOptions<Data, Query>) {
+  constructor(private readonly options: SubscriptionOptions<Data, Query, Cursor>) {
     this.cursor = options.after ?? null;
     this.idle = new IdleDetector(options.quiet ?? 100, PATIENCE, (isIdle) => {
       if (isIdle) this.resetFailures();
@@ -52,7 +54,7 @@ export class ResumableSubscription<Data, Query> implements Live {
     this.finish("STOPPED", null);
   }
 
-  private async run(): Promise<Ended> {
+  private async run(): Promise<Ended<Cursor>> {
     await Promise.resolve();
     try {
       if (this.cursor === null && !this.hasEnded()) await this.load("START", null);
@@ -71,11 +73,11 @@ export class ResumableSubscription<Data, Query> implements Live {
   private async subscribeOnce(): Promise<Problem | null> {
     const queue = this.open();
     try {
-      for (let event = await queue.take(); event; event = await queue.take()) {
+      for (let next = await queue.take(); next; next = await queue.take()) {
         this.isHandling = true;
-        await this.options.onEvent(event as LiveEvent<Data>);
+        await this.options.onEvent(next.event as LiveEvent<Data>);
         this.isHandling = false;
-        this.cursor = event.cursor;
+        this.cursor = next.after as Cursor;
         this.resetFailures();
         if (queue.isOpen) this.idle.update(queue.hasEvents);
       }
@@ -101,8 +103,8 @@ export class ResumableSubscription<Data, Query> implements Live {
       states: !load,
       limit: Math.max(1, maxPending ?? 1_000),
       opened: () => onActivity(queue.hasEvents),
-      accepted: ({ cursor }) => {
-        if (load) sent["after"] = cursor;
+      accepted: (after) => {
+        if (load) sent["after"] = after;
         onActivity(true);
       },
       ended: (problem) => {
@@ -201,5 +203,5 @@ function reasonOf({ code }: Problem): EndReason {
 
 /** Whether this code ended the subscription itself, while the connection works. */
 function isConnectionFine({ code }: Problem): boolean {
-  return code === "GAP" || code === "BEHIND";
+  return code === "GAP" || code === "BEHIND" || code === "ROUND_TABLE_JOINED";
 }

@@ -21,20 +21,23 @@ export type LiveState = "connecting" | "catching up" | "live" | "reloading" | "e
  */
 export type EndReason = "REVOKED" | "NOT_FOUND" | "UNAUTHENTICATED" | "COMPLETED" | "REFUSED" | "FAILED" | "STOPPED";
 
-export interface Ended {
+/** Where a subscription stands: one cursor, or for `conferenceEvents` a list with one for each round table. */
+export type After = string | readonly string[];
+
+export interface Ended<Cursor extends After = string> {
   readonly reason: EndReason;
   /** The cursor of the last handled event. If you resume from here after `FAILED`, the event that failed comes again. */
-  readonly cursor: string | null;
+  readonly cursor: Cursor | null;
   readonly problem: Problem | null;
 }
 
 /** A running subscription. */
-export interface Live {
+export interface Live<Cursor extends After = string> {
   readonly state: LiveState;
   /** The cursor of the last handled event. If you store data from events, store this cursor with it. */
-  readonly cursor: string | null;
+  readonly cursor: Cursor | null;
   /** Resolves when the subscription has ended and no callback is running. Never rejects. */
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<Ended<Cursor>>;
   /** Ends the subscription. `onEvent` is not called again, but a call that is running may finish. */
   stop(): void;
 }
@@ -73,15 +76,15 @@ export interface FollowStateOptions<Data, Query> {
   readonly quiet?: number;
 }
 
-export interface ResumeOptions<Data, Query> extends FollowStateOptions<Data, Query> {
+export interface ResumeOptions<Data, Query, Cursor extends After = string> extends FollowStateOptions<Data, Query> {
   /** The cursor to start from: the `liveCursor` of the state that your app already shows. Without it, `load` is called first. */
-  readonly after?: string | null;
+  readonly after?: Cursor | null;
   /**
    * Loads and shows the current state with a query that selects `liveCursor`. Returns that cursor, or null if the state does
    * not exist for this person. If it throws, it is called again after a delay, except for errors with the code
    * UNAUTHENTICATED, NOT_FOUND or FORBIDDEN. `onEvent` is not called while `load` is running.
    */
-  readonly load: (why: LoadReason) => Promise<string | null>;
+  readonly load: (why: LoadReason) => Promise<Cursor | null>;
   /** Called after each successful `load` except the first. The events since the last handled one are not delivered. */
   readonly onReload?: (why: LoadReason) => void;
   /**
@@ -91,8 +94,11 @@ export interface ResumeOptions<Data, Query> extends FollowStateOptions<Data, Que
   readonly maxPending?: number;
 }
 
-/** Why `load` is called. The last three mean that the server can no longer continue from the app's cursor. */
-export type LoadReason = "START" | "CURSOR_EXPIRED" | "CURSOR_AHEAD" | "EPOCH_CHANGED";
+/**
+ * Why `load` is called. `ROUND_TABLE_JOINED`: `conferenceEvents` sent an event of a round table that has no cursor in the
+ * list. The others, except `START`, mean that the server can no longer continue from the app's cursor.
+ */
+export type LoadReason = "START" | "CURSOR_EXPIRED" | "CURSOR_AHEAD" | "EPOCH_CHANGED" | "ROUND_TABLE_JOINED";
 
 /**
  * Subscribes once and returns a function that unsubscribes. `(payload, sink) => client.subscribe(payload, sink)` of graphql-ws

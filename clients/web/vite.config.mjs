@@ -37,9 +37,15 @@ function chunkFileNames({ facadeModuleId }) {
   return part ? `assets/messages.${part}.${language}-[hash].js` : "assets/[name]-[hash].js";
 }
 
-/** What the sign-in page imports is needed on every page. In one file it compresses better than in many small ones. */
+/**
+ * What the sign-in page imports is needed on every page, and what signed-in.tsx imports on every other one. In one file each,
+ * it compresses better than in many small ones.
+ */
 const codeSplitting = {
-  groups: [{ name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) }],
+  groups: [
+    { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
+    { name: "signed-in", test: /\/signed-in\.tsx$/ },
+  ],
 };
 
 /**

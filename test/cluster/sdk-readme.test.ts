@@ -41,14 +41,18 @@ describe("clients/sdk/README.md", () => {
 });
 
 describe("the folder clients/sdk/", () => {
-  it("can be copied: it imports no package at run time and no file from outside", () => {
+  it("can be copied: it imports no file from outside, and packages only where the README says so", () => {
     const imports = files.flatMap((file) =>
       [...read(`clients/sdk/${file}`).matchAll(/^(?:import|export) (type )?.*? ?from "([^"]+)";$/gms)].map(
         ([, type, from]) => `${type ?? ""}${from}`,
       ),
     );
     expect(imports.length).toBeGreaterThan(15);
-    expect(imports.filter((from) => !/^(type )?\.\/[\w-]+\.js$/.test(from) && !from.startsWith("type "))).toEqual([]);
+    expect(imports.filter((from) => !/^(type )?\.\/[\w-]+\.js$/.test(from) && !from.startsWith("type "))).toEqual([
+      "graphql",
+      "graphql",
+      "graphql-ws",
+    ]);
     expect(imports.filter((from) => from.includes("../"))).toEqual([]);
   });
 

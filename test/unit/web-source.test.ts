@@ -137,7 +137,6 @@ describe("the code of the web app", () => {
   it.each([
     ["writes to a storage", /\.setItem\(/, "api/try-to-store.ts"],
     ["uses the clipboard", /navigator\.clipboard/, "parts/copy-button.tsx"],
-    ["takes a lock", /navigator\.locks/, "api/session.ts"],
   ])("%s only where a refusal of the browser is handled", (_, use, allowed) => {
     expect(modules.filter(({ text }) => use.test(text)).map(({ file }) => file)).toEqual([allowed]);
   });

@@ -13,14 +13,19 @@ export interface Network {
   stall(): void;
   /** Resets all open connections and rejects new ones until `restore` is called. */
   disconnect(): void;
+  /** Blocks new WebSockets until `restore` is called: resets them, removes their upgrade, or never answers. */
+  blockWebSockets(how: "refuse" | "strip" | "hang"): void;
   restore(): void;
   close(): Promise<void>;
 }
+
+const UPGRADE = /^upgrade: websocket\r\n/im;
 
 export async function openNetwork(serverPort: number): Promise<Network> {
   let port = serverPort;
   let isPulled = false;
   let isStalled = false;
+  let blocking: string | null = null;
   const pairs = new Set<readonly [Socket, Socket]>();
   const server = createServer((near) => {
     if (isPulled) {
@@ -35,7 +40,11 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       for (const socket of pair) socket.destroy();
     };
     for (const socket of pair) socket.setNoDelay(true).on("error", end).on("close", end);
-    near.on("data", (chunk) => far.write(chunk));
+    near.on("data", (chunk) => {
+      if (!blocking || !UPGRADE.test(chunk.toString())) far.write(chunk);
+      else if (blocking === "strip") far.write(chunk.toString().replace(UPGRADE, ""));
+      else if (blocking === "refuse") end();
+    });
     far.on("data", (chunk) => near.write(chunk));
     if (isStalled) for (const socket of pair) socket.pause();
   });
@@ -54,7 +63,9 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       isPulled = true;
       cut();
     },
+    blockWebSockets: (how) => void (blocking = how),
     restore: () => {
+      blocking = null;
       isPulled = isStalled = false;
       all().forEach((socket) => socket.resume());
     },

@@ -14,7 +14,8 @@ export interface Connection {
 }
 
 /**
- * The server responds to a ping every 5 seconds. After this much silence, in milliseconds, the phase is `checking` …
+ * The server responds to a ping every 5 seconds, and sends a heartbeat on a stream of server-sent events every 3. After this
+ * much silence, in milliseconds, the phase is `checking` …
  */
 const LATE = 7_000;
 /** … and after this much it is `behind`. Shorter interruptions are not shown. */
@@ -57,7 +58,7 @@ export function watchConnection(
     if (isLive && (phase === "behind" || phase === "back"))
       set(phase === "back" && now() - backAt > BACK ? "live" : "back");
     else if (isLive) set("live");
-    else if (phase === "starting" && silence < OLD) return;
+    else if (phase === "starting" && now() - upToDateUntil < OLD) return;
     else if (now() - upToDateUntil >= OLD) set("behind");
     else if (now() - upToDateUntil >= LATE) set("checking");
   };

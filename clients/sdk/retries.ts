@@ -1,0 +1,90 @@
+import { getOperationAST, Kind, OperationTypeNode, parse, valueFromASTUntyped } from "graphql";
+import { isObject, problemOf } from "./error-handling.js";
+import { CancellableDelay, jitter } from "./timers.js";
+
+export interface RetrySettings {
+  /** How often a request is sent at most. Default: 5. */
+  readonly attempts?: number;
+  /** How long each attempt waits for the whole response, in milliseconds. Default: 30,000. */
+  readonly timeout?: number;
+  /** The random delay between two attempts, in milliseconds (see `jitter`). Default: 500 to 10,000. */
+  readonly backoff?: { readonly from: number; readonly to: number };
+}
+
+/** What a proxy or the server answers while the server cannot work. */
+const TEMPORARY_STATUSES = [502, 503, 504];
+
+/**
+ * Whether a GraphQL request does no harm if it arrives twice: it is a query, or each of its mutations has an `idempotencyKey`.
+ * Anything that cannot be read counts as harmful.
+ */
+export function isRepeatable({ method = "GET", body }: RequestInit): boolean {
+  if (method.toUpperCase() === "GET") return true;
+  try {
+    const request = JSON.parse(body as string) as {
+      query: string;
+      operationName?: string;
+      variables?: Record<string, unknown>;
+    };
+    const operation = getOperationAST(parse(request.query), request.operationName);
+    if (operation?.operation !== OperationTypeNode.MUTATION) return operation?.operation === OperationTypeNode.QUERY;
+    return operation.selectionSet.selections.every((field) => {
+      if (field.kind !== Kind.FIELD) return false;
+      const argument = field.arguments?.find(({ name }) => name.value === "input");
+      const input = argument && valueFromASTUntyped(argument.value, request.variables);
+      return field.name.value === "__typename" || (isObject(input) && Boolean(input["idempotencyKey"]));
+    });
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Sends a request until a whole response arrives that is not a temporary failure. After the last attempt, returns its
+ * response or throws its error. `mayRepeat` is asked only after a failure.
+ */
+export async function sendWithRetries(
+  send: (signal: AbortSignal) => Promise<Response>,
+  mayRepeat: () => boolean,
+  { attempts = 5, timeout = 30_000, backoff = { from: 500, to: 10_000 } }: RetrySettings,
+  signals: readonly AbortSignal[],
+): Promise<Response> {
+  const delay = new CancellableDelay();
+  let running = new AbortController();
+  const abort = (): void => {
+    running.abort(signals.find(({ aborted }) => aborted)?.reason);
+    delay.cancel();
+  };
+  for (const signal of signals) signal.addEventListener("abort", abort);
+  try {
+    for (let attempt = 1; ; attempt += 1) {
+      for (const signal of signals) signal.throwIfAborted();
+      running = new AbortController();
+      const timer = setTimeout(() => running.abort(new Error(`No response within ${timeout} ms.`)), timeout);
+      let wait: number | null = 0;
+      try {
+        const response = await send(running.signal);
+        wait = waitAfter(response.status, await response.clone().text());
+        if (wait === null || attempt >= attempts || !mayRepeat()) return response;
+      } catch (error) {
+        if (attempt >= attempts || !mayRepeat()) throw error;
+      } finally {
+        clearTimeout(timer);
+      }
+      await delay.wait((wait ?? 0) + jitter(backoff, attempt));
+    }
+  } finally {
+    for (const signal of signals) signal.removeEventListener("abort", abort);
+  }
+}
+
+/** Returns how long the server asks to wait after a temporary failure, in milliseconds; null for any other response. */
+function waitAfter(status: number, body: string): number | null {
+  try {
+    const problem = body.includes('"UNAVAILABLE"') ? problemOf(JSON.parse(body)) : null;
+    if (problem?.code === "UNAVAILABLE") return problem.retryAfter;
+  } catch {
+    // A proxy has answered, and not with JSON.
+  }
+  return TEMPORARY_STATUSES.includes(status) ? 0 : null;
+}

@@ -1,0 +1,211 @@
+import { type DocumentNode, print } from "graphql";
+import { type Client, createClient } from "graphql-ws";
+import { isObject } from "./error-handling.js";
+import { createLiveClient, type LiveClientSettings, overGraphqlWs } from "./graphql-ws.js";
+import {
+  type GraphQLErrorLike,
+  type Live,
+  resume,
+  resumeConference,
+  type ResumeOptions,
+  type Subscribe,
+} from "./live.js";
+import { isRepeatable, type RetrySettings, sendWithRetries } from "./retries.js";
+import { SessionTokens, type Tokens, type TokenStorage } from "./session-tokens.js";
+
+export type { Tokens, TokenStorage };
+
+/** Give one of `accessCode`, `apiToken` and `tokens`, or none of them to continue the session in `storage`. */
+export interface SignInOptions extends RetrySettings, Omit<LiveClientSettings, "url" | "token"> {
+  /** `https://…/graphql` */
+  readonly url: string;
+  readonly accessCode?: string;
+  readonly apiToken?: string;
+  /** The `tokens` of an earlier session. */
+  readonly tokens?: Tokens;
+  /** Keeps the tokens, also after each renewal: `sessionStorage` for one tab, `localStorage` for all. */
+  readonly storage?: TokenStorage;
+  /** Called once if the server has ended the session. Ask the person to sign in again. */
+  readonly onSignedOut?: () => void;
+  /** Replaces the global `fetch` for queries and mutations, for example to measure them. */
+  readonly fetch?: typeof fetch;
+}
+
+/** The text of an operation, or a parsed document. A `TypedDocumentNode` of a code generator gives the types. */
+export type Operation<Data, Variables> = string | (DocumentNode & { __apiType?: (variables: Variables) => Data });
+
+const SIGN_IN = `mutation SignIn($input: SignInInput!) {
+  signIn(input: $input) {
+    ... on SignInSuccess { accessToken refreshToken }
+    ... on DomainError { code message }
+    ... on TooManyAttempts { retryAfterSeconds }
+  }
+}`;
+
+/**
+ * Returns a session that renews its tokens, repeats requests and resumes subscriptions. Throws a `RequestError` with the code
+ * `ACCESS_CODE_REJECTED` or `TOO_MANY_ATTEMPTS`, or `SIGNED_OUT` if there is no stored session. Tokens are not checked until
+ * they are used.
+ */
+export async function signIn(options: SignInOptions): Promise<Session> {
+  const { accessCode, apiToken, tokens, storage } = options;
+  if ([accessCode, apiToken, tokens].filter((one) => one !== undefined).length > 1)
+    throw new TypeError("Give only one of accessCode, apiToken and tokens.");
+  const url = addressOf(options.url);
+  let given = apiToken === undefined ? tokens : { accessToken: apiToken };
+  if (accessCode !== undefined) given = await exchangeCode(url, accessCode, options);
+  const { fetch, onSignedOut } = options;
+  const kept = new SessionTokens({ url, key: `rotunda.tokens ${url}`, storage, fetch, onSignedOut });
+  if (given) kept.store(given);
+  if (kept.current) return new Session(url, kept, options);
+  kept.close();
+  throw new RequestError("SIGNED_OUT", "There is no stored session. Sign in with an accessCode or an apiToken.");
+}
+
+/** A signed-in person or program. `signIn` creates it. */
+export class Session {
+  /** The graphql-ws client for all subscriptions. It connects at the first one, over a WebSocket or server-sent events. */
+  readonly sockets: Client;
+  /** The transport for `followState` and `iterate`. */
+  readonly subscribe: Subscribe<string>;
+  private readonly requests = new Set<AbortController>();
+  private isClosed = false;
+
+  constructor(
+    readonly url: string,
+    private readonly kept: SessionTokens,
+    private readonly options: SignInOptions,
+  ) {
+    this.sockets = createLiveClient(createClient, { ...options, url: url.replace(/^http/, "ws"), token: this.token });
+    this.subscribe = overGraphqlWs(this.sockets);
+  }
+
+  /** Null after the session has ended. They change with each renewal. */
+  get tokens(): Tokens | null {
+    return this.kept.current;
+  }
+
+  /** Returns the access token, or null after the session has ended. With `true`, it gets a new one first. */
+  readonly token = async (renew = false): Promise<string | null> => (this.isClosed ? null : this.kept.token(renew));
+
+  /**
+   * Like `fetch`, with the access token: for Apollo Client, urql, and files such as `Slides.path`. If there is no response or
+   * the server is unavailable, it repeats queries, and mutations that have an `idempotencyKey`.
+   */
+  readonly fetch = async (input: string | URL | Request, init: RequestInit = {}): Promise<Response> => {
+    if (this.isClosed) throw new RequestError("SIGNED_OUT", "The session is closed.");
+    const api = new URL(this.url);
+    const target = new URL(input instanceof Request ? input.url : input, api);
+    if (target.origin !== api.origin) throw new TypeError(`The session sends its token only to ${api.origin}.`);
+    if (input instanceof Request) return this.kept.fetch(input, init);
+    if (target.pathname !== api.pathname) return this.kept.fetch(target, init);
+    const request = new AbortController();
+    this.requests.add(request);
+    return sendWithRetries(
+      (signal) => this.kept.fetch(target, { ...init, signal }),
+      () => isRepeatable(init),
+      this.options,
+      init.signal ? [request.signal, init.signal] : [request.signal],
+    ).finally(() => this.requests.delete(request));
+  };
+
+  /** Sends a query or mutation and returns its data, which includes domain errors. Throws a `RequestError` for other errors. */
+  async request<Data, Variables = object>(operation: Operation<Data, Variables>, variables?: Variables): Promise<Data> {
+    const query = typeof operation === "string" ? operation : print(operation);
+    return dataOf(this.url, this.fetch(this.url, post(query, variables)));
+  }
+
+  /** `resume` over the connection of this session. */
+  resume<Data>(options: Omit<ResumeOptions<Data, string>, "subscribe">): Live {
+    return resume({ ...options, subscribe: this.subscribe });
+  }
+
+  /** `resumeConference` over the connection of this session. */
+  resumeConference<Data>(
+    options: Omit<ResumeOptions<Data, string, readonly string[]>, "subscribe">,
+  ): Live<readonly string[]> {
+    return resumeConference({ ...options, subscribe: this.subscribe });
+  }
+
+  /** Forgets the tokens and closes the session. If the server can be reached, it ends the session there too. */
+  async signOut(): Promise<void> {
+    const tokens = this.kept.current;
+    // First, because the next person may already use the computer while the server does not answer.
+    this.kept.clear();
+    this.close();
+    if (!tokens?.refreshToken) return;
+    const leaving = new SessionTokens({ url: this.url, key: "rotunda.sign-out", fetch: this.options.fetch });
+    leaving.store(tokens);
+    const request = { ...post("mutation SignOut { signOut { signedOut } }"), signal: AbortSignal.timeout(10_000) };
+    await leaving.fetch(this.url, request).catch(() => undefined);
+  }
+
+  /** Ends all requests and subscriptions, so that a program can exit. The tokens stay valid and stored. */
+  close(): void {
+    this.isClosed = true;
+    for (const request of this.requests) request.abort(new RequestError("SIGNED_OUT", "The session is closed."));
+    this.kept.close();
+    // It rejects if a connection that is being opened fails.
+    Promise.resolve(this.sockets.dispose()).catch(() => undefined);
+  }
+}
+
+/** A request has failed. */
+export class RequestError extends Error {
+  override readonly name = "RequestError";
+
+  constructor(
+    /** A code of the server (docs/errors.md), `SIGNED_OUT`, or `NO_RESPONSE`: then a mutation may or may not have run. */
+    readonly code: string,
+    message: string,
+    /** The GraphQL errors. Their `extensions` have the details, such as `retryAfterSeconds`. */
+    readonly errors: readonly GraphQLErrorLike[] = [],
+    options?: ErrorOptions,
+  ) {
+    super(message, options);
+  }
+}
+
+function addressOf(url: string): string {
+  try {
+    const address = new URL(url, (globalThis as { location?: { href: string } }).location?.href);
+    if (/^https?:$/.test(address.protocol)) return address.href;
+  } catch {
+    // The error below says what is expected.
+  }
+  throw new TypeError(`The url must look like https://rotunda.example/graphql, but it is "${url}".`);
+}
+
+/** Repeating this request is safe: at worst it leaves a session that nobody uses. */
+async function exchangeCode(url: string, accessCode: string, options: SignInOptions): Promise<Tokens> {
+  const request = post(SIGN_IN, { input: { accessCode: accessCode.trim() } });
+  const send = (signal: AbortSignal): Promise<Response> => (options.fetch ?? fetch)(url, { ...request, signal });
+  const response = sendWithRetries(send, () => true, options, []);
+  const { signIn: result } = await dataOf<{ signIn: Tokens | { code: string; message: string } }>(url, response);
+  if ("accessToken" in result) return result;
+  const { message, ...extensions } = result;
+  throw new RequestError(result.code, message, [{ message, extensions }]);
+}
+
+function post(query: string, variables?: unknown): RequestInit {
+  return {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ query, variables }),
+  };
+}
+
+async function dataOf<Data>(url: string, sending: Promise<Response>): Promise<Data> {
+  const response = await sending.catch((cause: unknown) => {
+    if (cause instanceof RequestError) throw cause;
+    const hint = "location" in globalThis ? ", and does its ALLOWED_ORIGINS list this page" : "";
+    throw new RequestError("NO_RESPONSE", `${url} does not respond; does a server run there${hint}?`, [], { cause });
+  });
+  const result: unknown = await response.json().catch(() => null);
+  const { data, errors } = (isObject(result) ? result : {}) as { data?: Data; errors?: GraphQLErrorLike[] };
+  const [first] = Array.isArray(errors) ? errors : [];
+  const code = first?.extensions?.["code"];
+  if (first) throw new RequestError(typeof code === "string" ? code : "ERROR", first.message, errors);
+  if (!data) throw new RequestError("NO_RESPONSE", `There is no GraphQL API at ${url} (HTTP ${response.status}).`);
+  return data;
+}
