@@ -108,7 +108,7 @@ export interface Config {
   readonly demo: "auto" | "on" | "off";
   /** Use the last entry of X-Forwarded-For as the client's address. */
   readonly trustProxy: boolean;
-  /** Further origins whose pages may open a WebSocket. */
+  /** Further origins whose pages may use the API. */
   readonly allowedOrigins: readonly string[];
   /** Null while single sign-on is off. */
   readonly identityProvider: ProviderSettings | null;

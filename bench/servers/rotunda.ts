@@ -18,6 +18,7 @@ import { migrate } from "../../src/platform/database/migrate.js";
 import { Context } from "../../src/platform/graphql/context.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS } from "../../src/platform/http/limits.js";
+import { LiveConnections } from "../../src/platform/http/live-connections.js";
 import { Sockets } from "../../src/platform/http/sockets.js";
 import { FairQueue } from "../../src/platform/kernel/fair-queue.js";
 import { type BenchDatabase, makeDatabase } from "../database.js";
@@ -114,15 +115,19 @@ function makeSockets(database: Database, journal: Journal, hub: Hub): Sockets {
   };
   const formatErrors = (errors: readonly GraphQLError[]): ReturnType<GraphQLError["toJSON"]>[] =>
     errors.map((error) => error.toJSON());
+  const common = {
+    intervals: { ...CONNECTION_INTERVALS, signInWait: Infinity },
+    endedSessions: async (): Promise<string[]> => [],
+    log: (message: string, error: unknown): void => console.error(message, error),
+  };
   return new Sockets({
+    ...common,
     schema,
     introspection: false,
-    maxSockets: 100_000,
-    intervals: { ...CONNECTION_INTERVALS, signInWait: Infinity },
+    liveConnections: new LiveConnections({ ...common, maximum: 100_000 }),
     authenticate: async () => null,
     accountOf: async () => null,
     queue: new FairQueue({ limitFor: () => LIMITS.parallelOperations, hasPriorityWork: () => false }),
-    endedSessions: async () => [],
     makeContext: (principal, clientAddress, record) =>
       new Context({ database, services }, principal, clientAddress, record),
     clientAddressOf: () => "127.0.0.1",
@@ -130,7 +135,6 @@ function makeSockets(database: Database, journal: Journal, hub: Hub): Sockets {
     allowsOrigin: () => true,
     mask: (formatted) => formatted,
     subscribe: (args, operation) => subscribeToEvents(args, operation, { hub, maskErrors: formatErrors }),
-    log: (message, error) => console.error(message, error),
   });
 }
 

@@ -2,7 +2,7 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import { join } from "node:path";
 import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
-import type { Config } from "../config.js";
+import { type Config, isLoopback } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { managesConference } from "../domain/conference/conference.policy.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
@@ -12,7 +12,7 @@ import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
 import { pruneEvents } from "../event-log/retention.js";
-import { subscribeToEvents } from "../event-log/subscribe.js";
+import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
 import type { Database } from "../platform/database/database.js";
@@ -23,12 +23,12 @@ import { startApollo } from "../platform/http/apollo.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { GracefulStop } from "../platform/http/graceful-stop.js";
 import { HttpConnections } from "../platform/http/http-connections.js";
-import { clientAddressReader, originCheck } from "../platform/http/network.js";
+import { originCheck } from "../platform/http/cors.js";
+import { clientAddressReader } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
-import { maskAll, Sockets } from "../platform/http/sockets.js";
 import type { RequestObserver, RequestRecord } from "../platform/monitoring/request-record.js";
 import { isUuid } from "../platform/kernel/ids.js";
 import { FairQueue } from "../platform/kernel/fair-queue.js";
@@ -78,7 +78,8 @@ export async function createApp(
   intervals: Intervals = INTERVALS,
 ): Promise<App> {
   const report = (message: string, error?: unknown): void => log.error({ err: error }, message);
-  const simulation = (await hasDemo(infrastructure.database)) ? new RehearsalProcess(() => server) : null;
+  const isDemo = await hasDemo(infrastructure.database);
+  const simulation = isDemo ? new RehearsalProcess(() => server) : null;
   const services = createServices(infrastructure, report, simulation, intervals);
   await services.prepare();
   const hub = makeHub(infrastructure, services, log, intervals);
@@ -88,13 +89,18 @@ export async function createApp(
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);
   const apollo = await startApollo({ ...common, sharedReads: config.sharedReads ? sharedReads : null });
-  const sockets = makeSockets(config, infrastructure, common, hub, intervals);
-  infrastructure.signIns.onSessionsEnded((ids) => sockets.endSessions(ids));
   let isDraining = false;
   const readiness = readinessCheck(database);
   const server = createHttpServer(intervals);
   const connections = new HttpConnections(server, config.maxSockets);
   const http = new GracefulStop(server, connections);
+  const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));
+  const { sockets, eventStreams, liveConnections } = liveTransports(config, infrastructure, hub, {
+    ...common,
+    intervals,
+    connections,
+    allowsOrigin,
+  });
   const drain = (): void => {
     isDraining = true;
     http.endKeepAlive();
@@ -104,8 +110,10 @@ export async function createApp(
     apollo,
     ...pagesAndFiles(config, infrastructure, services, common),
     connections,
+    eventStreams,
+    allowsOrigin,
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
-    metrics: monitoring.metricsOf({ live: hub.counters, sockets, sharedReads, trail: sequencer }),
+    metrics: monitoring.metricsOf({ live: hub.counters, sockets: liveConnections, sharedReads, trail: sequencer }),
     readiness: async () => (isDraining ? "unavailable" : readiness()),
   });
   server.on("request", handle);
@@ -122,7 +130,7 @@ export async function createApp(
       await simulation?.stop();
       await Promise.all(jobs.map((job) => job.stop()));
       const closed = http.stop(intervals);
-      await sockets.close(intervals.closeSockets);
+      await liveConnections.close(intervals.closeSockets);
       await hub.close();
       await closed;
       await apollo.stop(); // not earlier, because it fails all requests from then on
@@ -170,24 +178,6 @@ function startJobs(
       ...(stop ? [{ stop }] : []),
     ]),
   ];
-}
-
-function makeSockets(
-  config: Config,
-  infrastructure: Infrastructure,
-  common: CommonOptions,
-  hub: Hub,
-  intervals: Intervals,
-): Sockets {
-  return new Sockets({
-    ...common,
-    maxSockets: config.maxSockets,
-    intervals,
-    endedSessions: (ids) => infrastructure.signIns.endedSessions(ids),
-    allowsOrigin: originCheck(config.allowedOrigins),
-    subscribe: (args, operation) =>
-      subscribeToEvents(args, operation, { hub, maskErrors: (errors) => maskAll(errors, common.mask) }),
-  });
 }
 
 function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOptions): SharedReads {

@@ -75,7 +75,7 @@ export function createMetrics(
   );
   gauge("subscriptions_active", "Subscriptions on this node.", () => live.subscribers);
   gauge("topics_watched", "Topics of the event log with subscribers on this node.", () => live.topics);
-  gauge("ws_connections", "Open sockets.", () => sockets.size);
+  gauge("ws_connections", "Open WebSockets and streams of server-sent events.", () => sockets.size);
   gauge("db_connections", "Connections in the database pool.", () => pool().total);
   gauge("db_connections_idle", "Idle connections in the database pool.", () => pool().idle);
   gauge("db_connections_awaited", "Queries that wait for a connection.", () => pool().waiting);

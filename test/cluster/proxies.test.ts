@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { once } from "node:events";
+import { get } from "node:https";
 import { createSecureContext } from "node:tls";
 import { loadKeys } from "../../src/platform/auth/keys.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
@@ -73,6 +75,23 @@ describe.each([
     } finally {
       for (const follower of followers) follower.stop();
     }
+  });
+
+  it("passes on each server-sent event at once", async () => {
+    if (!proxy) return;
+    const query = `subscription { roundTableEvents(roundTableId: "${roundTable.id}") { ... on CommentPostedEvent { comment { body } } } }`;
+    const headers = { accept: "text/event-stream", "accept-encoding": "gzip", authorization: `Bearer ${token}` };
+    const request = get(`${proxy.origin}/graphql?query=${encodeURIComponent(query)}`, { ca: proxy.ca, headers });
+    let text = "";
+    const [response] = await once(request, "response");
+    response.on("data", (chunk: Buffer) => (text += chunk)).on("error", () => undefined);
+    // The second comment line follows the start of the subscription.
+    await eventually(() => text.startsWith(":\n\n:\n\n"), 60_000, "a comment line");
+    for (const body of ["first", "second"]) {
+      await postComment(body);
+      await eventually(() => text.includes(`"body":"${body}"`), 60_000, `the ${body} event`);
+    }
+    request.destroy();
   });
 
   it("gives the nodes the address of the client, and not one that the client claims", async () => {

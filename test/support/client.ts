@@ -1,4 +1,5 @@
 import { createClient, type Client as SocketClient } from "graphql-ws";
+import { createClient as createStreamClient } from "graphql-sse";
 import { WebSocket } from "ws";
 import { contractOperation } from "./contract.js";
 
@@ -87,6 +88,12 @@ export class Client {
     return watchOn(this.socket, { query, variables, ...(operationName ? { operationName } : {}) });
   }
 
+  /** Subscribes over server-sent events. */
+  stream(query: string, variables: Record<string, unknown> = {}): Watch {
+    const headers = this.token ? { authorization: `Bearer ${this.token}` } : undefined;
+    return watchOn(createStreamClient({ url: this.url, headers, retryAttempts: 0 }), { query, variables });
+  }
+
   /** Subscribes with a document of the contract. */
   watch(name: string, variables: Record<string, unknown>): Watch {
     return this.subscribe(contractOperation(name), variables, name);
@@ -108,9 +115,9 @@ function webSocketFrom(address?: string): unknown {
   };
 }
 
-/** Subscribes with any graphql-ws client. */
+/** Subscribes with any client of graphql-ws or graphql-sse. */
 export function watchOn(
-  socket: SocketClient,
+  socket: Pick<SocketClient, "subscribe">,
   payload: { query: string; variables: Record<string, unknown>; operationName?: string },
 ): Watch {
   const messages: unknown[] = [];

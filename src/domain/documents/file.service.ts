@@ -6,6 +6,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
+import { endCompressed } from "../../platform/http/compression.js";
 import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Semaphore } from "../../platform/kernel/semaphore.js";
@@ -73,18 +74,19 @@ export class FileService {
       format === FileFormat.CSV ? { format, data: document.data } : { format, pages: document.pages! },
     );
     const name = [pathSegment(kind), document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
-    response.writeHead(200, {
-      "Content-Type": MEDIA_TYPES[format],
-      "Content-Length": content.length,
-      "Content-Disposition": `attachment; filename="${name}.${pathSegment(format)}"`,
-      "Content-Security-Policy": "default-src 'none'; sandbox",
-      "X-Content-Type-Options": "nosniff",
-      "Cross-Origin-Resource-Policy": "same-origin",
-      "Cache-Control": "private, no-store",
-    });
+    response
+      .setHeader("Content-Type", MEDIA_TYPES[format])
+      .setHeader("Content-Length", content.length)
+      .setHeader("Content-Disposition", `attachment; filename="${name}.${pathSegment(format)}"`)
+      .setHeader("Content-Security-Policy", "default-src 'none'; sandbox")
+      .setHeader("Cross-Origin-Resource-Policy", "same-origin")
+      .setHeader("Cache-Control", "private, no-store");
+    // The other formats are compressed already.
+    if (format === FileFormat.CSV) await endCompressed(response, content);
+    else response.end(content);
     // Waiting limits a person who does not read to one file in memory. It fails if the client has disconnected.
     const signal = AbortSignal.timeout(DOWNLOAD_MS);
-    await finished(response.end(content), { signal }).catch(() => response.destroy());
+    await finished(response, { signal }).catch(() => response.destroy());
   }
 
   private queryAs(principal: Principal, common: object): Query {

@@ -1,3 +1,4 @@
+import { endCompressed } from "../../platform/http/compression.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import type { HttpRoute } from "../../platform/http/routes.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -13,13 +14,11 @@ export const calendarRoute = (calendars: CalendarService): HttpRoute => ({
   handle: async ({ parameters }, response) => {
     const file = (await calendars.file(parameters["secret"]!)) ?? refuse(new NotFound());
     response
-      .writeHead(200, {
-        "Content-Type": "text/calendar; charset=utf-8",
-        "Content-Disposition": 'attachment; filename="programme.ics"',
-        "Cache-Control": "private, max-age=60",
-        "Referrer-Policy": "no-referrer",
-        "X-Content-Type-Options": "nosniff",
-      })
-      .end(file);
+      .setHeader("Content-Type", "text/calendar; charset=utf-8")
+      .setHeader("Content-Disposition", 'attachment; filename="programme.ics"')
+      .setHeader("Cache-Control", "private, max-age=60")
+      .setHeader("Vary", "Origin")
+      .setHeader("Referrer-Policy", "no-referrer");
+    await endCompressed(response, file);
   },
 });

@@ -23,6 +23,9 @@ export const ERROR_CODES = [
 ] as const;
 export type ErrorCode = (typeof ERROR_CODES)[number];
 
+/** The most errors in one result. */
+export const MAX_ERRORS = 5;
+
 export const UNAVAILABLE_MESSAGE = "The server could not do this right now. Send it again in a moment.";
 
 /** Different for each client, so that they do not all come back at the same moment. */
@@ -74,6 +77,18 @@ export function maskError(
     ? { limit: Number(tokens) }
     : Object.fromEntries(Object.entries(formatted.extensions ?? {}).filter(([key]) => PUBLIC_KEYS.has(key)));
   return { ...locationOf(formatted), message, extensions: { code, ...details } };
+}
+
+/** Masks the first few errors; clients do not receive the others. */
+export function maskAll(
+  errors: readonly GraphQLError[],
+  mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError,
+): GraphQLFormattedError[] {
+  return errors.slice(0, MAX_ERRORS).map((error) => mask(error.toJSON(), error));
+}
+
+export function asGraphQLError(thrown: unknown): GraphQLError {
+  return thrown instanceof GraphQLError ? thrown : new GraphQLError("", { originalError: thrown as Error });
 }
 
 function codeOf(formatted: GraphQLFormattedError, thrown: unknown): ErrorCode | null {

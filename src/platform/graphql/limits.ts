@@ -13,7 +13,7 @@ import {
   type ValidationContext,
   type ValidationRule,
 } from "graphql";
-import { type ErrorCode, RequestError } from "./errors.js";
+import { type ErrorCode, MAX_ERRORS, RequestError } from "./errors.js";
 
 /**
  * The limits of one operation, for HTTP and WebSocket. The operations of the contract need at most two thirds of them.
@@ -34,7 +34,7 @@ export const LIMITS = {
   rows: 10_000,
   /** How many objects of a type with `@smallRows` count as one row. */
   smallRows: 20,
-  validationErrors: 5,
+  validationErrors: MAX_ERRORS,
   coercionErrors: 5,
   pageSize: 100,
   /** How many operations of one person run at the same time. Others wait. */
@@ -88,7 +88,7 @@ type ReadDocument = { document: DocumentNode; text: string } | { errors: readonl
 const MAX_DOCUMENTS = 200;
 const documents = new WeakMap<GraphQLSchema, Map<string, ReadDocument>>();
 
-/** Parses and validates a document for WebSockets, which do not use Apollo. The error codes are those of Apollo. */
+/** Parses and validates a document for WebSockets and event streams, which do not use Apollo. The error codes are those of Apollo. */
 export function readDocument(schema: GraphQLSchema, query: string, introspection: boolean): ReadDocument {
   let known = documents.get(schema);
   if (!known) documents.set(schema, (known = new Map()));

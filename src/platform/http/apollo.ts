@@ -35,7 +35,7 @@ const perOperation = ({ schema, sharedReads, mask }: ApolloOptions): ApolloServe
         if (operation?.operation === OperationTypeNode.SUBSCRIPTION) {
           throw new RequestError(
             "BAD_REQUEST",
-            "Subscriptions need a WebSocket. Connect to the same address with the protocol graphql-transport-ws.",
+            "Subscriptions need a WebSocket at the same address, with the protocol graphql-transport-ws, or the header Accept: text/event-stream.",
             { http: { status: 400 } },
           );
         }
@@ -87,7 +87,8 @@ export async function startApollo(options: ApolloOptions): Promise<ApolloServer<
   const apollo = new ApolloServer<Context>({
     schema,
     introspection: true, // limitRules switches it off, for HTTP and WebSocket alike
-    csrfPrevention: true,
+    // Browsers send none of these headers to another origin without a preflight.
+    csrfPrevention: { requestHeaders: ["authorization", "apollo-require-preflight", "x-apollo-operation-name"] },
     allowBatchedHttpRequests: false,
     persistedQueries: false,
     stopOnTerminationSignals: false,

@@ -59,10 +59,10 @@ export class ConnectionTable<Connection> {
    * Assigns a connection to an account, unless it has ended. Returns the oldest ones of this account that are above its
    * limit.
    */
-  assign(connection: Connection, accountId: string): Connection[] {
+  assign(connection: Connection, accountId: string, limit = this.limitPerAccount): Connection[] {
     if (!this.places.has(connection)) return [];
     const group = this.put(connection, this.accounts, accountId);
-    return group.size > this.limitPerAccount ? [...group].slice(0, -this.limitPerAccount) : [];
+    return group.size > limit ? [...group].slice(0, -limit) : [];
   }
 
   remove(connection: Connection): void {

@@ -9,6 +9,8 @@ export const CONNECTION_LIMITS = {
   anonymousOperationsPerSocket: 2,
   /** When an account opens one more socket, its oldest socket is closed. */
   socketsPerIdentity: 5,
+  /** The same for streams of server-sent events, each of which carries one subscription. */
+  streamsPerIdentity: 20,
   /**
    * HTTP connections of an account above this number are the first to give way when there are too many. Browsers open up
    * to 6, and a person may use two devices.
@@ -47,7 +49,7 @@ export const CONNECTION_INTERVALS = {
   signInWait: 30_000,
   /**
    * How often the server checks whether the sessions of open sockets have ended, and whether their clients read. Every
-   * fourth check sends a ping.
+   * fourth check sends a ping. Every check sends a comment on each stream of server-sent events.
    */
   checkSockets: 3_000,
   /** A socket whose client does not respond to a ping within this time is closed. */
@@ -73,4 +75,5 @@ export const CLOSE = {
   ],
   tooManyMessages: [4429, "Too many messages on this socket."],
   tooManySockets: [4429, "You opened another socket; this was the oldest."],
+  tooManyStreams: [4429, "You opened another stream of events; this was the oldest."],
 } as const satisfies Record<string, readonly [number, string]>;

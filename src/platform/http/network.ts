@@ -26,19 +26,6 @@ export function networkOf(address: string): string {
   return [...start!, ...zeros, ...(end ?? [])].slice(0, 4).join(":");
 }
 
-/**
- * Allows WebSockets only from pages of this server and of the configured origins. Requests without an Origin header are
- * allowed, because they do not come from a browser.
- */
-export function originCheck(allowed: readonly string[]): (request: IncomingMessage) => boolean {
-  return (request) => {
-    const { origin, host } = request.headers;
-    if (origin === undefined) return true;
-    if (allowed.includes(origin)) return true;
-    return host !== undefined && (origin === `http://${host}` || origin === `https://${host}`);
-  };
-}
-
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
 
 /** Requires the token if one is configured. Otherwise allows only requests from this machine that used no proxy. */

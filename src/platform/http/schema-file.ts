@@ -11,7 +11,7 @@ export function sendSchema(schema: GraphQLSchema, request: IncomingMessage, resp
   const file = files.get(schema) ?? createFile(schema);
   files.set(schema, file);
   const { etag, plain, gzip } = file;
-  const headers = { ...securityHeaders(undefined), etag, "cache-control": "no-cache", vary: "accept-encoding" };
+  const headers = { ...securityHeaders(undefined), etag, "cache-control": "no-cache", vary: "accept-encoding, origin" };
   if (request.headers["if-none-match"]?.includes(etag)) return void response.writeHead(304, headers).end();
   const body = acceptsEncoding(request, "gzip") ? gzip : plain;
   if (body === gzip) response.setHeader("content-encoding", "gzip");

@@ -4,6 +4,7 @@ import { WebSocket } from "ws";
 import type { Principal } from "../graphql/context.js";
 import { frames } from "./frames.js";
 import { CLOSE, CONNECTION_LIMITS, type CONNECTION_INTERVALS } from "./limits.js";
+import type { LiveConnection } from "./live-connections.js";
 import { SendWindow } from "./send-window.js";
 
 /**
@@ -27,11 +28,10 @@ interface WsInternals {
  * One WebSocket. Limits the messages of the client and measures how fast the client reads. Results and errors are sent
  * with the ws package. Messages of subscriptions are finished frames and are written directly to the connection.
  */
-export class Socket {
+export class Socket implements LiveConnection {
   principal: Principal | null = null;
   /** How many operations are waiting or running, even if the client has cancelled them. Subscriptions only until they start. */
   operations = 0;
-  /** In milliseconds of `performance.now()`, which does not jump when the clock is set. */
   readonly openedAt = performance.now();
   readonly window: SendWindow;
   private messages: number = CONNECTION_LIMITS.messageBurst;
@@ -83,7 +83,6 @@ export class Socket {
     this.window.recordSent(bytes);
   }
 
-  /** Calls back once, when the socket is closed. */
   whenClosed(callback: () => void): void {
     if (this.ws.readyState === WebSocket.CLOSED) callback();
     else this.closeCallbacks = [...this.closeCallbacks, callback];
@@ -96,25 +95,11 @@ export class Socket {
     this.ws.once("close", () => clearTimeout(timer));
   }
 
-  /** Closes the socket at once, without waiting for the client. */
   drop(code: number, reason: string): void {
     this.ws.close(code, reason);
     this.ws.terminate();
   }
 
-  /** Closes the socket after a delay. Resolves when it is closed. */
-  closeAfter(milliseconds: number, code: number, reason: string): Promise<void> {
-    return new Promise((resolve) => {
-      if (this.ws.readyState === WebSocket.CLOSED) return resolve();
-      const timer = setTimeout(() => this.close(code, reason), milliseconds);
-      this.ws.once("close", () => {
-        clearTimeout(timer);
-        resolve();
-      });
-    });
-  }
-
-  /** Called every few seconds. Closes the socket if the client reads too slowly or is gone. */
   heartbeat(intervals: typeof CONNECTION_INTERVALS): "fine" | "stalled" | "gone" {
     if (this.ws.readyState !== WebSocket.OPEN) return "fine";
     this.heartbeats += 1;

@@ -14,14 +14,14 @@ import { handleProtocols, makeServer, type Server, type SubscribePayload } from 
 import { type WebSocket, WebSocketServer } from "ws";
 import { bearerToken } from "../auth/tokens.js";
 import type { Context, Principal } from "../graphql/context.js";
-import { RequestError } from "../graphql/errors.js";
+import { asGraphQLError, maskAll, RequestError } from "../graphql/errors.js";
 import { LIMITS, readDocument } from "../graphql/limits.js";
 import { wantsSnapshot } from "../graphql/snapshot.js";
 import type { FairQueue } from "../kernel/fair-queue.js";
 import { describeOperation } from "../monitoring/operation.js";
 import type { RequestObserver, RequestRecord } from "../monitoring/request-record.js";
-import { ConnectionTable } from "./connection-table.js";
 import { CLOSE, CONNECTION_LIMITS, type CONNECTION_INTERVALS } from "./limits.js";
+import type { LiveConnections } from "./live-connections.js";
 import { noteRejectedToken, PendingOperations, recordOf, startRecord } from "./request-records.js";
 import { SubscriptionSink } from "./subscription-sink.js";
 import { Socket } from "./socket.js";
@@ -29,7 +29,7 @@ import { Socket } from "./socket.js";
 export interface SocketsOptions {
   readonly schema: GraphQLSchema;
   readonly introspection: boolean;
-  readonly maxSockets: number;
+  readonly liveConnections: LiveConnections;
   readonly intervals: typeof CONNECTION_INTERVALS;
   readonly authenticate: (token: string) => Promise<Principal | null>;
   /** Returns the account that a token was issued for, even if the token has expired or its session has ended. */
@@ -72,22 +72,17 @@ type Params = Record<string, unknown>;
 export class Sockets {
   private readonly wss = new WebSocketServer({
     noServer: true,
+    clientTracking: false,
     maxPayload: CONNECTION_LIMITS.payloadBytes,
     perMessageDeflate: false,
     handleProtocols,
   });
-  private readonly open: ConnectionTable<Socket>;
+  private readonly open: LiveConnections;
   private readonly pending: PendingOperations;
   private readonly server: Server<Extra>;
-  private readonly timer: NodeJS.Timeout;
-  private closing = false;
-  /** Number of sockets that were closed because the client read too slowly. */
-  closedSlow = 0;
 
   constructor(private readonly options: SocketsOptions) {
-    this.open = new ConnectionTable(options.maxSockets, CONNECTION_LIMITS.socketsPerIdentity, (socket) =>
-      socket.drop(...CLOSE.full),
-    );
+    this.open = options.liveConnections;
     this.pending = new PendingOperations(options.observers);
     this.wss.on("headers", (headers, request) => headers.push(`X-Request-Id: ${recordOf(request).id}`));
     this.server = makeServer<Params, Extra>({
@@ -123,20 +118,6 @@ export class Sockets {
       onError: (_context, _id, payload, errors) => this.finish(payload, errors),
       onComplete: (_context, _id, payload) => this.pending.take(payload)?.abandon(),
     });
-    // One timer for all sockets, because thousands of timers would be expensive.
-    this.timer = setInterval(() => {
-      for (const socket of this.open) {
-        if (socket.heartbeat(options.intervals) === "stalled") this.closedSlow += 1;
-        if (!socket.principal && performance.now() - socket.openedAt > options.intervals.signInWait)
-          socket.close(...CLOSE.notSignedIn);
-      }
-      void this.checkSessions();
-    }, options.intervals.checkSockets).unref();
-  }
-
-  /** The number of open sockets. */
-  get size(): number {
-    return this.open.size;
   }
 
   /** Accepts an upgrade request, or rejects it with an HTTP status. */
@@ -152,7 +133,7 @@ export class Sockets {
         ? "404 Not Found"
         : !this.options.allowsOrigin(request)
           ? "403 Forbidden"
-          : this.closing || !this.open.makeRoom()
+          : !this.open.makeRoom()
             ? "503 Service Unavailable"
             : null;
     if (refusal) {
@@ -169,25 +150,6 @@ export class Sockets {
     });
     // ws calls back at once, unless it has rejected the handshake.
     record.finish(request.method === "GET" ? 400 : 405);
-  }
-
-  /** Closes the sockets of sign-in sessions that have ended. */
-  endSessions(sessionIds: readonly string[]): void {
-    const ended = new Set(sessionIds);
-    for (const socket of this.open)
-      if (socket.principal && ended.has(socket.principal.sessionId)) socket.close(...CLOSE.sessionEnded);
-  }
-
-  /** Closes all sockets over a period of time, so that their clients do not all reconnect at once. */
-  async close(spreadMilliseconds: number): Promise<void> {
-    this.closing = true;
-    clearInterval(this.timer);
-    const sockets = [...this.open];
-    const closed = sockets.map((socket, index) =>
-      socket.closeAfter((spreadMilliseconds * index) / sockets.length, ...CLOSE.restart),
-    );
-    await Promise.all(closed);
-    this.wss.close();
   }
 
   /** Runs work of a client when it is this person's turn, or this address's before signing in. */
@@ -231,19 +193,8 @@ export class Sockets {
       return new Promise(() => undefined);
     }
     socket.principal = principal;
-    this.assign(socket, principal.accountId);
+    this.open.replaceOldest(socket, principal.accountId, CONNECTION_LIMITS.socketsPerIdentity, CLOSE.tooManySockets);
     return true;
-  }
-
-  /**
-   * Closes the oldest sockets of an account that has too many. A device that lost its connection can therefore return
-   * at once, although the server does not know yet that its previous socket is dead.
-   */
-  private assign(socket: Socket, accountId: string): void {
-    for (const oldest of this.open.assign(socket, accountId)) {
-      oldest.close(...CLOSE.tooManySockets);
-      this.open.addAnonymous(oldest, oldest.clientAddress); // gives way if the client does not react
-    }
   }
 
   /** Returns undefined if the token could not be checked, for example because the database is down. */
@@ -295,7 +246,7 @@ export class Sockets {
       };
     } catch (error) {
       // Rejects only this operation. An exception would close the socket.
-      return [error instanceof GraphQLError ? error : new GraphQLError("", { originalError: error as Error })];
+      return [asGraphQLError(error)];
     }
   }
 
@@ -306,16 +257,6 @@ export class Sockets {
     if (masked) record?.noteErrors(masked);
     record?.finish();
     return masked;
-  }
-
-  private async checkSessions(): Promise<void> {
-    const ids = [...new Set([...this.open].flatMap((socket) => socket.principal?.sessionId ?? []))];
-    if (ids.length === 0) return;
-    try {
-      this.endSessions(await this.options.endedSessions(ids));
-    } catch (error) {
-      this.options.log("could not check the sessions of open sockets; trying again", error);
-    }
   }
 }
 
@@ -329,11 +270,6 @@ function tooManyOperations(socket: Socket, subscriptions: number): GraphQLError 
   if (subscriptions <= limit && socket.operations < 2 * limit) return null;
   const message = `At most ${limit} operations run on one socket at once. Complete one first.`;
   return new RequestError("LIMIT_EXCEEDED", message, { limit });
-}
-
-/** Returns the errors in the form that clients may see, limited in number. */
-export function maskAll(errors: readonly GraphQLError[], mask: SocketsOptions["mask"]): GraphQLFormattedError[] {
-  return errors.slice(0, LIMITS.validationErrors).map((error) => mask(error.toJSON(), error));
 }
 
 /** A function at the top level. An arrow function inside a method would keep the request in memory for each socket. */

@@ -70,6 +70,22 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
       return refusal;
     },
   },
+  "streams of server-sent events of a person; the oldest ends": {
+    attempt: async ({ head, roundTable }, size) => {
+      const { data } = await head.send("query($id: ID!) { roundTable(id: $id) { liveCursor } }", { id: roundTable.id });
+      const query = `subscription { roundTableEvents(roundTableId: "${roundTable.id}", after: "${data.roundTable.liveCursor}") { seq } }`;
+      const post = () => head.execute("PostComment", { recommendationId: roundTable.recommendationId, body: "Next." });
+      await post();
+      const streams = [head.stream(query)];
+      await streams[0]!.until(1);
+      times(size - 1, () => streams.push(head.stream(query)));
+      await Promise.all(streams.map((stream) => stream.until(1)));
+      await post();
+      await streams[0]!.until(2);
+      for (const stream of streams) stream.stop();
+      return streams[0]!.messages[1].errors?.[0].extensions.code ?? ACCEPTED;
+    },
+  },
 
   tokens: operation((size) => `{ ${words(size - 2, () => "__typename")} }`, 90_000),
   depth: operation((size) => {
