@@ -106,7 +106,7 @@ export default tseslint.config(
   },
   { files: ["**/*.mjs", "**/*.cjs"], languageOptions: { globals: node } },
   { files: ["**/*.cjs"], languageOptions: { globals: { __dirname: "readonly" } } },
-  { files: ["clients/playground/*.js", "clients/web/*.js"], languageOptions: { globals: browser } },
+  { files: ["clients/{playground,reference,web}/*.js"], languageOptions: { globals: browser } },
   {
     files: ["**/*.ts"],
     ignores: ["clients/web/**"],

@@ -39,7 +39,7 @@ export async function buildRelease(commit, { withPages = true } = {}) {
 
 /** Removes the builds of the pages, which the release then skips, and all development packages but the compiler. */
 function removePages(folder) {
-  const pages = ["clients/web", "clients/playground", "board", "playground"]; // the last two in release 0.0.1
+  const pages = ["clients/web", "clients/playground", "clients/reference", "board", "playground"]; // the last two in release 0.0.1
   for (const page of pages) rmSync(join(folder, page, "build.mjs"), { force: true });
   const files = ["package.json", "package-lock.json"].map((name) => join(folder, name));
   const [manifest, lock] = files.map((file) => JSON.parse(readFileSync(file, "utf8")));

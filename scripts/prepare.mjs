@@ -1,7 +1,7 @@
 /**
  * Runs before the commands of `rotunda`, the tests and the benchmarks. Installs packages and PostgreSQL, compiles TypeScript,
- * generates the types of the web app, and builds the playground and the web app, but only what is outdated. `--no-pages`
- * leaves out these two builds.
+ * generates the types of the web app, and builds the playground, the API reference and the web app, but only what is
+ * outdated. `--no-pages` leaves out these three builds.
  *
  * If nothing is outdated, it prints nothing and writes nothing, so it also works in a folder that the user cannot write.
  * Outputs contain a hash of their sources. File times do not matter, because copies of the folder change them. It must work
@@ -41,6 +41,11 @@ const TYPES = {
 };
 const PAGES = [
   { title: "the playground", folder: "clients/playground", sources: ["clients/playground", "schema/operations"] },
+  {
+    title: "the API reference",
+    folder: "clients/reference",
+    sources: ["clients/reference", "clients/playground", "schema", "src/domain"],
+  },
   { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", ...TYPES.sources] },
 ];
 const withPages = process.argv[2] !== "--no-pages";

@@ -78,6 +78,7 @@ function wireSignIn(signIn) {
 
 function wireExamples(examples, open) {
   const menu = element("examples");
+  const columns = element("example-columns");
   for (const group of new Set(examples.map((example) => example.group))) {
     const section = document.createElement("section");
     const title = document.createElement("h2");
@@ -87,7 +88,7 @@ function wireExamples(examples, open) {
       title,
       ...matching.map((example) => menuItem(example.name, example.about, menu, () => open(example))),
     );
-    element("example-list").append(section);
+    columns.append(section);
   }
   wireMenu(menu);
 }

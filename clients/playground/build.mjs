@@ -4,14 +4,12 @@
  * needs nothing else at run time, so the package stays a devDependency. Each file name contains a hash of the content, and all files
  * are compressed here.
  */
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
-import { brotliCompress, constants, gzip } from "node:zlib";
 import { readExamples } from "./examples.mjs";
 import { readRoles } from "./roles.mjs";
+import { hashed, writeDirectory } from "./static-files.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const PUBLIC_PATH = "/playground/";
@@ -30,26 +28,18 @@ const MODULES = [
   "rotunda",
 ];
 
-/** Builds into a temporary directory and renames it at the end, so that an interrupted build does not damage the previous one. */
 export async function buildPlayground(target = join(here, "../../dist/clients/playground")) {
   const out = resolve(target);
-  const staging = `${out}.${process.pid}.tmp`;
-  rmSync(staging, { recursive: true, force: true });
-  mkdirSync(staging, { recursive: true });
   const assets = await collectAssets();
   const files = [...assets.values(), { file: "index.html", content: Buffer.from(fill(read("index.html"), assets)) }];
-  await Promise.all(files.map((file) => write(staging, file)));
-  // A running server reads this directory. Renaming takes less time than deleting.
-  if (existsSync(out)) renameSync(out, `${staging}.old`);
-  renameSync(staging, out);
-  rmSync(`${staging}.old`, { recursive: true, force: true });
+  await writeDirectory(out, files);
   return { out, files };
 }
 
 /** @returns {Promise<Map<string, { file: string, content: Buffer }>>} by name without hash, e.g. "graphiql.js" */
 async function collectAssets() {
   const assets = new Map();
-  const add = (name, text) => assets.set(name, hashed(name, Buffer.from(text)));
+  const add = (name, text) => assets.set(name, hashed(name, text));
   const graphiql = await import("@graphql-yoga/render-graphiql/graphiql");
   add("graphiql.js", graphiql.js);
   add("graphiql.css", graphiql.css);
@@ -79,7 +69,7 @@ function generated(assets) {
     json: url("jsonWorker.js"),
     graphql: url("graphqlWorker.js"),
   };
-  const examples = readExamples(join(here, "../../schema/operations"), join(here, "variables.json"));
+  const examples = readExamples();
   const values = { workers, examples, roles: readRoles(examples) };
   return Object.entries(values)
     .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`)
@@ -98,27 +88,6 @@ function fill(template, assets) {
   return template.replace(/\{\{([^}]+)\}\}/g, (_all, name) => PUBLIC_PATH + assets.get(name).file);
 }
 
-function hashed(name, content) {
-  const [extension] = name.split(".").slice(-1);
-  const stem = name.slice(0, -extension.length - 1);
-  return { file: `${stem}.${hash(content)}.${extension}`, content };
-}
-
-/** Writes the file and its compressed copies. Brotli quality 6 takes a fraction of a second; quality 11 would take half a minute. */
-async function write(directory, { file, content }) {
-  const quality = {
-    params: { [constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_SIZE_HINT]: content.length },
-  };
-  const [gz, br] = await Promise.all([
-    promisify(gzip)(content, { level: 9 }),
-    promisify(brotliCompress)(content, quality),
-  ]);
-  writeFileSync(join(directory, file), content);
-  writeFileSync(join(directory, `${file}.gz`), gz);
-  writeFileSync(join(directory, `${file}.br`), br);
-}
-
-const hash = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
 const read = (file) => readFileSync(join(here, file), "utf8");
 
 if (process.argv[1] && existsSync(process.argv[1]) && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

@@ -16,7 +16,7 @@ export async function openInNewTab({ query, variables }) {
  * stay open. `opened`: the tabs are already open, because the page started with them.
  */
 export async function openSet(wanted, { examples, opened }) {
-  await until(() => tabs().length > 0 && model("operation.graphql") && model("variables.json"), LOADING_FRAMES);
+  await whenLoaded();
   if (!opened) {
     for (const [index, example] of wanted.entries()) {
       await openInNewTab(example);
@@ -29,6 +29,10 @@ export async function openSet(wanted, { examples, opened }) {
   const first = tabs().at(-wanted.length);
   first?.click();
   first?.focus();
+}
+
+export function whenLoaded() {
+  return until(() => tabs().length > 0 && model("operation.graphql") && model("variables.json"), LOADING_FRAMES);
 }
 
 /** Checks the first `count` tabs. The text of hidden tabs is only available in GraphiQL's storage. */
@@ -66,6 +70,15 @@ export function endLiveOperationWithItsTab() {
     }
   };
   document.addEventListener("click", onNewTab, { capture: true });
+}
+
+/** Makes the editors wrap long lines. GraphiQL has no option for it. */
+export async function wrapLongLines() {
+  await until(() => globalThis.monaco, LOADING_FRAMES);
+  const wrap = (editor) => editor.updateOptions({ wordWrap: "on" });
+  globalThis.monaco?.editor.getEditors().forEach(wrap);
+  // Monaco reports an editor before its constructor has finished.
+  globalThis.monaco?.editor.onDidCreateEditor((editor) => queueMicrotask(() => wrap(editor)));
 }
 
 /** Returns the texts of the active tab. */

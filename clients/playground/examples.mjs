@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { parse, visit } from "graphql";
 
 /** The groups of the examples menu by file, in the order of the menu. Other files come last, under their own names. */
 const GROUPS = {
   contract: "Start here",
+  live: "Live votes and comments",
   more: "More of the main job",
   ballots: "Ballots in every mode",
   secret: "Secret ballots",
@@ -20,22 +22,29 @@ const GROUPS = {
   webhooks: "Webhooks",
   administration: "Setting up",
   "api-tokens": "API tokens",
+  trail: "Audit trail",
 };
+
+const OPERATIONS = fileURLToPath(new URL("../../schema/operations", import.meta.url));
+
+/** contract.graphql stays as existing clients send it. Its examples show the current names instead of these deprecated ones. */
+const CURRENT_NAMES = { facilitates: "facilitatedRoundTables", clientMutationId: "idempotencyKey" };
 
 /**
  * Returns every operation of `schema/operations/*.graphql` as a complete document: its text with the comments above it, then the
- * fragments that it uses.
+ * fragments that it uses. `field` is the first root field that it selects.
  *
- * @returns {{ name: string, group: string, about: string, query: string, variables: string }[]}
+ * @returns {{ name: string, group: string, about: string, kind: string, field: string, query: string, variables: string }[]}
  */
-export function readExamples(operationsDirectory, variablesFile) {
-  const variables = JSON.parse(readFileSync(variablesFile, "utf8"));
-  const files = readdirSync(operationsDirectory).filter((file) => file.endsWith(".graphql"));
+export function readExamples() {
+  const variables = JSON.parse(readFileSync(new URL("variables.json", import.meta.url), "utf8"));
+  const files = readdirSync(OPERATIONS).filter((file) => file.endsWith(".graphql"));
   const order = Object.keys(GROUPS);
   const placeOf = (file) => (order.indexOf(nameOf(file)) + order.length + 1) % (order.length + 1);
   files.sort((a, b) => placeOf(a) - placeOf(b) || (a < b ? -1 : 1));
   return files.flatMap((file) => {
-    const source = readFileSync(join(operationsDirectory, file), "utf8");
+    const text = readFileSync(join(OPERATIONS, file), "utf8");
+    const source = file === "contract.graphql" ? withCurrentNames(text) : text;
     const definitions = parse(source).definitions;
     const fragments = new Map(definitions.filter(isFragment).map((fragment) => [fragment.name.value, fragment]));
     const operations = definitions.filter((definition) => definition.kind === "OperationDefinition" && definition.name);
@@ -46,6 +55,8 @@ export function readExamples(operationsDirectory, variablesFile) {
   });
 }
 
+const withCurrentNames = (text) =>
+  text.replace(/\w+/g, (word) => (Object.hasOwn(CURRENT_NAMES, word) ? CURRENT_NAMES[word] : word));
 const nameOf = (file) => file.replace(/\.graphql$/, "");
 const isFragment = (definition) => definition.kind === "FragmentDefinition";
 
@@ -56,6 +67,8 @@ function toExample(operation, fragments, source, variables) {
   return {
     name,
     about: about.replace(/^# ?/gm, ""),
+    kind: operation.operation,
+    field: operation.selectionSet.selections[0].name?.value,
     query: [about + (about && "\n") + textOf(operation, source), ...needed].join("\n\n") + "\n",
     variables: JSON.stringify(variables[name] ?? guessVariables(operation), null, 2),
   };

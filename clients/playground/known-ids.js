@@ -49,6 +49,7 @@ const isInProgress = (entry) => IN_PROGRESS.has(entry?.state);
 export const SOURCE_OF = {
   conferenceId: "Conferences",
   roundTableId: "Me or Conferences",
+  liveCursor: "Room",
   agendaItemId: "Room",
   recommendationId: "Room",
   otherRecommendationId: "Room",
@@ -90,6 +91,7 @@ export function rememberIds(value) {
     // The ids in the preferred entry are stored last, so they replace those of the other entries.
     return rememberIds(preferredOf(value));
   }
+  remember("liveCursor", value.liveCursor);
   if (value.function === "ALTERNATE" && value.id) known.set("alternateId", value.id);
   for (const [field, child] of Object.entries(value)) {
     const name = SOURCES[field];

@@ -6,9 +6,19 @@ const ROLES = [
   {
     id: "facilitator",
     title: "Facilitator",
-    about: "Opens the sitting in Africa, takes up an item, gives the floor, puts a text to the vote",
+    about: "Opens the sitting in Africa, takes up an item, gives the floor, holds a ballot, watches comments and votes",
     code: "demo-facilitator-africa",
-    tabs: ["Me", "OpenRoundTable", "Room", "TakeUpAgendaItem", "OpenSpeakersList", "OpenBallot", "CloseBallot"],
+    tabs: [
+      "Me",
+      "OpenRoundTable",
+      "Room",
+      "TakeUpAgendaItem",
+      "OpenSpeakersList",
+      "LiveComments",
+      "OpenBallot",
+      "LiveVotes",
+      "CloseBallot",
+    ],
   },
   {
     id: "delegate",

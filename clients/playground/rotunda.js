@@ -1,5 +1,5 @@
 import { createBar } from "./bar.js";
-import { activeTab, endLiveOperationWithItsTab, openInNewTab } from "./editors.js";
+import { activeTab, endLiveOperationWithItsTab, openInNewTab, whenLoaded, wrapLongLines } from "./editors.js";
 import { examples, roles } from "./generated.js";
 import { rememberIds } from "./known-ids.js";
 import { fillPlaceholders } from "./placeholders.js";
@@ -82,7 +82,7 @@ token.onChange((value) => {
   if (value && isSchemaMissing) document.querySelector('button[aria-label^="Re-fetch GraphQL schema"]')?.click();
 });
 
-/** Uses the token or the access code in the link. Returns the role in the link, if there is one. */
+/** Uses the token, the access code and the example in the link. Returns the role in the link, if there is one. */
 function useLink() {
   const link = readLink();
   if (link.token) {
@@ -91,7 +91,15 @@ function useLink() {
   } else if (link.code) void signIn(link.code);
   if (link.role && !roleOf(link.role))
     bar.notice(`There is no role “${link.role}”: choose one from the menu.`, "warning");
+  if (link.example) void openExample(link.example);
   return roleOf(link.role);
+}
+
+async function openExample(wanted) {
+  const example = examples.find(({ name }) => name === wanted);
+  if (!example) return bar.notice(`There is no example “${wanted}”: choose one from the menu.`, "warning");
+  await whenLoaded();
+  await openInNewTab(example);
 }
 
 const roleOf = (wanted) => roles.find(({ id }) => id === wanted);
@@ -127,4 +135,5 @@ globalThis.YogaGraphiQL.renderYogaGraphiQL(document.querySelector("#root"), {
   // By default Yoga writes the query to `?query=` in the address, and the server does not serve this page at such an address.
   onEditQuery: () => undefined,
 });
+void wrapLongLines();
 if (role) void switchRole(role, { opened: firstVisit });

@@ -31,14 +31,14 @@ export const token = {
 };
 
 /**
- * Reads `#token=…`, `#code=…` or `#role=…` and removes the fragment from the address bar and the browser history. Browsers do not send
- * the fragment to the server, so it never appears in logs or in the Referer header.
+ * Reads `#token=…`, `#code=…`, `#role=…` or `#example=…` and removes the fragment from the address bar and the browser history.
+ * Browsers do not send the fragment to the server, so it never appears in logs or in the Referer header.
  */
 export function readLink() {
   const found = {};
   for (const part of location.hash.slice(1).split("&")) {
     const [name, ...rest] = part.split("=");
-    if (["token", "code", "role"].includes(name)) found[name] = decode(rest.join("="));
+    if (["token", "code", "role", "example"].includes(name)) found[name] = decode(rest.join("="));
   }
   if (Object.keys(found).length > 0) history.replaceState(history.state, "", location.pathname + location.search);
   return found;

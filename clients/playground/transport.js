@@ -2,6 +2,8 @@ import { createClient } from "./graphql-ws.js";
 import { token } from "./token.js";
 
 const endpoint = new URL(location.pathname, location.href);
+/** How many events of a subscription the page shows. */
+const RECENT_EVENTS = 20;
 const socketUrl = endpoint.href.replace(/^http/, "ws");
 
 /**
@@ -80,12 +82,14 @@ function createSubscriber(on) {
 }
 
 /**
- * Returns the events as an async iterator for GraphiQL. It is not an async generator, because `return` would then wait for the pending
+ * Returns an async iterator for GraphiQL, which shows only its last value. So each value has the recent events. It is not an async generator, because `return` would then wait for the pending
  * `next`, and "Stop" would have no effect until the next event. It ends at once and does not wait for the WebSocket to close: GraphiQL
  * would treat a late end as the end of the next operation.
  */
 function watch(events, onResult, on) {
   let count = 0;
+  let newestFirst = [];
+  let hasFailed = false;
   let lastCursor;
   let stop;
   const stopped = new Promise((resolve) => (stop = () => resolve({ done: true, value: undefined })));
@@ -94,14 +98,20 @@ function watch(events, onResult, on) {
       return this;
     },
     async next() {
+      if (hasFailed) return { done: true, value: undefined };
       try {
         const { done, value } = await Promise.race([stopped, events.next()]);
         if (done) return { done, value };
         on.onSocket("live", `${++count} received`);
         lastCursor = Object.values(value.data ?? {})[0]?.cursor ?? lastCursor;
-        return { done: false, value: onResult(value) };
+        newestFirst = [onResult(value), ...newestFirst].slice(0, RECENT_EVENTS);
+        return { done: false, value: { received: count, newestFirst } };
       } catch (failure) {
-        throw explain(failure, onResult, lastCursor);
+        const error = explain(failure, onResult, lastCursor);
+        if (count === 0) throw error;
+        // GraphiQL would show a thrown error instead of the events.
+        hasFailed = true;
+        return { done: false, value: { ended: error.message, received: count, newestFirst } };
       }
     },
     return() {

@@ -8,6 +8,7 @@ import { OPTIONS as REHEARSE_OPTIONS } from "../../clients/rehearsal/options.js"
 import { Environment } from "../../src/config.js";
 import { FORMER_VARIABLES } from "../../src/former-names/table.js";
 import { DEMO_PATH } from "../../src/platform/http/playground.js";
+import { REFERENCE_PATH } from "../../src/platform/http/reference.js";
 import { FIXED_PATHS } from "../../src/platform/http/request-handler.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
@@ -34,7 +35,13 @@ export function currentInterface(): Version {
     commands: [...commands.flatMap(usesOf), ...usesOfRehearse()],
     required: commands.flatMap(requirementsOf),
     variables: [...variables(), ...options.flatMap(({ envVar }) => envVar ?? [])],
-    routes: [...FIXED_PATHS, DEMO_PATH, ...routes.map(({ method, template }) => `${method} ${template}`), ...pages()],
+    routes: [
+      ...FIXED_PATHS,
+      DEMO_PATH,
+      REFERENCE_PATH,
+      ...routes.map(({ method, template }) => `${method} ${template}`),
+      ...pages(),
+    ],
   };
   // As text, like the schemas of the releases: in the code, enums have other values than their names.
   return { schema: buildSchema(printSchema(schema)), names };

@@ -27,6 +27,7 @@ import { originCheck } from "../platform/http/cors.js";
 import { clientAddressReader } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
+import { loadReference } from "../platform/http/reference.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
 import type { RequestObserver, RequestRecord } from "../platform/monitoring/request-record.js";
@@ -152,10 +153,13 @@ function pagesAndFiles(
   { schema, makeContext }: CommonOptions,
 ): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
+  const reference = loadReference(join(built, "reference"), config.introspection);
   return {
     routes: routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }),
     webApp: config.web ? loadWebApp(join(built, "web")) : null,
-    playground: config.playground ? loadPlayground(join(built, "playground"), () => hasDemo(database)) : null,
+    playground: config.playground
+      ? loadPlayground(join(built, "playground"), () => hasDemo(database), reference)
+      : null,
   };
 }
 

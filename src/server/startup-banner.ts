@@ -1,6 +1,7 @@
 import type { Config } from "../config.js";
 import { isEmpty } from "../domain/conference-import/demo-data.js";
 import { PDF_FONTS, PDF_MISSING } from "../domain/documents/available-files.js";
+import { REFERENCE_PATH } from "../platform/http/reference.js";
 import { commandLine, packageFile } from "../platform/package-root.js";
 import { quote } from "../platform/shell.js";
 import { Refusal } from "../platform/kernel/refusal.js";
@@ -30,6 +31,8 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
   ];
   if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/files.md")}.`, "");
   if (config.web) lines.push(`  Web app     ${address}/   (sign in with an access code)`, "");
+  if (config.playground && config.introspection)
+    lines.push(`  Reference   ${address}${REFERENCE_PATH}   (all operations of the API, with examples)`, "");
   if (!demo) {
     if (config.playground) lines.push(`  Playground  ${address}/graphql`, "");
     const help = (await isEmpty(infrastructure.database)) ? EMPTY_HELP : CONFERENCE_HELP;

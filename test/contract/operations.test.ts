@@ -1,5 +1,8 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
-import { getVariableValues, Kind, parse, print, validate, visit } from "graphql";
+import { astFromValue, buildSchema, FieldsOnCorrectTypeRule, getVariableValues, type GraphQLInputType } from "graphql";
+import { Kind, NoDeprecatedCustomRule, parse, print, typeFromAST, validate, visit } from "graphql";
+import { readExamples } from "../../clients/playground/examples.mjs";
 import { SOURCE_OF } from "../../clients/playground/known-ids.js";
 import { limitRules, LIMITS } from "../../src/platform/graphql/limits.js";
 import { exampleOperations, exampleVariables } from "../support/operations.js";
@@ -9,10 +12,10 @@ import { builtSchema } from "../support/built-schema.js";
 const CONTRACT = "contract.graphql";
 const examples = exampleOperations;
 const variables = exampleVariables;
-const idIn = /^<(\w+Id)>$/;
+const idIn = /^<(\w+Id|liveCursor)>$/;
 const SOME_ID = "018f0000-0000-7000-8000-000000000000";
 
-/** Replaces placeholders of ids with an id. Other placeholders stay, so that the tests find them. */
+/** Replaces placeholders of ids and cursors with an id. Other placeholders stay, so that the tests find them. */
 function withIds(variables: Record<string, unknown>): Record<string, unknown> {
   const walk = (_key: string, value: unknown): unknown =>
     typeof value === "string" && idIn.test(value) ? SOME_ID : value;
@@ -49,6 +52,35 @@ describe("the operations in schema/operations", () => {
       const errors = [...validate(builtSchema, document), ...validate(builtSchema, document, limitRules(false))];
       expect(errors.map(({ message }) => message)).toEqual([]);
     }
+  });
+});
+
+describe("the tabs of the playground", () => {
+  /** Writes the variables into the operation as their default values, so that validation sees them. */
+  function withValues(query: string, variables: string) {
+    const document = parse(query);
+    const { variableDefinitions = [] } = document.definitions.find((one) => one.kind === Kind.OPERATION_DEFINITION)!;
+    const { coerced } = getVariableValues(schema, variableDefinitions, JSON.parse(variables));
+    return visit(document, {
+      VariableDefinition: (node) => ({
+        ...node,
+        defaultValue: astFromValue(
+          coerced![node.variable.name.value],
+          typeFromAST(schema, node.type) as GraphQLInputType,
+        ),
+      }),
+    });
+  }
+  // In the server's own schema, enums have other values than their names.
+  const schema = buildSchema(readFileSync("schema/schema.graphql", "utf8"));
+
+  it("use no deprecated field, argument or value, also in their variables", () => {
+    const findings = readExamples().flatMap(({ name, query, variables }) =>
+      validate(schema, withValues(query, variables), [FieldsOnCorrectTypeRule, NoDeprecatedCustomRule]).map(
+        ({ message }) => `${name}: ${message}`,
+      ),
+    );
+    expect(findings).toEqual([]);
   });
 });
 

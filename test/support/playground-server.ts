@@ -55,6 +55,8 @@ export interface PlaygroundServer {
   readonly inits: unknown[];
   /** Whether the server reports that it has demo data; true by default. */
   hasDemo: () => Promise<boolean>;
+  /** Closes the WebSockets like a server that restarts. */
+  closeSockets(): void;
   close(): Promise<void>;
 }
 
@@ -84,6 +86,7 @@ export async function startPlaygroundServer(directory: string): Promise<Playgrou
     headers,
     inits,
     hasDemo: async () => true,
+    closeSockets: () => sockets.clients.forEach((socket) => socket.close(1012)),
     close: () => stop(server, live),
   };
   return playgroundServer;

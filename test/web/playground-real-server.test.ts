@@ -50,10 +50,11 @@ describeInBrowser("the built playground with the real server", () => {
     expect(errors).toEqual([]);
   });
 
-  it("signs in to a role from a link with a demo code, and fills in the ids of its tabs", async () => {
-    await page.goto("about:blank");
-    await page.goto(`${server.url}#role=delegate`);
-    await page.getByText(/^You are Head of NCB, Zambia\. 7 tabs are ready/).waitFor();
+  it("signs in to a role from a link with a demo code, and fills in the ids of its tabs, and shows live comments and votes", async () => {
+    await page.goto(new URL("/reference/", server.url).href); // another page, so that GraphiQL stores nothing again
+    await page.evaluate("localStorage.clear()");
+    await page.goto(`${server.url}#role=facilitator`);
+    await page.getByText(/^You are Facilitator, Africa\. 9 tabs are ready/).waitFor();
     const ide = new PlaygroundPage(page, new URL(server.url).origin);
     const run = async (tab: string, part: string): Promise<void> => {
       await page
@@ -65,11 +66,26 @@ describeInBrowser("the built playground with the real server", () => {
       await ide.run();
       await ide.answered(part);
     };
-    await run("Me", '"displayName": "Head of NCB, Zambia"');
-    await run("Conferences", '"number": 15');
-    await run("CheckIn", '"CheckInSuccess"');
-    expect(await ide.textOf("variables.json")).toMatch(/"roundTableId": "[0-9a-f-]{36}"/);
+    await run("Me", '"facilitatedRoundTables"');
     await run("Room", '"liveCursor"');
+    expect(await ide.textOf("variables.json")).toMatch(/"roundTableId": "[0-9a-f-]{36}"/);
+    const { id: roundTableId } = JSON.parse(await ide.answer()).data.roundTable;
+    const countries = "zm ke ng gh tz ug rw sn ci ml ne tg bj bf cm ga cg cd ao na bw zw mz mg mu".split(" ");
+    const heads = await Promise.all(countries.map((code) => server.signIn(`demo-delegate-${code}`)));
+    for (const head of heads) await head.execute("CheckIn", { roundTableId });
+    await run("TakeUpAgendaItem", '"TakeUpAgendaItemSuccess"');
+    await run("OpenBallot", '"OpenBallotSuccess"');
+    const ballotId = JSON.parse(await ide.answer()).data.openBallot.ballot.id;
+    const { recommendationId } = JSON.parse(await ide.textOf("variables.json")).input;
+
+    // The tab also shows what happened before it was run.
+    await heads[0]!.execute("PostComment", { recommendationId, body: "Who keeps the data?" });
+    await run("LiveComments", "Who keeps the data?");
+    await heads[0]!.execute("CastVote", { ballotId, choice: "FOR" });
+    await run("LiveVotes", '"voted": 1');
+    await heads[1]!.execute("CastVote", { ballotId, choice: "AGAINST" });
+    await ide.answered('"voted": 2');
+    expect(await ide.answer()).toMatch(/"voted": 2.*"voted": 1/s);
     await takePicture(page, "playground");
     expect(errors).toEqual([]);
   });

@@ -10,11 +10,11 @@ const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
-it("every role has four to seven different tabs, and the build fails without their examples", () => {
+it("every role has four to nine different tabs, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(5);
   for (const { tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
-    expect([4, 5, 6, 7]).toContain(tabs.length);
+    expect([4, 5, 6, 7, 8, 9]).toContain(tabs.length);
   }
   const lacking = exampleOperations.filter(({ name }) => name !== ROLES[0]!.tabs[0]);
   expect(() => readRoles(lacking)).toThrow(/no example/);
@@ -132,6 +132,21 @@ describeInBrowser("choosing a role in a browser", () => {
     },
     PATIENCE,
   );
+
+  it.each([1024, 1920])("shows all tabs and examples without scrolling sideways at %i pixels", async (width) => {
+    await page.setViewportSize({ width, height: 768 });
+    if ((await ide.tabs()).join() !== tabsOf("facilitator").join()) await ide.visit("#role=facilitator");
+    await page.locator("#examples summary").click();
+    expect(await ide.tabs()).toEqual(tabsOf("facilitator"));
+    const outside =
+      await page.evaluate(`[...document.querySelectorAll("#example-list button, [role=tab]")].filter((one) => {
+      const { left, right } = one.getBoundingClientRect();
+      const list = one.closest("#example-list, [role=tablist]").getBoundingClientRect();
+      return left < Math.max(0, list.left) || right > Math.min(innerWidth, list.right);
+    }).map((one) => one.textContent)`);
+    expect(outside).toEqual([]);
+    await page.keyboard.press("Escape");
+  });
 
   it(
     "says so if the role of a link does not exist",

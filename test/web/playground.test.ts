@@ -107,16 +107,28 @@ describeInBrowser("the playground in a browser", () => {
     expect(await page.evaluate("Object.values(localStorage).join()")).not.toContain("from-the-link");
   });
 
-  it("shows live events until they are stopped", async () => {
+  it("shows the last 20 events, newest first, until they are stopped", async () => {
     await ide.stay("one");
     await ide.write("subscription Live { ticks { seq } }");
     await ide.run();
     await ide.answered('"seq"');
-    const early = await ide.answer();
-    await eventually(async () => (await ide.answer()) !== early);
+    await eventually(async () => JSON.parse(await ide.answer()).received > 20);
+    const { received, newestFirst } = JSON.parse(await ide.answer());
+    expect(newestFirst).toEqual(Array.from({ length: 20 }, (_, age) => ({ data: { ticks: { seq: received - age } } })));
     expect(await page.locator("#socket").innerText()).toMatch(/^Live: live \(\d+ received\)$/);
     await ide.stop();
     await page.locator("#socket[data-state=idle]").waitFor();
+  });
+
+  it("keeps the events when the server ends the subscription, and says why it ended", async () => {
+    await ide.stay("one");
+    await ide.write("subscription Live { ticks { seq } }");
+    await ide.run();
+    await ide.answered('"seq"');
+    server.closeSockets();
+    await ide.answered('"ended": "The server closed the socket: 1012');
+    expect(await ide.answer()).toContain('"seq"');
+    await page.getByRole("button", { name: /^Execute query/ }).waitFor();
   });
 
   it("uses a changed token for the next request and the next socket without a reload", async () => {

@@ -2,10 +2,12 @@ import { existsSync } from "node:fs";
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { fileSender, quality, securityHeaders } from "./assets.js";
+import type { Reference } from "./reference.js";
 
 /**
  * The playground, which works offline: an HTML page for browsers at `GET /graphql`, its files under `/playground/`, and
- * `/playground/demo`, which returns whether the server has the demo data with its public access codes.
+ * `/playground/demo`, which returns whether the server has the demo data with its public access codes. The API reference
+ * is on and off with it.
  */
 export interface Playground {
   /** Responds and returns true if the request is for the playground. Otherwise does nothing and returns false. */
@@ -16,7 +18,11 @@ export interface Playground {
 const FILE = /^\/playground\/([\w-]+\.[0-9a-f]{16}\.\w+)$/;
 
 /** Returns null if the playground was not built. */
-export function loadPlayground(directory: string, hasDemoData: () => Promise<boolean>): Playground | null {
+export function loadPlayground(
+  directory: string,
+  hasDemoData: () => Promise<boolean>,
+  reference: Reference | null = null,
+): Playground | null {
   if (!existsSync(join(directory, "index.html"))) return null;
   // The editor (Monaco) sets style attributes and adds a `<style>` element at run time.
   const send = fileSender(directory, " 'unsafe-inline'");
@@ -27,7 +33,7 @@ export function loadPlayground(directory: string, hasDemoData: () => Promise<boo
       const file = isPageRequest(url, req.headers) ? "index.html" : FILE.exec(url)?.[1];
       if (url === DEMO_PATH) void sendDemoStatus(req, res, hasDemoData);
       else if (file) send(req, res, file);
-      else return false;
+      else return reference?.handle(req, res) ?? false;
       return true;
     },
   };

@@ -99,7 +99,7 @@ async function handle(
   if (await handleRoute(request, response)) return;
   if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) {
     // The files of the playground and the web app, or a page below a language.
-    record.route ??= `${/^\/(playground|web)\//.exec(path)?.[0] ?? "/{language}/"}*`;
+    record.route ??= `${/^\/(playground|reference|web)\//.exec(path)?.[0] ?? "/{language}/"}*`;
     return;
   }
   if (path === "/" && options.playground) {

@@ -1,0 +1,75 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join, sep } from "node:path";
+
+/** The title and summary of each folder of src/domain, in the order of the menu. */
+const TITLES = {
+  identity: ["Sign-in and tokens", "Sessions, the signed-in person and API tokens for programs."],
+  conference: ["Conferences", "Conferences with their participants and delegations."],
+  "round-table": ["Round tables", "Sittings, presence, the chair and the agenda."],
+  recommendation: [
+    "Texts and comments",
+    "Recommendations from draft to conclusion: amendments, translations, comments.",
+  ],
+  ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
+  feed: ["Live events", "Subscriptions to what happens at a round table."],
+  "speakers-list": ["Speakers", "Requests for the floor, speaking time and points of order."],
+  presentations: ["Questions and polls", "Presentations with questions from the floor and polls."],
+  programme: ["Programme", "Times and rooms of sittings, changes of the agenda, calendars."],
+  accreditation: ["Accreditation", "Credentials, voting rights and the enrolment of delegates."],
+  consultation: ["Consultations", "Questions to the bureaus before a conference, their answers and themes."],
+  bilaterals: ["Bilateral meetings", "Requests for meetings of two delegations, and their arrangement."],
+  "follow-up": ["Follow-up", "What countries do at home about the conclusions."],
+  documents: ["Documents", "Notes for the summary record."],
+  "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
+  "single-sign-on": ["Single sign-on", "Links between participants and their identities at a provider."],
+  webhooks: ["Webhooks", "Signed requests that tell other programs about events."],
+  "audit-trail": ["Audit trail", "The signed chain of all changes."],
+  nodes: ["Objects by id", "Loading objects of any type by their ids."],
+  rehearsal: ["Simulated conference", "Simulated participants, on servers with demo data."],
+};
+
+/** A decorator of a root field, with the option `name` if it has one, and the method below it, as Prettier formats them. */
+const DECLARATION = /^ {2}@(query|mutation|subscription)\((?:[^\n]*\n {4}name: "(\w+)")?.*?^ {2}(?:async )?(\w+)\(/gims;
+
+/**
+ * Groups the queries, mutations and subscriptions by the folder that declares them, without the deprecated ones. None is
+ * ever left out: those of a folder without a title, or whose declaration is not found, come last as "Other". A test
+ * expects that there are none.
+ *
+ * @returns {{ id: string, title: string, summary: string, operations: { kind: string, field: object }[] }[]}
+ */
+export function readModules(schema, domainDirectory) {
+  const folders = readFolders(domainDirectory);
+  const operations = operationsOf(schema).filter(({ field }) => !field.deprecationReason);
+  const moduleOf = ({ kind, field }) => {
+    const folder = folders.get(`${kind} ${field.name}`);
+    return folder in TITLES ? folder : "other";
+  };
+  return Object.entries({ ...TITLES, other: ["Other", "Further operations."] })
+    .map(([id, [title, summary]]) => ({
+      id,
+      title,
+      summary,
+      operations: operations.filter((operation) => moduleOf(operation) === id),
+    }))
+    .filter((module) => module.operations.length > 0);
+}
+
+export function operationsOf(schema) {
+  return ["query", "mutation", "subscription"].flatMap((kind) =>
+    Object.values(schema.getRootType(kind).getFields()).map((field) => ({ kind, field })),
+  );
+}
+
+/** Reads the sources as text, because loading the server's code would take longer than the rest of the build. */
+function readFolders(directory) {
+  const files = readdirSync(directory, { recursive: true }).filter((file) => file.endsWith(".ts"));
+  return new Map(
+    files.flatMap((file) =>
+      [...readFileSync(join(directory, file), "utf8").matchAll(DECLARATION)].map(([, kind, name, method]) => [
+        `${kind.toLowerCase()} ${name ?? method}`,
+        file.split(sep)[0],
+      ]),
+    ),
+  );
+}

@@ -1,0 +1,94 @@
+import { getNamedType, isAbstractType, isEnumType, isInputObjectType, isInterfaceType } from "graphql";
+import { isIntrospectionType, isObjectType, isScalarType, isUnionType } from "graphql";
+import { definitions, link, list, members, membersOf, paragraph, section, typeLink } from "./html.mjs";
+import { operationsOf } from "./modules.mjs";
+
+const hasInterface = (name) => (type) => isObjectType(type) && type.getInterfaces().some((one) => one.name === name);
+
+/** The groups of the list of types. A type belongs to the first that fits. */
+const KINDS = [
+  ["interface", "Interfaces", isInterfaceType],
+  ["event", "Events", hasInterface("RoundTableEvent")],
+  ["error", "Errors", hasInterface("DomainError")],
+  ["result", "Results of mutations", (type) => /.(Result|Success)$/.test(type.name)],
+  ["object", "Objects", isObjectType],
+  ["union", "Unions", isUnionType],
+  ["input", "Inputs", isInputObjectType],
+  ["enum", "Enums", isEnumType],
+  ["scalar", "Scalars", isScalarType],
+];
+
+/**
+ * Returns all types except the three root types. GraphQL cannot deprecate a type, so a type counts as deprecated if only
+ * deprecated names lead to it.
+ */
+export function readTypes(schema) {
+  const roots = [schema.getQueryType(), schema.getMutationType(), schema.getSubscriptionType()];
+  const usedBy = new Map();
+  const reached = new Set(roots);
+  // The loop also visits what it adds.
+  for (const type of reached) {
+    for (const field of membersOf(type).filter((one) => one.type && !one.deprecationReason)) {
+      const user = roots.includes(type)
+        ? link(`${type.name.toLowerCase()}/${field.name}`, field.name)
+        : link(`type/${type.name}/${field.name}`, `${type.name}.${field.name}`);
+      for (const used of [field, ...(field.args ?? []).filter((one) => !one.deprecationReason)]) {
+        const named = getNamedType(used.type);
+        usedBy.set(named, (usedBy.get(named) ?? new Set()).add(user));
+        reached.add(named);
+      }
+    }
+    for (const related of [...possibleTypes(schema, type), ...(type.getInterfaces?.() ?? [])]) reached.add(related);
+  }
+  return Object.values(schema.getTypeMap())
+    .filter((type) => !isIntrospectionType(type) && !roots.includes(type))
+    .sort((a, b) => a.name.localeCompare(b.name, "en"))
+    .map((type) => ({
+      type,
+      kind: KINDS.find(([, , fits]) => fits(type))[0],
+      isDeprecated: !reached.has(type),
+      usedBy: [...(usedBy.get(type) ?? [])],
+    }));
+}
+
+const possibleTypes = (schema, type) => (isAbstractType(type) ? schema.getPossibleTypes(type) : []);
+
+export function typePage({ type, kind, isDeprecated, usedBy }, schema) {
+  const interfaces = type.getInterfaces?.() ?? [];
+  const possible = possibleTypes(schema, type).map((one) => [typeLink(one), one.description]);
+  return [
+    `<p class="kind">${kind}</p><h1>${type.name}</h1>`,
+    isDeprecated ? '<p class="deprecated"><strong>Deprecated.</strong> Only deprecated names use this type.</p>' : "",
+    paragraph(type.description),
+    interfaces.length > 0 ? `<p>Implements ${interfaces.map(typeLink).join(", ")}.</p>` : "",
+    section(isEnumType(type) ? "Values" : "Fields", members(membersOf(type))),
+    section("Possible types", definitions(possible)),
+    isScalarType(type) ? "" : section("Used by", list(usedBy)),
+  ].join("");
+}
+
+export function typeListPage(types) {
+  const groups = KINDS.map(([wanted, title]) => {
+    const matching = types.filter(({ kind, isDeprecated }) => kind === wanted && !isDeprecated);
+    const names = list(matching.map(({ type }) => typeLink(type)));
+    return names && `<details><summary>${title} (${matching.length})</summary>${names}</details>`;
+  });
+  return `<h1>All types</h1>${groups.join("")}`;
+}
+
+export function deprecatedPage(types, schema) {
+  const operations = operationsOf(schema)
+    .filter(({ field }) => field.deprecationReason)
+    .map(({ kind, field }) => [link(`${kind}/${field.name}`, field.name), field.deprecationReason]);
+  const fields = types.flatMap(({ type }) =>
+    membersOf(type)
+      .filter((one) => one.deprecationReason)
+      .map((one) => [link(`type/${type.name}/${one.name}`, `${type.name}.${one.name}`), one.deprecationReason]),
+  );
+  return [
+    "<h1>Deprecated names</h1><p>These names keep working. New programs should use their replacements.</p>",
+    section("Operations", definitions(operations)),
+    section("Fields and values", definitions(fields)),
+    section("Types", list(types.filter(({ isDeprecated }) => isDeprecated).map(({ type }) => typeLink(type)))),
+  ].join("");
+}

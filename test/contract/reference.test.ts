@@ -1,0 +1,52 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "@jest/globals";
+import { buildSchema, extendSchema, type GraphQLSchema, parse } from "graphql";
+import { readExamples } from "../../clients/playground/examples.mjs";
+import { readModules } from "../../clients/reference/modules.mjs";
+import { renderReference } from "../../clients/reference/pages.mjs";
+
+const schema = buildSchema(readFileSync("schema/schema.graphql", "utf8"));
+const introduction = readFileSync("clients/reference/introduction.html", "utf8");
+const examples = readExamples();
+
+function render(schema: GraphQLSchema) {
+  const modules = readModules(schema, "src/domain");
+  return { modules, ...renderReference({ schema, modules, examples, introduction }) };
+}
+
+describe("the API reference", () => {
+  const { modules, navigation, pages, names } = render(schema);
+  const namesIn = (wanted: string): string[] =>
+    modules.find(({ id }) => id === wanted)?.operations.map(({ field }) => field.name) ?? [];
+
+  it("lists each operation under its module, which has a title in clients/reference/modules.mjs", () => {
+    expect(namesIn("other")).toEqual([]);
+    expect(namesIn("ballot")).toEqual(expect.arrayContaining(["ballot", "castVote", "castSecretVote"]));
+    expect(namesIn("feed")).toContain("roundTableEvents");
+  });
+
+  it("has no link to a page or field that does not exist", () => {
+    const known = new Set([...Object.keys(pages), ...names.map(({ path }) => path)]);
+    const html = navigation + Object.values(pages).join();
+    const linked = new Set([...html.matchAll(/href="#\/([^"]*)"/g)].map(([, path]) => path!));
+    expect(linked.size).toBeGreaterThan(1_000);
+    expect([...linked].filter((path) => !known.has(path))).toEqual([]);
+  });
+
+  it("lists deprecated names apart from the others", () => {
+    expect(pages["module/ballot"]).not.toContain("callTheRoll");
+    expect(pages["types"]).not.toContain("RollEntry");
+    expect(pages["type/Viewer"]).toMatch(/<summary>Deprecated .*data-name="facilitates"/);
+    for (const name of ["callTheRoll", "Viewer.facilitates", "RollEntry"])
+      expect(pages["deprecated"]).toContain(`>${name}<`);
+    expect(names.find(({ name }) => name === "VoteCastEvent")!.isDeprecated).toBe(false);
+  });
+
+  it("shows a new operation even if its module is unknown, and its description as text", () => {
+    const more = parse('extend type Mutation { "Rings <b>`twice`</b>." ring(times: Int = 2): Boolean }');
+    const { pages } = render(extendSchema(schema, more));
+    expect(pages["module/other"]).toContain('href="#/mutation/ring"');
+    expect(pages["mutation/ring"]).toContain("Rings &#60;b&#62;<code>twice</code>");
+    expect(pages["mutation/ring"]).toContain("= <code>2</code>");
+  });
+});
