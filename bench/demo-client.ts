@@ -1,3 +1,4 @@
+import { type Session, signIn } from "../clients/sdk/session.js";
 import { contractRequest } from "./operations.js";
 import type { GraphqlRequest } from "./messages.js";
 
@@ -24,7 +25,7 @@ export const QUERIED_REGION = "americas";
 /** The region whose delegations vote in one ballot after another. */
 const VOTING_REGION = "africa";
 
-/** Tokens are valid for ten minutes. After this time, the client signs in again. */
+/** Tokens are valid for ten minutes. After this time, the client renews them. */
 const MAX_TOKEN_AGE_MS = 8 * 60_000;
 
 const CANCEL = `mutation CancelBallot($input: CancelBallotInput!) {
@@ -32,19 +33,19 @@ const CANCEL = `mutation CancelBallot($input: CancelBallotInput!) {
 
 /** Uses the API as people of the demo conferences, who are identified by their access codes. */
 export class DemoClient {
-  private readonly tokens = new Map<string, { readonly token: string; readonly signedInAt: number }>();
+  private readonly sessions = new Map<string, { readonly session: Session; readonly renewedAt: number }>();
 
   constructor(private readonly port: number) {}
 
   /** Returns an access token that is valid for at least two more minutes. */
   async token(code: string): Promise<string> {
-    const known = this.tokens.get(code);
-    if (known && performance.now() - known.signedInAt < MAX_TOKEN_AGE_MS) return known.token;
-    const request = contractRequest("SignIn", { input: { accessCode: code } });
-    const { signIn } = await this.send<{ signIn: { accessToken?: string } }>(request);
-    if (!signIn.accessToken) throw new Error(`${code}: ${JSON.stringify(signIn)}`);
-    this.tokens.set(code, { token: signIn.accessToken, signedInAt: performance.now() });
-    return signIn.accessToken;
+    const known = this.sessions.get(code);
+    const session = known?.session ?? (await signIn({ url: this.url, accessCode: code }));
+    const isOld = known !== undefined && performance.now() - known.renewedAt > MAX_TOKEN_AGE_MS;
+    if (!known || isOld) this.sessions.set(code, { session, renewedAt: performance.now() });
+    const token = await session.token(isOld);
+    if (token === null) throw new Error(`The session of ${code} has ended.`);
+    return token;
   }
 
   /** Returns the round table of a region. */
@@ -87,16 +88,14 @@ export class DemoClient {
     throw new Error(`${request.operationName}: ${JSON.stringify(result)}`);
   }
 
-  /** Returns the data of the response. Throws if there are errors. */
-  async send<T>({ token, query, operationName, variables }: GraphqlRequest): Promise<T> {
-    const response = await fetch(`http://127.0.0.1:${this.port}/graphql`, {
-      method: "POST",
-      headers: { "content-type": "application/json", ...(token ? { authorization: `Bearer ${token}` } : {}) },
-      body: JSON.stringify({ query, operationName, variables }),
-    });
-    const { data, errors } = (await response.json()) as { data?: T; errors?: unknown };
-    if (!data || errors) throw new Error(`${operationName}: ${JSON.stringify(errors)}`);
-    return data;
+  /** Returns the data of the response. Throws if there are errors, and repeats nothing, so that no failure stays hidden. */
+  async send<T>({ token = "", query, variables }: GraphqlRequest): Promise<T> {
+    const session = await signIn({ url: this.url, tokens: { accessToken: token }, attempts: 1 });
+    return session.request<T>(query, variables);
+  }
+
+  private get url(): string {
+    return `http://127.0.0.1:${this.port}/graphql`;
   }
 }
 

@@ -1,25 +1,13 @@
+import { signIn as openSession } from "../dist/clients/sdk/session.js";
+
 /**
- * Returns a client of the API at `url` for the owner of an access code.
+ * Returns a client of the API at `url` for the owner of an access code. It throws on every error, also on a domain error.
  * @param {string} url
  * @param {string} accessCode
  */
 export async function signIn(url, accessCode) {
-  const { accessToken } = await client(url).mutate("signIn", { accessCode }, "accessToken");
-  return client(url, { authorization: `Bearer ${accessToken}` });
-}
-
-/** Returns a client whose queries and mutations throw on every error, also on a domain error. */
-function client(url, headers = {}) {
-  const query = async (text, variables = {}) => {
-    const response = await fetch(url, {
-      method: "POST",
-      headers: { "content-type": "application/json", ...headers },
-      body: JSON.stringify({ query: text, variables }),
-    });
-    const { data, errors } = await response.json();
-    if (errors) throw new Error(JSON.stringify(errors));
-    return data;
-  };
+  const session = await openSession({ url, accessCode });
+  const query = (text, variables = {}) => session.request(text, variables);
   const mutate = async (name, input, fields = "__typename") => {
     const type = name[0].toUpperCase() + name.slice(1);
     const selection = `... on ${type}Success { ${fields} } ... on DomainError { code message }`;

@@ -31,7 +31,7 @@ function hashOf(...contents) {
   return hash.digest("hex");
 }
 
-const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal"];
+const COMPILED = ["src", "migrations", "scripts", "bench", "clients/rehearsal", "clients/sdk"];
 const TYPES = {
   title: "the types of the web app",
   program: "clients/web/generate.mjs",

@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import type { Statistics } from "./statistics.js";
-import { OPERATIONS } from "./operations.js";
+import { WebSocket } from "ws";
+import { type Session, signIn } from "../sdk/session.js";
 import { Stopped } from "./pace.js";
+import type { Statistics } from "./statistics.js";
 
 /** The result of a mutation: its success type or a domain error. */
 export type Result<T> = (T & { readonly __typename: string }) | DomainError;
@@ -12,65 +12,43 @@ export interface DomainError {
   readonly message: string;
 }
 
-/** The request failed: no valid response arrived, or the response contains `errors`. Domain errors do not throw. */
+/** A request has failed, or the simulation cannot go on after its result. */
 export class ApiError extends Error {
   override readonly name = "ApiError";
-
-  constructor(
-    message: string,
-    readonly code: string | null = null,
-  ) {
-    super(message);
-  }
 }
 
-interface GraphQLResponse {
-  readonly data?: Readonly<Record<string, unknown>> | null;
-  readonly errors?: readonly { readonly message: string; readonly extensions?: { readonly code?: string } }[];
-}
-
-/** A request is sent up to this many times if the connection fails or the server returns UNAVAILABLE. */
-const ATTEMPTS = 4;
-const TIMEOUT_MS = 30_000;
-
-/** Sends requests to the public API over HTTP. */
+/** Opens the sessions of a simulated conference, and measures their requests. */
 export class Api {
+  private readonly sessions: Session[] = [];
+
   constructor(
     readonly url: string,
     readonly statistics: Statistics,
     private readonly signal: AbortSignal,
   ) {}
 
-  /** Sends the operation with this name and returns its data. Throws `ApiError`. */
-  async send(name: string, variables: object, token: string | null): Promise<Readonly<Record<string, unknown>>> {
-    const body = JSON.stringify({ query: OPERATIONS[name], variables, operationName: name });
-    const authorization = token ? { authorization: `Bearer ${token}` } : {};
-    const headers = { "content-type": "application/json", ...authorization };
-    for (let attempt = 1; ; attempt += 1) {
-      if (this.signal.aborted) throw new Stopped("The simulation was stopped.");
-      const response = await this.sendOnce({ method: "POST", headers, body });
-      const code = response?.errors?.[0]?.extensions?.code ?? null;
-      if (response?.data && !response.errors) return response.data;
-      const isTemporary = response === null || code === "UNAVAILABLE";
-      if (!isTemporary || attempt === ATTEMPTS)
-        throw new ApiError(
-          `${name}: ${response?.errors?.[0]?.message ?? `${this.url} does not respond; does a server run there?`}`,
-          code,
-        );
-      await sleep(200 * 2 ** attempt);
-    }
+  async signIn(accessCode: string): Promise<Session> {
+    const backoff = { from: 400, to: 2_000 };
+    const { url, fetch } = this;
+    const session = await signIn({ url, accessCode, fetch, attempts: 4, backoff, webSocketImpl: WebSocket });
+    this.sessions.push(session);
+    return session;
   }
 
-  /** Returns null if no valid response arrived. */
-  private async sendOnce(request: RequestInit): Promise<GraphQLResponse | null> {
-    const started = performance.now();
-    try {
-      const response = await fetch(this.url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MS) });
-      const result = (await response.json()) as GraphQLResponse;
-      this.statistics.addLatency(performance.now() - started);
-      return result;
-    } catch {
-      return null;
-    }
+  /** Throws `Stopped` after the simulation was stopped. */
+  check(): void {
+    if (this.signal.aborted) throw new Stopped("The simulation was stopped.");
   }
+
+  close(): void {
+    for (const session of this.sessions) session.close();
+  }
+
+  private readonly fetch: typeof fetch = async (input, init) => {
+    const started = performance.now();
+    const response = await fetch(input, init);
+    await response.clone().arrayBuffer();
+    this.statistics.addLatency(performance.now() - started);
+    return response;
+  };
 }

@@ -1,40 +1,38 @@
-import { type Client, createClient } from "graphql-ws";
-import { WebSocket } from "ws";
+import type { Live } from "../sdk/live.js";
+import type { Session } from "../sdk/session.js";
 import type { Statistics } from "./statistics.js";
 import { OPERATIONS } from "./operations.js";
-import type { Person } from "./person.js";
 
 interface RoundTableEvent {
   readonly __typename: string;
   readonly seq: number;
-  readonly cursor: string;
   readonly ballot?: { readonly id: string };
 }
 
-/** The delay before a lost subscription is opened again. */
-const RESUBSCRIBE_MS = 500;
-
 /** Follows the events of a round table as its facilitator: counts them, checks that none is missing, and reports closed ballots. */
 export class EventWatcher {
-  private readonly socket: Client;
+  private readonly live: Live;
   private readonly closed = new Set<string>();
   private readonly waiting = new Map<string, () => void>();
   private last: RoundTableEvent | null = null;
-  private isOver = false;
 
   constructor(
-    person: Person,
-    url: string,
-    private readonly roundTableId: string,
+    session: Session,
+    { id: roundTableId, liveCursor }: { readonly id: string; readonly liveCursor: string },
     private readonly statistics: Statistics,
   ) {
-    this.socket = createClient({
-      url: url.replace(/^http/, "ws"),
-      webSocketImpl: WebSocket,
-      retryAttempts: 0,
-      connectionParams: async () => ({ authorization: `Bearer ${await person.accessToken()}` }),
+    this.live = session.resume<{ roundTableEvents: RoundTableEvent }>({
+      query: OPERATIONS["RoomEvents"]!,
+      variables: { roundTableId },
+      after: liveCursor,
+      // It is called only if events are lost. That ends the subscription, and is reported below.
+      load: () => Promise.resolve(null),
+      onEvent: ({ data, errors }) => {
+        if (data) this.handleEvent(data.roundTableEvents);
+        else statistics.addError(`RoomEvents: ${errors[0]?.message ?? "an empty message"}`);
+      },
     });
-    this.subscribe();
+    void this.live.ended.then(({ problem }) => problem && statistics.addError(`RoomEvents: ${problem.message}`));
   }
 
   /** Waits until the ballot has closed. Returns false if it has not closed after `milliseconds`. */
@@ -49,27 +47,8 @@ export class EventWatcher {
     });
   }
 
-  async end(): Promise<void> {
-    this.isOver = true;
-    await this.socket.dispose();
-  }
-
-  private subscribe(): void {
-    const variables = { roundTableId: this.roundTableId, after: this.last?.cursor ?? null };
-    const payload = { query: OPERATIONS["RoomEvents"]!, variables, operationName: "RoomEvents" };
-    this.socket.subscribe<{ roundTableEvents: RoundTableEvent }>(payload, {
-      next: ({ data, errors }) => {
-        if (data) this.handleEvent(data.roundTableEvents);
-        else this.statistics.addError(`RoomEvents: ${errors?.[0]?.message ?? "an empty message"}`);
-      },
-      error: () => this.resubscribe(),
-      complete: () => this.resubscribe(),
-    });
-  }
-
-  /** Continues from the last event. The server also closes the connection when the token expires. */
-  private resubscribe(): void {
-    if (!this.isOver) setTimeout(() => !this.isOver && this.subscribe(), RESUBSCRIBE_MS).unref();
+  end(): void {
+    this.live.stop();
   }
 
   private handleEvent(event: RoundTableEvent): void {

@@ -5,13 +5,6 @@ import { parse, print, separateOperations } from "graphql";
 
 /** Operations that schema/operations does not contain. */
 const OWN_OPERATIONS = `
-mutation RefreshSession($input: RefreshSessionInput!) {
-  refreshSession(input: $input) {
-    __typename
-    ... on RefreshSessionSuccess { accessToken accessTokenExpiresAt refreshToken }
-    ... on DomainError { code message }
-  }
-}
 mutation OpenConference($input: OpenConferenceInput!) {
   openConference(input: $input) { __typename ... on DomainError { code message } }
 }
@@ -25,7 +18,7 @@ mutation ResumeSpeaker($input: ResumeSpeakerInput!) {
   resumeSpeaker(input: $input) { __typename ... on DomainError { code message } }
 }
 query FacilitatedRoundTables {
-  viewer { facilitatedRoundTables { id agendaVersion agendaItems { id title } } }
+  viewer { facilitatedRoundTables { id liveCursor agendaVersion agendaItems { id title } } }
 }
 query AmendmentStates($recommendationId: ID!) {
   recommendation(id: $recommendationId) { amendments { id state } }

@@ -74,7 +74,7 @@ export async function play(options: RehearsalOptions): Promise<Outcome> {
     if (state === "FAILED") statistics.addError(error instanceof Error ? error.message : String(error));
     if (!(error instanceof Stopped || error instanceof ApiError)) statistics.addError(String((error as Error).stack));
   }
-  await run.end();
+  run.end();
   return {
     state,
     script: scriptFingerprint(script),
@@ -146,8 +146,9 @@ class Rehearsal {
     await arrangeMeetings(simulation, conferenceId);
   }
 
-  async end(): Promise<void> {
-    await Promise.all(this.watchers.map((watcher) => watcher.end()));
+  end(): void {
+    for (const watcher of this.watchers) watcher.end();
+    this.api.close();
   }
 
   /** Looks up the ids of a round table as its facilitator and starts to follow its events. */
@@ -155,11 +156,16 @@ class Rehearsal {
     const chair: Person = simulation.person(`facilitator-${ref}`);
     const { viewer } = await chair.query<{
       viewer: {
-        facilitatedRoundTables: { id: string; agendaVersion: number; agendaItems: { id: string; title: string }[] }[];
+        facilitatedRoundTables: {
+          id: string;
+          liveCursor: string;
+          agendaVersion: number;
+          agendaItems: { id: string; title: string }[];
+        }[];
       };
     }>("FacilitatedRoundTables");
-    const { id, agendaVersion, agendaItems } = viewer.facilitatedRoundTables[0]!;
-    const watcher = new EventWatcher(chair, this.options.url, id, this.statistics);
+    const { id, liveCursor, agendaVersion, agendaItems } = viewer.facilitatedRoundTables[0]!;
+    const watcher = new EventWatcher(await chair.session(), { id, liveCursor }, this.statistics);
     this.watchers.push(watcher);
     const items = new Map(agendaItems.map((item) => [item.title, item.id]));
     return { simulation, id, code, chair, watcher, items, agendaVersion };

@@ -1,5 +1,5 @@
 /**
- * `npm run pack:sdk`: writes the npm package of the SDK to dist/clients/sdk/, with the schema and its types in TypeScript.
+ * `npm run pack:sdk`: writes the npm package of the SDK to dist/sdk/, with the schema and its types in TypeScript.
  */
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import ts from "typescript";
 
 const source = import.meta.dirname;
 const root = join(source, "../..");
-const output = join(root, "dist/clients/sdk");
+const output = join(root, "dist/sdk");
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
 

@@ -2,66 +2,49 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type DocumentNode, type GraphQLFormattedError, parse, print, separateOperations } from "graphql";
-import { type Client as Socket, createClient } from "graphql-ws";
+import { type DocumentNode, parse, print, separateOperations } from "graphql";
 import { WebSocket } from "ws";
+import { RequestError, type Session, signIn } from "../../../clients/sdk/session.js";
 import { commandLine, packageRoot } from "../../platform/package-root.js";
 import type { DomainError, Event, RoundTable } from "./output.js";
 
 /** The operations in schema/operations/ by name, each with its fragments. */
 const OPERATIONS = readOperations(join(packageRoot(), "schema", "operations"));
-/** How often a request is sent if the connection fails. The idempotency key prevents that a mutation runs twice. */
-const ATTEMPTS = 3;
 
 /** Ends the walkthrough. Only its message is printed. */
 export class WalkthroughError extends Error {}
 
-interface GraphQLResult {
-  readonly data?: Record<string, unknown> | null;
-  readonly errors?: readonly { readonly message: string; readonly extensions?: { readonly code?: string } }[];
-}
-
 /** A person who is signed in. */
 export class Person {
-  private socket: Socket | null = null;
-
   private constructor(
-    readonly url: string,
+    private readonly session: Session,
     readonly name: string,
-    private readonly token: string | null,
   ) {}
 
   static async signIn(url: string, accessCode: string): Promise<Person> {
-    const signedIn = await new Person(url, "a person", null).mutate<{
-      accessToken: string;
-      viewer: { displayName: string };
-    }>("SignIn", { accessCode });
-    if ("code" in signedIn && signedIn.code === "ACCESS_CODE_REJECTED")
+    try {
+      const session = await signIn({ url, accessCode, attempts: 3, webSocketImpl: WebSocket });
+      const { viewer } = await session.request<{ viewer: { displayName: string } }>("{ viewer { displayName } }");
+      return new Person(session, viewer.displayName);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
       throw new WalkthroughError(
-        `The server at ${url} has no demo data (it rejects the access code ${accessCode}). Stop it, and start the demo with an empty DATA_DIR: DATA_DIR=.data/demo ${startCommand(url)}`,
+        error.code === "ACCESS_CODE_REJECTED"
+          ? `The server at ${url} has no demo data (it rejects the access code ${accessCode}). Stop it, and start the demo with an empty DATA_DIR: DATA_DIR=.data/demo ${startCommand(url)}`
+          : `Signing in failed (${error.code}): ${error.message}`,
       );
-    const { accessToken, viewer } = requireSuccess(signedIn, "Signing in");
-    return new Person(url, viewer.displayName, accessToken);
-  }
-
-  /** Sends a document of schema/operations/, or the document `own`. Sends it again if the connection fails. */
-  async execute(name: string, variables: object = {}, own?: string): Promise<GraphQLResult> {
-    const body = JSON.stringify({ query: own ?? print(OPERATIONS[name]!), variables, operationName: name });
-    const headers = { "content-type": "application/json", ...this.credentials() };
-    for (let attempt = 1; ; attempt += 1) {
-      const result = await fetch(this.url, { method: "POST", headers, body }).then(readResult, () => null);
-      const code = result?.errors?.[0]?.extensions?.code;
-      if (result && code !== "UNAVAILABLE") return result;
-      if (attempt === ATTEMPTS) throw new WalkthroughError(`The server at ${this.url} no longer responds (${name}).`);
-      await sleep(300 * attempt);
     }
   }
 
+  get url(): string {
+    return this.session.url;
+  }
+
+  /** Sends a document of schema/operations/, or the document `own`. */
   async data<T>(name: string, variables: object = {}, own?: string): Promise<T> {
-    const { data, errors } = await this.execute(name, variables, own);
-    if (errors || !data)
-      throw new WalkthroughError(`${name} failed: ${errors?.[0]?.message ?? "the server sent no data"}`);
-    return data as T;
+    return this.session.request<T>(own ?? OPERATIONS[name]!, variables).catch((error: unknown) => {
+      throw error instanceof RequestError ? new WalkthroughError(`${name} failed: ${error.message}`) : error;
+    });
   }
 
   /** Sends a mutation and returns its result: success or a domain error. */
@@ -75,22 +58,12 @@ export class Person {
     return (await this.data<{ roundTable: RoundTable | null }>("Room", { roundTableId })).roundTable;
   }
 
-  watch(roundTableId: string, after: string | null, onEvent: (event: Event) => void = () => undefined): Feed {
-    this.socket ??= createClient({
-      url: this.url.replace(/^http/, "ws"),
-      webSocketImpl: WebSocket,
-      connectionParams: this.credentials(),
-      retryAttempts: 0,
-    });
-    return new Feed(this.socket, { roundTableId, after }, onEvent);
+  watch(roundTableId: string, after: string, onEvent: (event: Event) => void = () => undefined): Feed {
+    return new Feed(this.session, roundTableId, after, onEvent);
   }
 
-  async leave(): Promise<void> {
-    await this.socket?.dispose();
-  }
-
-  private credentials(): { authorization?: string } {
-    return this.token ? { authorization: `Bearer ${this.token}` } : {};
+  leave(): void {
+    this.session.close();
   }
 }
 
@@ -108,22 +81,17 @@ export async function requireServer(url: string): Promise<void> {
     throw new WalkthroughError(
       `There is no server at ${url}. Start it with ${startCommand(url)}, or name its address: ${commandLine("walkthrough", "--url URL")}`,
     );
-  await readResult(response);
+  const result: unknown = await response.json().catch(() => null);
+  if (typeof result !== "object" || result === null || !("data" in result || "errors" in result))
+    throw new WalkthroughError(
+      `There is no GraphQL API at ${response.url} (HTTP ${response.status}). Check the address.`,
+    );
 }
 
 /** Returns the command that starts a server on the port of this address. */
 function startCommand(url: string): string {
   const port = URL.canParse(url) ? new URL(url).port : "";
   return `${["", "4000"].includes(port) ? "" : `PORT=${port} `}${commandLine("start")}`;
-}
-
-async function readResult(response: Response): Promise<GraphQLResult> {
-  const result: unknown = await response.json().catch(() => null);
-  if (typeof result === "object" && result !== null && ("data" in result || "errors" in result))
-    return result as GraphQLResult;
-  throw new WalkthroughError(
-    `There is no GraphQL API at ${response.url} (HTTP ${response.status}). Check the address.`,
-  );
 }
 
 /** Returns the result of a mutation. A domain error ends the walkthrough. */
@@ -136,24 +104,24 @@ export function requireSuccess<T>(result: (T & { __typename: string }) | DomainE
 /** A subscription to the events of a round table. */
 export class Feed {
   readonly events: Event[] = [];
-  /** Resolves with the error code when the subscription fails, or with null when it completes. */
-  readonly ended: Promise<string | null>;
+  /** Resolves with the reason when the subscription ends. */
+  readonly ended: Promise<string>;
   private readonly waiting = new Set<() => void>();
 
-  constructor(socket: Socket, variables: Record<string, unknown>, onEvent: (event: Event) => void) {
-    const payload = { query: print(OPERATIONS["RoomEvents"]!), variables, operationName: "RoomEvents" };
-    this.ended = new Promise((resolve) => {
-      socket.subscribe<{ roundTableEvents: Event }>(payload, {
-        next: ({ data, errors }) => {
-          if (!data) return resolve(String(errors?.[0]?.extensions?.["code"]));
-          this.events.push(data.roundTableEvents);
-          onEvent(data.roundTableEvents);
-          for (const look of this.waiting) look();
-        },
-        error: (error) => resolve(isErrors(error) ? String(error[0]?.extensions?.["code"]) : "a closed socket"),
-        complete: () => resolve(null),
-      });
+  constructor(session: Session, roundTableId: string, after: string, onEvent: (event: Event) => void) {
+    const live = session.resume<{ roundTableEvents: Event }>({
+      query: print(OPERATIONS["RoomEvents"]!),
+      variables: { roundTableId },
+      after,
+      load: () => Promise.resolve(null), // the walkthrough needs every event, so it cannot go on from a later state
+      onEvent: ({ data }) => {
+        if (!data) return;
+        this.events.push(data.roundTableEvents);
+        onEvent(data.roundTableEvents);
+        for (const look of this.waiting) look();
+      },
     });
+    this.ended = live.ended.then(({ reason }) => reason);
   }
 
   /** Runs a mutation and waits for the event that it causes. */
@@ -174,8 +142,4 @@ export class Feed {
     this.waiting.delete(look);
     return enough();
   }
-}
-
-function isErrors(error: unknown): error is readonly GraphQLFormattedError[] {
-  return Array.isArray(error);
 }

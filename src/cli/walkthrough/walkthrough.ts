@@ -78,17 +78,21 @@ async function startSitting(facilitator: Person, roundTable: RoundTable): Promis
   const secretariat = await Person.signIn(facilitator.url, "demo-secretariat");
   const lines = new EventPrinter();
   const feed = secretariat.watch(roundTable.id, roundTable.liveCursor, lines.show);
+  const giveUp = ({ message }: DomainError): string => {
+    secretariat.leave();
+    return message;
+  };
   say(
     `${secretariat.name} subscribes to the events of this round table. They appear below as “live”, with their numbers.`,
   );
   if (roundTable.state === "OPEN") say("The round table is already open.");
   else {
     const opened = await facilitator.mutate("OpenRoundTable", { roundTableId: roundTable.id });
-    if ("code" in opened) return secretariat.leave().then(() => (opened as DomainError).message);
+    if ("code" in opened) return giveUp(opened as DomainError);
     await feed.waitFor("RoundTableOpenedEvent");
   }
   const taken = await facilitator.mutate("TakeUpAgendaItem", { agendaItemId: item.id });
-  if ("code" in taken) return secretariat.leave().then(() => (taken as DomainError).message);
+  if ("code" in taken) return giveUp(taken as DomainError);
   if (item.state === "UNDER_DISCUSSION") say(`“${item.title}” is already under discussion.`);
   else await feed.waitFor("AgendaItemTakenUpEvent");
   return { facilitator, secretariat, roundTable, item, feed, lines };
@@ -132,9 +136,9 @@ async function showPrivacy({ roundTable, secretariat }: Sitting): Promise<void> 
     const seen = await person.loadRoundTable(roundTable.id);
     if (seen !== null)
       throw new WalkthroughError(`${person.name} can see the round table although the person is not admitted.`);
-    const ended = await person.watch(roundTable.id, null).ended;
+    const ended = await person.watch(roundTable.id, roundTable.liveCursor).ended;
     say(`${person.name} (${code}) queries the round table and gets null. A subscription ends with ${ended}.`);
-    await person.leave();
+    person.leave();
   }
   say("The result is the same for a round table that does not exist.");
 }
@@ -267,7 +271,8 @@ async function walk(url: string, pace: number): Promise<void> {
   const ending = await amendAndForward({ facilitator, agendaItemId: item.id, feed, delegates, run, pace, step });
   await second.waitFor("RecommendationForwardedEvent");
   const watched = compare(sitting.feed, second);
-  await Promise.all([sitting.secretariat.leave(), watcher.person.leave()]);
+  sitting.secretariat.leave();
+  watcher.person.leave();
   console.log(`\nDone in ${((Date.now() - started) / 1000).toFixed(1)} s.`);
   say(`${text.symbol}: ${ballot.decision!.outcome}, ${counts(ballot.tally!)}.`);
   say(ending);
