@@ -254,13 +254,16 @@ describe("a recorded ballot", () => {
       const isLive = visibility === "LIVE";
       const showsVotes = isLive && PEOPLE[person] !== "observer";
       const showsVoters = showsVotes || PEOPLE[person] === "staff";
+      const showsTurnout = visibility === "TURNOUT";
       expect([person, votes.map(({ tally }) => tally)]).toEqual([
         person,
         isLive ? tallyAfterEachVote : [null, null, null],
       ]);
       expect([person, votes.map(({ eligibleDelegation }) => eligibleDelegation)]).toEqual([
         person,
-        VOTES.map(([country]) => (showsVoters ? voterFor(country, person, showsVotes) : null)),
+        VOTES.map(([country]) =>
+          showsVoters || showsTurnout ? voterFor(country, person, showsVotes, showsTurnout) : null,
+        ),
       ]);
       expect([person, votes.map(({ actor }) => actor !== null)]).toEqual([person, VOTES.map(() => showsVoters)]);
       expect(votes.map(({ ballot }) => ballot.decision)).toEqual([null, null, null]);

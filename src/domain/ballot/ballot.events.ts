@@ -7,6 +7,7 @@ import type { Turnout } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
 import type { Outcome, VoteChoice, VoteSource } from "./ballot.enums.js";
 import { ballotById } from "./ballot.loaders.js";
+import { maySeeHasVoted, maySeeWhoVoted } from "./ballot.policy.js";
 import { TallyObject, TurnoutObject } from "./ballot.types.js";
 import { EligibleDelegation } from "./eligible-delegation.types.js";
 import type { Tally } from "./majority.rules.js";
@@ -27,7 +28,7 @@ export abstract class BallotEvent<More extends Payload = NoPayload> extends Roun
 )
 export abstract class BallotStateEvent<More extends Payload = NoPayload> extends BallotEvent<More> {}
 
-@eventInterface("An event that changed how many delegations have voted in a ballot.")
+@eventInterface("An event that changed how many delegations have voted or may vote in a ballot.")
 export abstract class TurnoutEvent<More extends Payload = NoPayload> extends BallotEvent<{ turnout: Turnout } & More> {
   @Field(() => TurnoutObject, { description: "The turnout after this event." })
   turnout(): TurnoutObject {
@@ -52,10 +53,11 @@ abstract class VoteEvent extends TurnoutEvent<{
 
   @Field(() => EligibleDelegation, {
     nullable: true,
-    description: "The delegation that voted, in its current state; null if the viewer may not know who voted.",
+    description:
+      "The delegation that voted, in its current state; null if the viewer may not know who voted. With the visibility TURNOUT, everybody may know who cast a vote, but not who changed one.",
   })
   eligibleDelegation(@Ctx() context: Context): Promise<EligibleDelegation | null> {
-    return visibleVoter(context, this.payload.ballotId, this.payload.delegationId);
+    return visibleVoter(context, this.payload, this instanceof VoteCastEvent ? maySeeHasVoted : maySeeWhoVoted);
   }
 }
 

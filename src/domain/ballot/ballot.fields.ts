@@ -16,7 +16,7 @@ import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admissio
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
-import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, votesOf } from "./ballot.loaders.js";
+import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, voteJustCast, votesOf } from "./ballot.loaders.js";
 import { maySeeDecision, maySeeOwnVote, maySeeProof, maySeeTally, maySeeVotes, visibleTo } from "./ballot.policy.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
@@ -34,7 +34,8 @@ import { Vote } from "./vote.entity.js";
 /** The result differs between delegations, so it must not be shared by several subscribers. */
 const ofOwnDelegation: Policy<Ballot> = {
   name: "maySeeOwnVote",
-  check: async (context, ballot) => maySeeOwnVote(await admissionOf(context, ballot.roundTableId), ballot),
+  check: async (context, ballot) =>
+    voteJustCast(ballot) !== undefined || maySeeOwnVote(await admissionOf(context, ballot.roundTableId), ballot),
   otherwise: "null",
 };
 
@@ -180,8 +181,8 @@ export class BallotResolver {
     description:
       "The vote of the viewer's own delegation; null if the delegation has not voted, if the viewer has no delegation at the round table, and for secret ballots.",
   })
-  myVote(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Vote | null> {
-    return ownVote(context, ballot);
+  async myVote(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Vote | null> {
+    return voteJustCast(ballot) ?? ownVote(context, ballot);
   }
 }
 

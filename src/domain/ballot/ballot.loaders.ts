@@ -17,23 +17,35 @@ export async function countsOf(reader: Reader, ballotIds: readonly string[]): Pr
   return reader.read((tx) => countBallots(tx, ballotIds));
 }
 
-const countsAfterMutation = new WeakMap<Ballot, BallotCounts>();
+/** What the transaction of a vote has read and written. */
+export interface AfterVote {
+  /** The counts including the vote. */
+  readonly counts: BallotCounts;
+  readonly vote: Vote;
+}
+
+const ballotsAfterVotes = new WeakMap<Ballot, AfterVote>();
 
 /**
- * Returns a copy of the ballot with the counts that a mutation read in its own transaction. So the response does not
- * count votes and presence again, which would take most of the time when many delegations vote at once. If the response
- * contains the same ballot in another place, that one is loaded from the database.
+ * Returns a copy of the ballot for the response to a vote. Its counts and the viewer's vote come from the transaction of
+ * the vote. Loading them again would take most of the time when many delegations vote at once. If the response contains
+ * the same ballot in another place, that one is loaded from the database.
  */
-export function withCounts(ballot: Ballot, counts: BallotCounts | null): Ballot {
-  if (!counts) return ballot;
+export function withVote(ballot: Ballot, afterVote: AfterVote | null): Ballot {
+  if (!afterVote) return ballot;
   const copy = Object.assign(new Ballot(), ballot);
-  countsAfterMutation.set(copy, counts);
+  ballotsAfterVotes.set(copy, afterVote);
   return copy;
 }
 
-/** Returns the counts of a ballot, from `withCounts()` or from the database. */
+/** Returns the vote that the viewer has just cast, if the ballot is from `withVote()`. */
+export function voteJustCast(ballot: Ballot): Vote | undefined {
+  return ballotsAfterVotes.get(ballot)?.vote;
+}
+
+/** Returns the counts of a ballot, from `withVote()` or from the database. */
 export async function countsIn(context: Context, ballot: Ballot): Promise<BallotCounts> {
-  return countsAfterMutation.get(ballot) ?? (await context.load(countsOf, ballot.id))!;
+  return ballotsAfterVotes.get(ballot)?.counts ?? (await context.load(countsOf, ballot.id))!;
 }
 
 export const decisionOf = rowBy(Decision, "ballotId");

@@ -15,7 +15,7 @@ import type { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotMode, Majority, TallyVisibility, VoteChoice } from "./ballot.enums.js";
 import * as errors from "./ballot.errors.js";
-import { withCounts } from "./ballot.loaders.js";
+import { withVote } from "./ballot.loaders.js";
 import type { VoteReceipt } from "./record-votes.js";
 import type { VotingService } from "./voting.service.js";
 
@@ -278,6 +278,6 @@ export class BallotMutations {
   }
 }
 
-function voteResult({ castAt, ballot, counts }: VoteReceipt): { castAt: Date | null; ballot: Ballot } {
-  return { castAt, ballot: withCounts(ballot, counts) };
+function voteResult({ castAt, ballot, afterVote }: VoteReceipt): { castAt: Date | null; ballot: Ballot } {
+  return { castAt, ballot: withVote(ballot, afterVote) };
 }

@@ -58,6 +58,14 @@ export class EligibleDelegationsResolver {
     return (await context.load(load.eligibleDelegationsOf, ballot.id)).map((row) => new EligibleDelegation(row));
   }
 
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether the viewer's own delegation is one of `eligibleDelegations`; false if the viewer has no delegation at the round table.",
+  })
+  async isEligible(@Root() ballot: Ballot, @Ctx() context: Context): Promise<boolean> {
+    return (await load.ownEligibility(context, ballot)) !== null;
+  }
+
   @guard(visibleTo("maySeeProof", maySeeProof))
   @shareable
   @FieldResolver(() => String, {

@@ -1,6 +1,8 @@
 import type { Reader } from "../../platform/database/database.js";
-import { orderByKey } from "../../platform/graphql/context.js";
+import { type Context, joinKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { admissionOf } from "../round-table/admission.policy.js";
+import type { Ballot } from "./ballot.entity.js";
 import { rollsOf } from "./proof.js";
 import type { RollLine } from "./proof.rules.js";
 import { BallotEligibility } from "./vote.entity.js";
@@ -25,4 +27,10 @@ export async function subjectOf(reader: Reader, ballotIds: readonly string[]): P
     tx.query("SELECT id, subject FROM ballot WHERE id = ANY($1)", [ballotIds]),
   );
   return orderByKey(ballotIds, rows, (row) => row.id).map((row) => row?.subject ?? null);
+}
+
+/** The viewer's own delegation in the list of those that may vote in a ballot; null if it is not in the list. */
+export async function ownEligibility(context: Context, ballot: Ballot): Promise<BallotEligibility | null> {
+  const seat = (await admissionOf(context, ballot.roundTableId))?.seat;
+  return seat ? context.load(eligibilityOf, joinKey(ballot.id, seat.delegationId)) : null;
 }

@@ -17,14 +17,16 @@ import {
   type VoterStatus,
 } from "./voter-status.js";
 import { type BallotCounts, countBallot } from "./ballot-counts.js";
+import type { AfterVote } from "./ballot.loaders.js";
+import { Vote } from "./vote.entity.js";
 import { voteAuditRow, type VoteNumber } from "./ballot.audit.js";
 
 /** The result of a recorded vote. */
 export interface VoteReceipt {
   readonly castAt: Date;
   readonly ballot: Ballot;
-  /** The counts including this vote; null if the request repeats one that was recorded before. */
-  readonly counts: BallotCounts | null;
+  /** Null if the request repeats one that was recorded before. The vote may have been changed since. */
+  readonly afterVote: AfterVote | null;
 }
 
 /** A vote that a delegate sent and that is not checked yet. */
@@ -73,8 +75,10 @@ export async function recordVotes(
     for (const { index, request, voter } of accepted) {
       const recordedVote = recorded.get(voter.admission.seat!.delegationId)!;
       counts = addToCounts(counts, voter.vote?.choice ?? null, request.choice);
-      outcomes[index] = { value: { castAt: recordedVote.at, ballot, counts } };
-      publishVote(tx, ballot, rowOf({ index, request, voter }), recordedVote, counts, request.accountId);
+      const row = rowOf({ index, request, voter });
+      const vote = voteOf(ballotId, row, recordedVote.at);
+      outcomes[index] = { value: { castAt: vote.castAt, ballot, afterVote: { counts, vote } } };
+      publishVote(tx, ballot, row, recordedVote, counts, request.accountId);
     }
     remaining = postponed;
   }
@@ -103,7 +107,8 @@ function checkVotes(
       try {
         if (!voter) throw new Refusal(new NotFound());
         const earlierVote = request.check(voter, request, locked);
-        if (earlierVote) outcomes[index] = { value: { castAt: earlierVote.at, ballot: locked.ballot, counts: null } };
+        if (earlierVote)
+          outcomes[index] = { value: { castAt: earlierVote.at, ballot: locked.ballot, afterVote: null } };
         else {
           accepted.push({ index, request, voter });
           acceptedDelegations.add(delegationId!);
@@ -164,6 +169,10 @@ function rowOf({ request, voter }: AcceptedVote): VoteRow {
     replaces: voter.vote !== null,
     source: VoteSource.DEVICE,
   };
+}
+
+function voteOf(ballotId: string, { delegationId, choice, delegateId, source }: VoteRow, castAt: Date): Vote {
+  return Object.assign(new Vote(), { ballotId, delegationId, choice, delegateId, source, castAt });
 }
 
 /** When a vote was recorded, and its number among the votes of its delegation. */

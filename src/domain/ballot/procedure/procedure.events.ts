@@ -6,10 +6,8 @@ import { delegationById } from "../../conference/delegations/delegation.loaders.
 import { actorForEveryone, actorForStaff } from "../../round-table/actor.policy.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { roundTableEvent } from "../../round-table/round-table-event.js";
-import type { Turnout } from "../ballot-counts.js";
-import { BallotEvent, BallotStateEvent } from "../ballot.events.js";
+import { BallotEvent, BallotStateEvent, TurnoutEvent } from "../ballot.events.js";
 import { maySeeProposals } from "../ballot.policy.js";
-import { TurnoutObject } from "../ballot.types.js";
 import { EligibleDelegation } from "../eligible-delegation.types.js";
 import { actorForViewersOfVotes, eligibleDelegation } from "../visible-votes.js";
 import { ReadIn } from "./procedure.entity.js";
@@ -67,10 +65,10 @@ export class DelegationsPassedOverEvent extends BallotEvent<{ delegationIds: rea
 export class ConsensusObjectedEvent extends DelegationInBallotEvent {}
 
 @roundTableEvent("ADMITTED_TO_BALLOT", actorForEveryone, "The chair admitted a delegation to an open ballot.")
-export class AdmittedToBallotEvent extends DelegationInBallotEvent<{ turnout: Turnout }> {
-  @Field(() => TurnoutObject, { description: "The turnout after this event." })
-  turnout(): TurnoutObject {
-    return this.payload.turnout;
+export class AdmittedToBallotEvent extends TurnoutEvent<{ delegationId: string }> {
+  @Field(() => Delegation, { description: "The delegation." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
   }
 
   @Field(() => EligibleDelegation, {

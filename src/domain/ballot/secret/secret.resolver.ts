@@ -1,6 +1,6 @@
 import { Ctx, Field, FieldResolver, ID, InputType, Resolver, Root } from "type-graphql";
 import type { Keys } from "../../../platform/auth/keys.js";
-import { type Context, joinKey } from "../../../platform/graphql/context.js";
+import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { confidential } from "../../../platform/monitoring/operation.js";
@@ -14,8 +14,7 @@ import { NotPresent, RoundTableNotOpen } from "../../round-table/round-table.err
 import { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
 import { AlreadyVoted, BallotClosed, BallotSealFaulty, ModeMismatch } from "../ballot.errors.js";
-import { eligibilityOf } from "../eligible-delegation.loaders.js";
-import type { BallotEligibility } from "../vote.entity.js";
+import { ownEligibility } from "../eligible-delegation.loaders.js";
 import { describeDisclosure } from "./disclosure.rules.js";
 import { CHOICES, type SealingService } from "./sealing.service.js";
 import type { SecretVotingService } from "./secret-voting.service.js";
@@ -143,9 +142,3 @@ export class SecretBallotResolver {
 }
 
 const sealOf = rowBy(BallotSeal, "ballotId");
-
-/** The viewer's own delegation in the list of those that may vote in a secret ballot; null if it is not in the list. */
-async function ownEligibility(context: Context, ballot: Ballot): Promise<BallotEligibility | null> {
-  const seat = (await admissionOf(context, ballot.roundTableId))?.seat;
-  return seat ? context.load(eligibilityOf, joinKey(ballot.id, seat.delegationId)) : null;
-}
