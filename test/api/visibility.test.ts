@@ -254,17 +254,14 @@ describe("a recorded ballot", () => {
       const isLive = visibility === "LIVE";
       const showsVotes = isLive && PEOPLE[person] !== "observer";
       const showsVoters = showsVotes || PEOPLE[person] === "staff";
-      const showsTurnout = visibility === "TURNOUT";
       expect([person, votes.map(({ tally }) => tally)]).toEqual([
         person,
         isLive ? tallyAfterEachVote : [null, null, null],
       ]);
-      expect([person, votes.map(({ eligibleDelegation }) => eligibleDelegation)]).toEqual([
-        person,
-        VOTES.map(([country]) =>
-          showsVoters || showsTurnout ? voterFor(country, person, showsVotes, showsTurnout) : null,
-        ),
-      ]);
+      const showsTurnout = visibility === "TURNOUT";
+      const voters = VOTES.map(([country]) => voterFor(country, person, showsVotes, showsTurnout));
+      const expected = showsVoters || showsTurnout ? voters : [null, null, null];
+      expect([person, votes.map(({ eligibleDelegation }) => eligibleDelegation)]).toEqual([person, expected]);
       expect([person, votes.map(({ actor }) => actor !== null)]).toEqual([person, VOTES.map(() => showsVoters)]);
       expect(votes.map(({ ballot }) => ballot.decision)).toEqual([null, null, null]);
       expect([person, ofThis(eventsOf(person), "BallotClosedEvent")]).toMatchObject([

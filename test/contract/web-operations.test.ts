@@ -120,6 +120,11 @@ describe("the GraphQL operations of the web app", () => {
     });
   });
 
+  it("RoundTableEvents uses at most half of the allowed tokens, as the app sends it", () => {
+    const { sent } = subscriptions.find(({ name }) => name === "RoundTableEvents")!;
+    expect(parse(asGraphcacheSends(sent)).tokenCount).toBeLessThanOrEqual(LIMITS.tokens / 2);
+  });
+
   const mutations = operations.filter(({ definition }) => definition.operation === OperationTypeNode.MUTATION);
   it.each(mutations)("$name selects the fields that its error messages need", ({ definition, sent }) => {
     const fields = fieldsOf(parse(sent));

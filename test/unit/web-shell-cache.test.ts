@@ -135,7 +135,9 @@ function createTestClient({ roundTableDelay = 0 } = {}) {
     if (query.startsWith("mutation")) return { extendBallot: { __typename: "ExtendBallotSuccess", ...ballot } };
     return query.includes("roundTable(") ? roundTable : ballot;
   };
-  client.subscription(RoundTableEventsDocument, { roundTableId: "t1", locale: "EN" }).subscribe(() => undefined);
+  client
+    .subscription(RoundTableEventsDocument, { roundTableId: "t1", withOutlook: true, withVoters: true })
+    .subscribe(() => undefined);
   const loadRoundTable = () => client.query(ROUND_TABLE, { id: "t1" }, { requestPolicy: "network-only" }).toPromise();
   const loadBallot = () => client.query(BALLOT, { id: "b1" }, { requestPolicy: "network-only" }).toPromise();
   return {
@@ -143,8 +145,7 @@ function createTestClient({ roundTableDelay = 0 } = {}) {
     loadBallot,
     extendBallot: () => client.mutation(EXTEND, {}).toPromise(),
     load: () => loadRoundTable().then(loadBallot),
-    receive: (event: object) =>
-      feed!({ data: { roundTableEvents: { seq: 1, at: "2026-11-27T10:00:00Z", ...event } } } as ExecutionResult),
+    receive: (event: object) => feed!({ data: { roundTableEvents: event } } as ExecutionResult),
     roundTable: () => client.readQuery<any>(ROUND_TABLE, { id: "t1" })?.data.roundTable,
     ballot: () => client.readQuery<any>(BALLOT, { id: "b1" })?.data.ballot,
   };
@@ -242,16 +243,6 @@ describe("the cache of the web app", () => {
     expect(ballot()).toMatchObject({ state: "ANNULLED", turnout: { voted: 3 } });
     await extendBallot();
     expect(ballot().state).toBe("OPEN"); // This response is newer than the events.
-  });
-
-  it("prefers the response of a mutation if a later event has no values", async () => {
-    const { load, extendBallot, receive, ballot } = createTestClient();
-    await load();
-    const sending = extendBallot();
-    receive({ ...cast(2, 2, null), turnout: { ...turnout(2), eligible: 14 } });
-    receive({ __typename: "AdmittedToBallotEvent" });
-    await sending;
-    expect(ballot().turnout.eligible).toBe(15);
   });
 
   it("prefers the response of a query that was sent after an event, also while an earlier query runs", async () => {

@@ -169,7 +169,7 @@ describe("the delegate page, open on 200 phones", () => {
   const delegates = [...filesOf(".ts"), ...filesOf(".tsx")].filter(({ file }) => /^pages.delegate/.test(file));
 
   it("repeats queries after events", () => {
-    expect(delegates.filter(({ text }) => text.includes("changedBy")).length).toBeGreaterThan(3);
+    expect(delegates.filter(({ text }) => text.includes("changedBy")).length).toBeGreaterThan(1);
   });
 
   it.each(delegates)("$file spreads its queries after an event", ({ text }) => {

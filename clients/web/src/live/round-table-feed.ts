@@ -18,6 +18,13 @@ export type RoundTableDocument = TypedDocumentNode<
   RoundTableVariables
 >;
 
+/** What a page shows of a ballot besides its turnout and tally. The server works it out for each vote. */
+export interface VoteDetails {
+  readonly withOutlook?: boolean;
+  /** Which delegations have voted, and how. */
+  readonly withVoters?: boolean;
+}
+
 export interface FeedState {
   /** Whether the round table has been loaded. Nothing can be shown before that. */
   readonly isLoaded: boolean;
@@ -35,12 +42,7 @@ export interface FeedState {
 }
 
 /** Events that change the round table but do not contain the new values. After them, the page loads it again. */
-const EVENTS_THAT_NEED_A_RELOAD = [
-  "AgendaChangedEvent",
-  "AgendaItemSuspendedEvent",
-  "InterventionRestoredEvent",
-  "RoundTableOpeningUndoneEvent",
-];
+const EVENTS_THAT_NEED_A_RELOAD = ["AgendaChangedEvent", "AgendaItemSuspendedEvent", "RoundTableOpeningUndoneEvent"];
 
 const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
 
@@ -70,6 +72,7 @@ export class RoundTableFeed {
     private readonly api: Api,
     private readonly document: RoundTableDocument,
     readonly roundTableId: string,
+    private readonly details: VoteDetails,
   ) {
     this.connection = watchConnection(api.sockets, (phase, upToDateUntil) => this.set({ phase, upToDateUntil }));
     this.live = this.follow();
@@ -113,7 +116,7 @@ export class RoundTableFeed {
     const live = resume<RoundTableEventsSubscription, typeof RoundTableEventsDocument>({
       subscribe: overUrql(urql, sockets),
       query: RoundTableEventsDocument,
-      variables: { roundTableId: this.roundTableId },
+      variables: { roundTableId: this.roundTableId, ...this.details },
       load: () => this.load(),
       onEvent: ({ data }) => {
         if (!data) return;

@@ -1,5 +1,5 @@
 import type { Api } from "../api/client.js";
-import { RoundTableTimeDocument, TextTitlesDocument } from "../api/generated/events.js";
+import { TextTitlesDocument } from "../api/generated/events.js";
 import type { RoundTableEvent, RoundTableFeed } from "../live/round-table-feed.js";
 import { locale } from "../messages/messages.js";
 import { LONG_SPREAD, refetchDelay } from "./use-round-table-query.js";
@@ -7,20 +7,13 @@ import { LONG_SPREAD, refetchDelay } from "./use-round-table-query.js";
 /** Events that can change translated titles. They do not contain them, because they are the same for all languages. */
 const CHANGES_TITLES = ["RecommendationRevisedEvent", "RecommendationReceivedEvent", "TranslationFiledEvent"];
 
-/** Loads data of the round table again after events that change them but do not contain them. Returns a function that stops this. */
-export function reloadAfterEvents({ urql }: Api, feed: RoundTableFeed): () => void {
-  const id = feed.roundTableId;
-  const policy = { requestPolicy: "network-only" } as const;
-  const stopTitles = loadAfter(feed, CHANGES_TITLES, () =>
-    urql.query(TextTitlesDocument, { id, locale: locale() }, policy).toPromise(),
+/** Loads the titles of the texts again after events that change them. Returns a function that stops this. */
+export function reloadTitles({ urql }: Api, feed: RoundTableFeed): () => void {
+  return loadAfter(feed, CHANGES_TITLES, () =>
+    urql
+      .query(TextTitlesDocument, { id: feed.roundTableId, locale: locale() }, { requestPolicy: "network-only" })
+      .toPromise(),
   );
-  const stopTime = loadAfter(feed, ["ProgrammeChangedEvent"], () =>
-    urql.query(RoundTableTimeDocument, { id }, policy).toPromise(),
-  );
-  return () => {
-    stopTitles();
-    stopTime();
-  };
 }
 
 /** Calls `load` some time after events of these types, once for several events. Returns a function that stops this. */

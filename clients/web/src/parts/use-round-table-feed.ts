@@ -1,20 +1,24 @@
 import { useEffect, useState } from "react";
-import { type RoundTableDocument, RoundTableFeed } from "../live/round-table-feed.js";
+import { type RoundTableDocument, RoundTableFeed, type VoteDetails } from "../live/round-table-feed.js";
 import { useApp } from "./app-context.js";
-import { reloadAfterEvents } from "./reload-after-events.js";
+import { reloadTitles } from "./reload-after-events.js";
 
 /** Follows a round table while the component is mounted. Returns null on the first render. */
-export function useRoundTableFeed(document: RoundTableDocument, roundTableId: string): RoundTableFeed | null {
+export function useRoundTableFeed(
+  document: RoundTableDocument,
+  roundTableId: string,
+  { withOutlook = false, withVoters = false }: VoteDetails = {},
+): RoundTableFeed | null {
   const { api } = useApp();
   const [feed, setFeed] = useState<RoundTableFeed | null>(null);
   useEffect(() => {
-    const made = new RoundTableFeed(api, document, roundTableId);
+    const made = new RoundTableFeed(api, document, roundTableId, { withOutlook, withVoters });
     setFeed(made);
-    const stopReloads = reloadAfterEvents(api, made);
+    const stopReloads = reloadTitles(api, made);
     return () => {
       stopReloads();
       made.stop();
     };
-  }, [api, document, roundTableId]);
+  }, [api, document, roundTableId, withOutlook, withVoters]);
   return feed;
 }

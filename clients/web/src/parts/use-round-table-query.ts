@@ -66,9 +66,14 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
     mustRepeat.current = false;
     latest.current.refetch();
   }, [isLoading]);
-  const firstLoad = useRef(loadCount);
+  const repeat = (): void => {
+    if (latest.current.isLoading) mustRepeat.current = true;
+    else latest.current.refetch();
+  };
+  const lastLoad = useRef(loadCount);
   useEffect(() => {
-    if (!pause && loadCount !== firstLoad.current) latest.current.refetch();
+    if (!pause && loadCount !== lastLoad.current) repeat();
+    lastLoad.current = loadCount;
   }, [loadCount, pause]);
   useEffect(() => {
     if (pause) return;
@@ -77,8 +82,7 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
       if (!latest.current.changedBy?.(event)) return;
       timer ??= setTimeout(() => {
         timer = undefined;
-        if (latest.current.isLoading) mustRepeat.current = true;
-        else latest.current.refetch();
+        repeat();
       }, refetchDelay(spread));
     });
     return () => {

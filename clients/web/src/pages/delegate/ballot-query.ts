@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { CombinedError } from "urql";
 import { DelegateBallotDocument, DelegateOwnVoteDocument } from "../../api/generated/delegate.js";
+import { ofBallot } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
 import { SHORT_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -23,7 +24,7 @@ export function useBallot(id: string): {
     DelegateBallotDocument,
     { id, locale: locale() },
     {
-      changedBy: ({ __typename }) => /^(Ballot|DecisionDeclared|ConsensusObjected|AdmittedToBallot)/.test(__typename),
+      changedBy: ofBallot(id, /^(ConsensusObjected|AdmittedToBallot)/),
       spread: SHORT_SPREAD,
     },
   );

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { DelegateTextChangesDocument } from "../../api/generated/delegate.js";
+import { ofText } from "../../live/event-subjects.js";
 import type { DelegateTextChangesQuery } from "../../api/generated/types.js";
 import { useTimes } from "../../parts/app-context.js";
 import { enumLabel } from "../../parts/action.js";
@@ -44,7 +45,7 @@ function Since({ id, since }: { readonly id: string; readonly since: number }) {
   const { data, error, refetch } = useRoundTableQuery(
     DelegateTextChangesDocument,
     { id, since },
-    { changedBy: ({ __typename }) => __typename === "RecommendationRevisedEvent", spread: LONG_SPREAD },
+    { changedBy: ofText(id, /^RecommendationRevised/), spread: LONG_SPREAD },
   );
   const version = data?.recommendation?.currentVersion;
   if (!version) return <Loading error={error} retry={refetch} />;

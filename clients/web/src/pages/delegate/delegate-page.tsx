@@ -17,7 +17,6 @@ import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
 import { ProgrammeNotice } from "./programme-notice.js";
-import { useAttendanceCalls } from "./presence.js";
 import { TextPanel } from "./text.js";
 
 interface Reading {
@@ -71,7 +70,6 @@ export function DelegatePage({
   const latest = useHeld(ballots[0], (id) => id !== undefined && isWriting(objectionDraft(id)));
   const shownBallots = latest === undefined || ballots.includes(latest) ? ballots : [...ballots, latest];
   const { opened } = useNotifications(viewer);
-  useAttendanceCalls(viewer);
   useNewPresentations();
   useFocusOnOpening(now, opened, showsNow);
   const vote = (): void => {

@@ -7,7 +7,6 @@ import { Problem } from "../../parts/problem.js";
 import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { useSpeakersLists } from "./floor.js";
 import { vibrate } from "./notifications.js";
 import { currentItem, type Viewer } from "./viewer.js";
 
@@ -17,7 +16,6 @@ import { currentItem, type Viewer } from "./viewer.js";
  */
 export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
   const speaker = viewer.roundTable.speaker!;
-  useSpeakersLists(viewer.roundTable.id);
   const end = useAction(DelegateEndSpeechDocument);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {

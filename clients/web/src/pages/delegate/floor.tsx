@@ -1,16 +1,10 @@
 import { useState } from "react";
-import {
-  DelegateRequestFloorDocument,
-  DelegateSpeakersDocument,
-  DelegateWithdrawRequestDocument,
-} from "../../api/generated/delegate.js";
+import { DelegateRequestFloorDocument, DelegateWithdrawRequestDocument } from "../../api/generated/delegate.js";
 import type { InterventionKind } from "../../api/generated/types.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
 import { Absent } from "../../parts/absent.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import { SHORT_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { SpeakerLine } from "./line.js";
 import { currentBallots, type Item, type Viewer, currentText } from "./viewer.js";
 import { Problem } from "../../parts/problem.js";
@@ -24,24 +18,6 @@ const KINDS: readonly InterventionKind[] = [
   "POINT_OF_ORDER",
 ];
 const NEED_OPEN_LIST: readonly InterventionKind[] = ["STATEMENT", "QUESTION"];
-
-/**
- * Events do not contain the order of the speakers' lists, so it is queried after each event that `isNeededAfter` accepts. The
- * result is read from the cache.
- */
-export function useSpeakersLists(
-  roundTableId: string,
-  isNeededAfter: (event: RoundTableEvent) => boolean = () => true,
-): void {
-  useRoundTableQuery(
-    DelegateSpeakersDocument,
-    { id: roundTableId },
-    {
-      changedBy: (event) => /^(Floor|Speaker|Speech|PointOfOrder)/.test(event.__typename) && isNeededAfter(event),
-      spread: SHORT_SPREAD,
-    },
-  );
-}
 
 /** Puts the delegation on the speakers' list for a statement. Everything else is on the tab of the speakers. */
 export function RequestStatement({ agendaItemId }: { readonly agendaItemId: string }) {
@@ -65,7 +41,6 @@ export function RequestStatement({ agendaItemId }: { readonly agendaItemId: stri
 /** The current speaker, the queue, and the delegation's own requests for the floor. */
 export function FloorPanel({ viewer, item }: { readonly viewer: Viewer; readonly item: Item | undefined }) {
   const { roundTable, delegation } = viewer;
-  useSpeakersLists(roundTable.id);
   return (
     <section className="panel stack" aria-labelledby="floor">
       <h2 id="floor">{t("delegate.tab.floor")}</h2>

@@ -7,7 +7,7 @@ import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { BallotCard } from "./ballot-card.js";
-import { RequestStatement, useSpeakersLists } from "./floor.js";
+import { RequestStatement } from "./floor.js";
 import { Line, SpeakerLine } from "./line.js";
 import { CheckIn } from "./presence.js";
 import type { Tab } from "./types.js";
@@ -42,12 +42,6 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
   const last = lastResult(roundTable);
-  // Only a delegation that waits needs the order. Otherwise all phones in the hall would query it after each speech.
-  useSpeakersLists(
-    roundTable.id,
-    (event) =>
-      waiting !== undefined || ("intervention" in event && event.intervention.delegation.id === viewer.delegation.id),
-  );
   const isPresent = seat?.isPresent && !isOver(roundTable);
   const mustCheckIn = !isPresent && !isOver(roundTable);
   const mayAsk = item?.speakersList.isOpen && isPresent && !isOnList(viewer);

@@ -1,10 +1,5 @@
-import { useEffect, useState } from "react";
-import {
-  DelegateCheckInDocument,
-  DelegateCheckOutDocument,
-  DelegateSeatsDocument,
-} from "../../api/generated/delegate.js";
-import { useApp, useFeed } from "../../parts/app-context.js";
+import { useState } from "react";
+import { DelegateCheckInDocument, DelegateCheckOutDocument } from "../../api/generated/delegate.js";
 import { useAction } from "../../parts/action.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
@@ -67,22 +62,5 @@ export function ChangePresence({ roundTableId }: { readonly roundTableId: string
         {t("delegate.seat.checkOut")}
       </button>
     </div>
-  );
-}
-
-/** Queries the seats again after an attendance call that included this delegation, because its event does not contain them. */
-export function useAttendanceCalls({ roundTable, delegation }: Viewer): void {
-  const { api } = useApp();
-  const feed = useFeed();
-  const [roundTableId, delegationId] = [roundTable.id, delegation.id];
-  useEffect(
-    () =>
-      feed.onEvent((event) => {
-        if (event.__typename !== "AttendanceCalledEvent") return;
-        if (!event.attendanceCall.entries.some((entry) => entry.delegation.id === delegationId)) return;
-        const again = { requestPolicy: "network-only" } as const;
-        void api.urql.query(DelegateSeatsDocument, { id: roundTableId }, again).toPromise();
-      }),
-    [api, feed, roundTableId, delegationId],
   );
 }

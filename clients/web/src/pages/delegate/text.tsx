@@ -1,6 +1,7 @@
 import { Suspense, useState } from "react";
 import { Link } from "wouter";
 import { DelegateTextDocument } from "../../api/generated/delegate.js";
+import { textIdOf } from "../../live/event-subjects.js";
 import { enumLabel } from "../../parts/action.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { lazy } from "../../parts/lazy.js";
@@ -206,7 +207,9 @@ function useText(id: string) {
     DelegateTextDocument,
     { id, locale: locale() },
     {
-      changedBy: ({ __typename }) => /^(Amendment|Recommendation|Sponsorship|Translation|Ballot)/.test(__typename),
+      // Events contain all that a ballot on the whole text changes. A ballot on an amendment changes the voting order.
+      changedBy: (event) =>
+        textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment),
       spread: LONG_SPREAD,
     },
   );

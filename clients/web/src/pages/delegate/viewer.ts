@@ -58,8 +58,7 @@ export function whyDelegationMayNotVote({ delegation }: Viewer): Key | null {
 export function whyNotVotingNow(viewer: Viewer, ballot: Ballot): Key | null {
   const lasting = whyPersonMayNotVote(viewer);
   if (lasting) return lasting;
-  if (!ballot.eligibleDelegations.some(({ delegation }) => delegation.id === viewer.delegation.id))
-    return whyDelegationMayNotVote(viewer) ?? "delegate.why.NOT_ELIGIBLE";
+  if (!ballot.isEligible) return whyDelegationMayNotVote(viewer) ?? "delegate.why.NOT_ELIGIBLE";
   if (viewer.roundTable.state !== "OPEN") return "delegate.why.NOT_IN_SESSION";
   if (!viewer.seat?.isPresent) return "delegate.why.NOT_PRESENT";
   return null;

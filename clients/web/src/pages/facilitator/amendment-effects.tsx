@@ -43,7 +43,7 @@ export function OtherAmendments({ text, amendment: { id } }: Props) {
   const { data, error, refetch } = useRoundTableQuery(
     FacilitatorAmendmentEffectsDocument,
     { id },
-    { changedBy: changesText },
+    { changedBy: changesText(text.id) },
   );
   const amendment = data?.amendment;
   if (!amendment) return <Loading error={error} retry={refetch} />;

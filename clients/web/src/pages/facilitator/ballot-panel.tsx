@@ -1,5 +1,6 @@
 import { useEffect } from "react";
 import { FacilitatorBallotDocument } from "../../api/generated/facilitator.js";
+import { ofBallot } from "../../live/event-subjects.js";
 import {
   FacilitatorExtendBallotDocument,
   FacilitatorStopCountdownDocument,
@@ -27,7 +28,7 @@ import { useQuestion } from "./use-question.js";
 
 /** Events that change this panel but do not contain the new values. */
 const CHANGED_BY =
-  /^(Admitted|DelegationsPassedOver|ReadIn|Annulment|BallotAnnulled|BallotClosed|BallotExtended|CountdownStopped|DecisionDeclared|ConsensusObjected|SealFault|BallotOpened)/;
+  /^(Admitted|DelegationsPassedOver|ReadIn|Annulment|BallotAnnulled|BallotClosed|ConsensusObjected|SealFault)/;
 
 export function useBallot(id: string | null): Ballot | null {
   return useBallotQuery(id).ballot;
@@ -37,7 +38,7 @@ function useBallotQuery(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorBallotDocument,
     { id: id ?? "", locale: locale() },
-    { pause: id === null, changedBy: (event) => CHANGED_BY.test(event.__typename) },
+    { pause: id === null, changedBy: ofBallot(id, CHANGED_BY) },
   );
   return { ballot: id === null ? null : (data?.ballot ?? null), ...rest };
 }

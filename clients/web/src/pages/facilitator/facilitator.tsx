@@ -28,7 +28,7 @@ const Presentation = lazy(() => withMessages("presentation", import("../presenta
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
-  const feed = useRoundTableFeed(FacilitatorRoundTableDocument, id);
+  const feed = useRoundTableFeed(FacilitatorRoundTableDocument, id, { withOutlook: true, withVoters: true });
   useEffect(preloadDialogs, []);
   if (!feed) return <p className="first-words">{t("page.loading")}</p>;
   return (

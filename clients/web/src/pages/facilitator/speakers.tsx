@@ -1,5 +1,4 @@
 import { useState } from "react";
-import { FacilitatorSpeakersDocument } from "../../api/generated/facilitator.js";
 import {
   FacilitatorCallSpeakerDocument,
   FacilitatorCloseSpeakersListDocument,
@@ -17,7 +16,6 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Countdown } from "../../parts/countdown.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -30,12 +28,6 @@ type Speaker = NonNullable<RoundTable["speaker"]>;
 /** The current speaker with the remaining time, and the queue. */
 export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
   const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  // The server decides the order of the queue, so it must be queried. The result is read from the cache.
-  useRoundTableQuery(
-    FacilitatorSpeakersDocument,
-    { id: roundTable.id },
-    { changedBy: (event) => /^(Floor|Speak|Speech|PointOf|AgendaItem)/.test(event.__typename) },
-  );
   return (
     <section className="speakers" data-part="speakers" aria-labelledby="speakers-title">
       <div className="top">

@@ -1,14 +1,15 @@
 import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
+import { ofText } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { TextDetails } from "./types.js";
 
 export { decidedAmendments, isOpen, openAmendments, placeOf } from "../../parts/text/voting-order.js";
 
-export const changesText = (event: RoundTableEvent): boolean =>
-  /^(Amendment|Translation|Sponsorship|Recommendation|DecisionDeclared|BallotClosed|BallotOpened|BallotAnnulled)/.test(
-    event.__typename,
+export const changesText = (id: string | null) =>
+  ofText(
+    id,
+    /^(Amendment|Translation|Sponsorship|Recommendation|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,
   );
 
 /** Loads a text with its amendments, and keeps it up to date. */
@@ -16,7 +17,7 @@ export function useText(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorTextDocument,
     { id: id ?? "", locale: locale() },
-    { changedBy: changesText, pause: id === null },
+    { changedBy: changesText(id), pause: id === null },
   );
   return { text: id === null ? null : (data?.recommendation ?? null), ...rest };
 }

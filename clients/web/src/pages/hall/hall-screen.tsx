@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
-import type { TallyVisibility } from "../../api/generated/types.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
+import { ofBallot, ofText } from "../../live/event-subjects.js";
 import { TimesProvider, useApp, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
@@ -15,6 +14,9 @@ import { type HallRoundTable, sceneOf } from "./scene.js";
 import { type HallContent, Stage } from "./stage.js";
 import { NextSpeakers } from "./speaker-scene.js";
 import { HallLanguagesProvider, useLoadedLanguages } from "./hall-languages.js";
+
+/** Events that change the list of delegations or the objections. With the declaration, the votes by name become visible. */
+const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|ConsensusObjected|DecisionDeclared|BallotCancelled)/;
 
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
@@ -71,18 +73,16 @@ function useHallContent(roundTable: HallRoundTable | null): {
   const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now);
   const ballotId = scene?.kind === "ballot" ? scene.ballotId : null;
   const textId = scene?.kind === "text" ? scene.textId : null;
-  const visibility = useRef<TallyVisibility>(undefined);
   const ballotQuery = useRoundTableQuery(
     HallBallotDocument,
     { id: ballotId ?? "", locale: locale() },
-    { pause: ballotId === null, changedBy: (event) => concernsBallot(event, ballotId, visibility.current) },
+    { pause: ballotId === null, changedBy: ofBallot(ballotId, CHANGES_BALLOT) },
   );
   const ballot = ballotQuery.data?.ballot;
-  visibility.current = ballot?.tallyVisibility;
   const textQuery = useRoundTableQuery(
     HallTextDocument,
     { id: textId ?? "", locale: locale() },
-    { pause: textId === null, changedBy: (event) => concernsText(event, textId) },
+    { pause: textId === null, changedBy: ofText(textId, /^(RecommendationRevised|TranslationFiled)/) },
   );
   const text = textQuery.data?.recommendation;
   const declaredAt = ballot?.declaredAt;
@@ -105,24 +105,4 @@ function useServerTime(): number {
     return () => clearInterval(timer);
   }, [clock]);
   return now;
-}
-
-/**
- * Returns whether the ballot must be queried again. Events of votes contain the new counts, but not who has voted, which the
- * hall may see only with the visibility TURNOUT. After any other event of the ballot, more of it may be visible.
- */
-function concernsBallot(
-  event: RoundTableEvent,
-  ballotId: string | null,
-  visibility: TallyVisibility | undefined,
-): boolean {
-  if (event.__typename === "VoteChangedEvent") return false;
-  if (event.__typename === "VoteCastEvent") return event.ballot.id === ballotId && visibility === "TURNOUT";
-  // The subscription does not select the ballot of these events.
-  if (event.__typename === "DelegationsPassedOverEvent" || event.__typename === "AdmittedToBallotEvent") return true;
-  return "ballot" in event && event.ballot.id === ballotId;
-}
-
-function concernsText(event: RoundTableEvent, textId: string | null): boolean {
-  return "recommendation" in event && event.recommendation.id === textId;
 }

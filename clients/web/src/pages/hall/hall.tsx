@@ -36,7 +36,7 @@ export default function Hall({ id }: { readonly id: string }) {
 }
 
 function FollowedHall({ id, leave }: { readonly id: string; readonly leave: () => void }) {
-  const feed = useRoundTableFeed(HallRoundTableDocument, id);
+  const feed = useRoundTableFeed(HallRoundTableDocument, id, { withVoters: true });
   if (!feed) return null;
   return (
     <FeedProvider value={feed}>

@@ -75,11 +75,7 @@ export function Bar({ part, whole }: { readonly part: number; readonly whole: nu
 
 /** The next speakers. Absent delegations keep their place on the list and are passed over. */
 export function NextSpeakers({ roundTable }: { readonly roundTable: HallRoundTable }) {
-  const { data } = useRoundTableQuery(
-    HallSpeakersDocument,
-    { id: roundTable.id },
-    { changedBy: (event) => "intervention" in event || event.__typename === "AgendaItemTakenUpEvent" },
-  );
+  const { data } = useRoundTableQuery(HallSpeakersDocument, { id: roundTable.id });
   const present = new Map(
     roundTable.seats.filter(({ isPresent }) => isPresent).map(({ delegation }) => [delegation.id, delegation]),
   );

@@ -1,5 +1,6 @@
 import type { FormEvent } from "react";
 import { TextsAmendmentsDocument, TextsFileAmendmentTranslationDocument } from "../../api/generated/texts.js";
+import { ofText } from "../../live/event-subjects.js";
 import type { Locale, TextsAmendmentsQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -28,7 +29,7 @@ export function AmendmentTranslations({ textId, to, rows }: AmendmentTranslation
   const { data, error, refetch } = useRoundTableQuery(
     TextsAmendmentsDocument,
     { id: textId, locale: locale() },
-    { changedBy: ({ __typename }) => /^(Amendment|RecommendationRevised|DecisionDeclared)/.test(__typename) },
+    { changedBy: ofText(textId, /^(Amendment|RecommendationRevised|DecisionDeclared)/) },
   );
   if (error && !data) return <Loading error={error} retry={refetch} />;
   const all = data?.recommendation?.amendments ?? [];

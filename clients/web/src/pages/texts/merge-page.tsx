@@ -1,6 +1,7 @@
 import { useRef, useState } from "react";
 import { Link } from "wouter";
 import { SecretariatRoundTablesDocument } from "../../api/generated/secretariat.js";
+import { textIdOf } from "../../live/event-subjects.js";
 import { TextsOfRoundTableDocument, TextsToMergeDocument } from "../../api/generated/texts.js";
 import type { Locale } from "../../api/generated/types.js";
 import { list } from "../../messages/formats.js";
@@ -79,7 +80,7 @@ function ChosenTexts({ conference, ids }: { readonly conference: Conference; rea
   const { data, error, refetch } = useRoundTableQuery(
     TextsToMergeDocument,
     { ids: [...ids] },
-    { changedBy: changesTexts },
+    { changedBy: (event) => changesTexts(event) && ids.some((id) => id === textIdOf(event)) },
   );
   const [wanted, setWanted] = useState<Locale | null>(null);
   const [choices, setChoices] = useState(NO_CHOICES);

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { Link } from "wouter";
 import { TextsPlaceDocument, TextsTranslationDocument } from "../../api/generated/texts.js";
+import { textIdOf } from "../../live/event-subjects.js";
 import type { Locale } from "../../api/generated/types.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
@@ -55,7 +56,7 @@ function LoadedText({ textId, ...props }: TranslateProps & { readonly roundTable
   const { data, error, refetch } = useRoundTableQuery(
     TextsTranslationDocument,
     { id: textId },
-    { changedBy: changesTexts },
+    { changedBy: (event) => changesTexts(event) && textIdOf(event) === textId },
   );
   const text = data?.recommendation;
   return text ? <Translation {...props} text={text} /> : <Loading error={error} retry={refetch} />;

@@ -14,7 +14,7 @@ import { Loading } from "../loading.js";
 import { nameOf } from "../names.js";
 import { Problem } from "../problem.js";
 import { useDraft } from "../use-draft.js";
-import { LONG_SPREAD, useRoundTableQuery } from "../use-round-table-query.js";
+import { useRoundTableQuery } from "../use-round-table-query.js";
 
 interface CommentsProps {
   readonly textId: string;
@@ -36,13 +36,9 @@ export function Comments(props: CommentsProps) {
   );
 }
 
-/** Loads a page of comments, oldest first, and repeats the query when somebody comments. */
+/** Loads a page of comments, oldest first. The cache adds those of events to the last page. */
 export const useComments = (textId: string, after: string | null) =>
-  useRoundTableQuery(
-    CommentsOfTextDocument,
-    { id: textId, after },
-    { changedBy: ({ __typename }) => __typename.startsWith("Comment"), spread: LONG_SPREAD },
-  );
+  useRoundTableQuery(CommentsOfTextDocument, { id: textId, after });
 
 function Page({ after, ...props }: CommentsProps & { readonly after: string | null }) {
   const [wantsMore, setMore] = useState(false);

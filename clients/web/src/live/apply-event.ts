@@ -1,0 +1,111 @@
+import type { Cache, Data } from "@urql/exchange-graphcache";
+import { gql } from "urql";
+import type { RoundTableEvent } from "./round-table-feed.js";
+
+type EventWith<Field extends string> = Extract<RoundTableEvent, Record<Field, unknown>>;
+
+/** The voters and seats of the events that the throttle has dropped before this one. */
+interface Dropped {
+  readonly voters?: readonly Data[];
+  readonly seats?: readonly Data[];
+}
+
+const fragment = (type: string, fields: string) => gql(`fragment _ on ${type} { ${fields} }`);
+
+const TURNOUT = fragment("Ballot", "id turnout { voted eligible present }");
+const TALLY = fragment("Ballot", "id tally { for against abstain }");
+const CALLS = fragment("Ballot", "id calledDelegations { number calledAt delegation { id } }");
+const VOTER = fragment("EligibleDelegation", "id hasVoted vote { choice }");
+const QUORUM = fragment(
+  "RoundTable",
+  "id presentCount quorum { basis baseCount requiredCount presentCount margin isMet }",
+);
+const SEATS = fragment("RoundTable", "id seats { id delegation { id } }");
+const SEAT = fragment("Seat", "id isPresent");
+const ITEM = fragment("AgendaItem", "id state");
+const EDGE = fragment("CommentEdge", "node { id }");
+
+const ADDS_TEXT = /^Recommendations?(Drafted|Proposed|Received|Merged)/;
+
+/**
+ * Copies the values that belong to an event, such as the turnout, to the objects that they describe, and adds new objects
+ * to their lists. An event can be applied twice, and after a response that already contains it.
+ */
+export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, roundTableId: string): void {
+  const roundTable = { __typename: "RoundTable", id: roundTableId };
+  for (const voter of event.voters ?? []) cache.writeFragment(VOTER, voter);
+  for (const seat of event.seats ?? []) cache.writeFragment(SEAT, seat);
+  if ("turnout" in event) updateTurnout(cache, event);
+  if ("number" in event) addCall(cache, event);
+  if ("agendaItem" in event && "state" in event.agendaItem) updateAgenda(cache, roundTable, event.agendaItem);
+  if ("attendanceCall" in event) updatePresence(cache, roundTable, event);
+  if ("quorum" in event && event.quorum) {
+    const { presentCount } = "presentCount" in event ? event : event.quorum;
+    cache.writeFragment(QUORUM, { ...roundTable, presentCount, quorum: event.quorum });
+  }
+  if ("presidingOfficer" in event) cache.link(roundTable, "presidingOfficer", event.presidingOfficer);
+  if ("recommendation" in event && ADDS_TEXT.test(event.__typename))
+    append(cache, event.recommendation.agendaItem, "recommendations", `Recommendation:${event.recommendation.id}`);
+  if (event.__typename === "CommentPostedEvent" && event.comment)
+    addComment(cache, event.comment.recommendation.id, event.comment.id);
+}
+
+/** Adds a comment to the last page of the comments on its text, if that page is loaded. */
+export function addComment(cache: Cache, textId: string, id: string): void {
+  const [text, edge] = [`Recommendation:${textId}`, `CommentEdge:${id}`];
+  const pages = cache
+    .inspectFields(text)
+    .flatMap(({ fieldName, fieldKey }) => (fieldName === "comments" ? [cache.resolve(text, fieldKey) as string] : []));
+  if (pages.some((page) => listOf(cache, page, "edges")?.includes(edge))) return;
+  cache.writeFragment(EDGE, { __typename: "CommentEdge", node: { __typename: "Comment", id } });
+  for (const page of pages)
+    if (!cache.resolve(cache.resolve(page, "pageInfo") as string, "hasNextPage")) append(cache, page, "edges", edge);
+}
+
+const listOf = (cache: Cache, owner: Data | string, field: string) =>
+  cache.resolve(owner, field) as string[] | undefined;
+
+/** Adds an object to a list, unless the list has it or is not loaded. */
+function append(cache: Cache, owner: Data | string, field: string, key: string): void {
+  const list = listOf(cache, owner, field);
+  if (list && !list.includes(key)) cache.link(owner, field, [...list, key]);
+}
+
+/** Only one agenda item is under discussion at a time, so the previous one becomes pending. */
+function updateAgenda(cache: Cache, roundTable: Data, item: { readonly id: string; readonly state: string }): void {
+  if (item.state !== "UNDER_DISCUSSION") return;
+  for (const key of listOf(cache, roundTable, "agendaItems") ?? []) {
+    const id = cache.resolve(key, "id");
+    if (id !== item.id && cache.resolve(key, "state") === item.state)
+      cache.writeFragment(ITEM, { __typename: "AgendaItem", id, state: "PENDING" });
+  }
+}
+
+/** An attendance call lists delegations, but the pages show seats. */
+function updatePresence(cache: Cache, roundTable: Data, { attendanceCall }: EventWith<"attendanceCall">): void {
+  const cached = cache.readFragment(SEATS, roundTable) as {
+    seats?: { id: string; delegation: { id: string } }[];
+  } | null;
+  const seats = new Map(cached?.seats?.map((seat) => [seat.delegation.id, seat.id]));
+  for (const { isPresent, delegation } of attendanceCall.entries) {
+    const id = seats.get(delegation.id);
+    if (id) cache.writeFragment(SEAT, { __typename: "Seat", id, isPresent });
+  }
+}
+
+/** The number of votes never goes down. An event with a lower turnout is older than what a query has already returned. */
+function updateTurnout(cache: Cache, event: EventWith<"turnout">): void {
+  const { ballot, turnout } = event;
+  const cached = cache.readFragment(TURNOUT, ballot) as { turnout?: { voted: number } } | null;
+  if (cached?.turnout && cached.turnout.voted > turnout.voted) return;
+  cache.writeFragment(TURNOUT, { ...ballot, turnout });
+  if ("tally" in event && event.tally) cache.writeFragment(TALLY, { ...ballot, tally: event.tally });
+}
+
+/** The calls of a roll-call vote are numbered from 1. */
+function addCall(cache: Cache, { ballot, number, at, delegation }: EventWith<"number">): void {
+  const calls = (cache.readFragment(CALLS, ballot) as { calledDelegations?: Data[] } | null)?.calledDelegations;
+  if (!calls || calls.length >= number) return;
+  const call = { __typename: "CalledDelegation", number, calledAt: at, delegation };
+  cache.writeFragment(CALLS, { ...ballot, calledDelegations: [...calls, call] });
+}

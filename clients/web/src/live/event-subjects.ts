@@ -1,0 +1,20 @@
+import type { RoundTableEvent } from "./round-table-feed.js";
+
+/** Returns the id of the text that an event is about: of the text itself, an amendment, or the state of a ballot on either. */
+export function textIdOf(event: RoundTableEvent): string | undefined {
+  if ("recommendation" in event) return event.recommendation.id;
+  if ("amendment" in event) return event.amendment.recommendation.id;
+  return "ballot" in event && "recommendation" in event.ballot ? event.ballot.recommendation.id : undefined;
+}
+
+/** Returns a `changedBy` that accepts the events of one ballot whose type matches. */
+export const ofBallot =
+  (id: string | null, types: RegExp) =>
+  (event: RoundTableEvent): boolean =>
+    "ballot" in event && event.ballot.id === id && types.test(event.__typename);
+
+/** The same for the events of one text. */
+export const ofText =
+  (id: string | null, types: RegExp) =>
+  (event: RoundTableEvent): boolean =>
+    textIdOf(event) === id && types.test(event.__typename);

@@ -1,0 +1,201 @@
+import { setTimeout as nextTurn } from "node:timers/promises";
+import { describe, expect, it, jest } from "@jest/globals";
+import { Client, type ExecutionResult, gql, subscriptionExchange, type TypedDocumentNode } from "urql";
+import { createCache } from "../../clients/web/src/api/cache.js";
+import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
+import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
+
+const SEAT = gql("query Seat { node(id: 1) { ... on Seat { id isPresent } } }");
+const SEAT_ELSEWHERE = gql("query Elsewhere { anyField { id isPresent } }");
+const SLOW = gql("query Slow { viewer { id } }");
+const CHECK_IN = gql("mutation CheckIn { checkIn { seat { id isPresent } } }");
+const TEXTS = gql("query Texts { item { id recommendations { id } } }");
+const CALLS = gql(`query Calls { ballot(id: "b1") { id calledDelegations { number calledAt delegation { id } } } }`);
+
+const seat = (isPresent: boolean) => ({ __typename: "Seat", id: "s1", isPresent });
+const checkedIn = { checkIn: { __typename: "CheckInSuccess", seat: seat(true) } };
+const checkedOut = { __typename: "DelegateCheckedOutEvent", seat: seat(false) };
+const text = (id: string) => ({ __typename: "Recommendation", id });
+const comment = (id: string) => ({
+  __typename: "Comment",
+  id,
+  body: id,
+  postedAt: "2026-11-27T10:00:00Z",
+  withdrawnAt: null,
+  author: { __typename: "Participation", id: "p1", displayName: "Ana", delegation: null },
+  parent: null,
+  recommendation: text("r1"),
+});
+const posted = (id: string) => ({ __typename: "CommentPostedEvent", comment: comment(id) });
+const page = (ids: readonly string[], hasNextPage = false) => ({
+  recommendation: {
+    ...text("r1"),
+    comments: {
+      __typename: "CommentConnection",
+      edges: ids.map((id) => ({ __typename: "CommentEdge", node: comment(id) })),
+      pageInfo: { __typename: "PageInfo", hasNextPage, endCursor: ids.at(-1) ?? null },
+    },
+  },
+});
+
+/** A client with the cache of the web app. The test decides when each request is answered. */
+function createTestClient() {
+  const waiting: { name: string; answer: (data: object) => void }[] = [];
+  const client = new Client({
+    url: "http://127.0.0.1/",
+    exchanges: [
+      createCache(),
+      subscriptionExchange({
+        enableAllOperations: true,
+        forwardSubscription: ({ operationName }) => ({
+          subscribe(sink) {
+            waiting.push({ name: operationName!, answer: (data) => sink.next({ data } as ExecutionResult) });
+            return { unsubscribe: () => undefined };
+          },
+        }),
+      }),
+    ],
+  });
+  const delivered: unknown[] = [];
+  client.subscription(RoundTableEventsDocument, { roundTableId: "t1" }).subscribe(({ data }) => delivered.push(data));
+  /** Sends a request, and returns a function that answers it. */
+  const send = async (document: TypedDocumentNode<any, any>, variables = {}) => {
+    const isMutation = document === CHECK_IN || document === CommentsPostDocument;
+    const result = isMutation
+      ? client.mutation(document, variables).toPromise()
+      : client.query(document, variables, { requestPolicy: "network-only" }).toPromise();
+    await nextTurn();
+    const request = waiting.pop()!;
+    return (data: object) => (request.answer(data), result);
+  };
+  const read = (document: TypedDocumentNode<any, any>, variables = {}) => client.readQuery(document, variables)?.data;
+  return {
+    send,
+    read,
+    waiting,
+    delivered,
+    load: async (document: TypedDocumentNode<any, any>, data: object, variables = {}) =>
+      (await send(document, variables))(data),
+    receive: (event: object) => waiting[0]!.answer({ roundTableEvents: event }),
+    comments: (after: string | null = null): string[] =>
+      read(CommentsOfTextDocument, { id: "r1", after }).recommendation.comments.edges.map(({ node }: any) => node.id),
+  };
+}
+
+// Development builds of Graphcache warn about each field that the short events of these tests lack.
+jest.spyOn(console, "warn").mockImplementation(() => undefined);
+
+describe("a late response", () => {
+  it("to any query does not overwrite an event", async () => {
+    const { send, receive, read } = createTestClient();
+    const answer = await send(SEAT_ELSEWHERE);
+    receive(checkedOut);
+    expect((await answer({ anyField: seat(true) })).data.anyField.isPresent).toBe(false);
+    expect(read(SEAT_ELSEWHERE).anyField.isPresent).toBe(false);
+  });
+
+  it("to a mutation does not overwrite an event, even if an event without values follows", async () => {
+    const { load, send, receive, read } = createTestClient();
+    await load(SEAT, { node: seat(false) });
+    const answer = await send(CHECK_IN);
+    receive(checkedOut);
+    receive({ __typename: "AdmissionGrantedEvent" });
+    await answer(checkedIn);
+    expect(read(SEAT).node.isPresent).toBe(false);
+  });
+
+  it("to a mutation does not overwrite what a query has loaded after an event", async () => {
+    const { load, send, receive, read, waiting } = createTestClient();
+    const answer = await send(CHECK_IN);
+    receive({ __typename: "AdmissionEndedEvent" });
+    await load(SEAT, { node: seat(false) });
+    await answer(checkedIn);
+    expect(read(SEAT).node.isPresent).toBe(false);
+    // The mutation may have been slow on its way to the server instead.
+    await nextTurn(5);
+    waiting.pop()!.answer({ node: seat(true) });
+    expect(read(SEAT).node.isPresent).toBe(true);
+  });
+
+  it("to a mutation repeats a query that an event caused and that is still running", async () => {
+    const { send, receive, read, waiting } = createTestClient();
+    const answerMutation = await send(CHECK_IN);
+    receive({ __typename: "AdmissionEndedEvent" });
+    const answerQuery = await send(SEAT);
+    await answerMutation(checkedIn);
+    await answerQuery({ node: seat(false) });
+    await nextTurn(5);
+    expect(waiting.map(({ name }) => name)).toEqual(["RoundTableEvents", "Seat"]);
+    waiting.pop()!.answer({ node: seat(false) });
+    expect(read(SEAT).node.isPresent).toBe(false);
+  });
+
+  it("does not let other responses hide the events that follow them", async () => {
+    const { load, send, receive, read, delivered } = createTestClient();
+    const answerSlow = await send(SLOW);
+    await load(SEAT, { node: seat(true) });
+    receive({ __typename: "AdmissionGrantedEvent" });
+    await load(SEAT_ELSEWHERE, { anyField: seat(true) });
+    receive(checkedOut);
+    expect(read(SEAT).node.isPresent).toBe(false);
+    await answerSlow({ viewer: { __typename: "Viewer", id: "v1" } });
+    expect(read(SEAT).node.isPresent).toBe(false);
+    expect(delivered).toHaveLength(2);
+  });
+
+  it.each([
+    ["lacks", ["c1"]],
+    ["has", ["c1", "c2"]],
+  ])("that %s a new comment ends with each comment once", async (_, ids) => {
+    const { send, receive, comments } = createTestClient();
+    const answer = await send(CommentsOfTextDocument, { id: "r1", after: null });
+    receive(posted("c2"));
+    receive(posted("c3"));
+    await answer(page(ids));
+    expect(comments()).toEqual(["c1", "c2", "c3"]);
+  });
+});
+
+describe("a list in the cache", () => {
+  it("gets a new comment on its last page only", async () => {
+    const { load, receive, comments } = createTestClient();
+    await load(CommentsOfTextDocument, page(["c1"], true), { id: "r1", after: null });
+    receive(posted("c2"));
+    await load(CommentsOfTextDocument, page(["c2"]), { id: "r1", after: "c1" });
+    for (const id of ["c1", "c3"]) receive(posted(id));
+    expect([comments(), comments("c1")]).toEqual([["c1"], ["c2", "c3"]]);
+  });
+
+  it("gets the own comment from the response, and not again from its event", async () => {
+    const { load, receive, comments } = createTestClient();
+    await load(CommentsOfTextDocument, page([]), { id: "r1", after: null });
+    const response = { postComment: { __typename: "PostCommentSuccess", comment: comment("c1") } };
+    await load(CommentsPostDocument, response, { input: { recommendationId: "r1", body: "c1" } });
+    expect(comments()).toEqual(["c1"]);
+    receive(posted("c1"));
+    expect(comments()).toEqual(["c1"]);
+  });
+
+  it("gets a text once, although it is drafted and then proposed", async () => {
+    const { load, receive, read } = createTestClient();
+    const agendaItem = { __typename: "AgendaItem", id: "i1" };
+    await load(TEXTS, { item: { ...agendaItem, recommendations: [text("r1")] } });
+    for (const __typename of ["RecommendationDraftedEvent", "RecommendationProposedEvent"])
+      receive({ __typename, recommendation: { ...text("r2"), agendaItem } });
+    expect(read(TEXTS).item.recommendations).toMatchObject([{ id: "r1" }, { id: "r2" }]);
+  });
+
+  it("gets each call of a roll-call vote once", async () => {
+    const { load, receive, read } = createTestClient();
+    const ballot = { __typename: "Ballot", id: "b1" };
+    await load(CALLS, { ballot: { ...ballot, calledDelegations: [] } });
+    for (const number of [1, 2, 1]) {
+      const delegation = { __typename: "Delegation", id: `d${number}` };
+      receive({ __typename: "DelegationCalledEvent", ballot, number, at: "2026-11-27T10:00:00Z", delegation });
+    }
+    expect(read(CALLS).ballot.calledDelegations).toMatchObject([
+      { number: 1, delegation: { id: "d1" } },
+      { number: 2, delegation: { id: "d2" } },
+    ]);
+  });
+});
