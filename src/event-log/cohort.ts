@@ -1,21 +1,22 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { encodeCursor } from "./cursor.js";
 import type { LiveCounters } from "./counters.js";
-import type { LiveEvent } from "./live-event.js";
+import type { EventPosition, LiveEvent } from "./live-event.js";
 import type { RenderedEvent, RenderedEventCache } from "./rendered-events.js";
-import type { CohortLike, SubscriberLike, WatchedTopic } from "./watched-topic.js";
-import type { CohortDefinition } from "./subscription.types.js";
+import type { Batch, CohortLike, SubscriberLike, WatchedTopic } from "./watched-topic.js";
+import type { Attributes, CohortDefinition, EventFilter } from "./subscription.types.js";
 
 /** Most events that are rendered and written together. */
 const MAX_BATCH = 32;
 /** Subscribers that get bytes before the event loop continues with other work. */
 const SUBSCRIBERS_PER_TURN = 256;
 
-type EventPosition = Pick<LiveEvent, "seq" | "mark">;
-
 export interface CohortOptions {
   readonly topic: WatchedTopic;
+  readonly key: string;
   readonly definition: CohortDefinition;
+  readonly attributes: Attributes;
+  readonly filter: EventFilter | undefined;
   /** True: each event replaces the previous one, so only the newest is sent. */
   readonly newestOnly: boolean;
   readonly renderedEvents: RenderedEventCache;
@@ -30,13 +31,10 @@ export class Cohort implements CohortLike {
   readonly subscribers = new Set<SubscriberLike>();
   /** The `seq` of the newest event that was offered to the subscribers. */
   position: number;
-  /** The mark of that event. */
-  private mark: number;
   private isRunning = false;
 
   constructor(readonly options: CohortOptions) {
     this.position = options.topic.head;
-    this.mark = options.topic.mark;
   }
 
   /** Offers new events to the subscribers, unless that is already in progress. */
@@ -44,14 +42,26 @@ export class Cohort implements CohortLike {
     if (!this.isRunning && this.position < this.options.topic.head) void this.offerNewEvents();
   }
 
-  /** Executes the document for an event. Calls within half a second share the result. */
-  render(event: LiveEvent): Promise<RenderedEvent> {
-    return this.options.renderedEvents.get(this, event, () => this.execute(event));
-  }
-
-  /** Returns the message for a subscriber that skipped events after `previous`, or for its first message (null). */
-  encodeWithPrevious(rendered: RenderedEvent, event: LiveEvent, previous: EventPosition | null): Buffer {
-    return previous?.seq === event.seq - 1 ? rendered.bytes : this.encode(rendered.json, event, previous);
+  /** Filters and renders events. Calls within half a second share the execution of an event. */
+  async prepare(events: readonly LiveEvent[], before: number): Promise<Batch> {
+    const { filter, attributes, renderedEvents } = this.options;
+    const selected = filter ? await filter.select(events, attributes) : events;
+    const rendered = await Promise.all(
+      selected.map((event) => renderedEvents.get(this, event, () => this.execute(event))),
+    );
+    // Subscribers that were sent the same event last get the same list, so that they can share its frames.
+    const byPrevious = new Map<number | undefined, readonly Buffer[]>();
+    const messagesAfter = (first: EventPosition | null): readonly Buffer[] => {
+      let messages = byPrevious.get(first?.seq);
+      if (messages) return messages;
+      messages = selected.map((event, index) => {
+        const [{ json, bytes }, previous] = [rendered[index]!, selected[index - 1] ?? first];
+        return previous?.seq === event.seq - 1 ? bytes : this.encode(json, event, previous);
+      });
+      byPrevious.set(first?.seq, messages);
+      return messages;
+    };
+    return { before, events, selected, messagesAfter };
   }
 
   private async offerNewEvents(): Promise<void> {
@@ -59,43 +69,35 @@ export class Cohort implements CohortLike {
     const { topic, newestOnly } = this.options;
     try {
       while (this.subscribers.size > 0 && this.position < topic.head) {
-        const before = { seq: this.position, mark: this.mark };
         const newest = newestOnly ? topic.newest() : undefined;
-        const events = newest ? [newest] : topic.eventsAfter(before.seq, MAX_BATCH);
-        if (events) await this.offer(events, before);
-        else this.skipTo({ seq: topic.head, mark: topic.mark }); // the events are no longer in memory
+        const events = newest ? [newest] : topic.eventsAfter(this.position, MAX_BATCH);
+        if (events) await this.offer(events);
+        else this.skipTo(topic.head); // the events are no longer in memory
       }
     } finally {
       this.isRunning = false;
     }
   }
 
-  private moveTo({ seq, mark }: EventPosition): void {
-    this.position = seq;
-    this.mark = mark;
-  }
-
   /** Continues after an event that could not be offered. Each subscriber then reads the events on its own. */
-  private skipTo(event: EventPosition): void {
-    this.moveTo(event);
+  private skipTo(seq: number): void {
+    this.position = seq;
     for (const subscriber of this.subscribers) subscriber.fallBehind();
   }
 
-  private async offer(events: readonly LiveEvent[], before: EventPosition): Promise<void> {
-    let rendered: RenderedEvent[];
+  private async offer(events: readonly LiveEvent[]): Promise<void> {
+    const { seq } = events.at(-1)!;
+    let batch: Batch;
     try {
-      rendered = await Promise.all(events.map((event) => this.render(event)));
+      batch = await this.prepare(events, this.position);
     } catch {
       // Each subscriber renders the events again on its own. It then ends with the error or gets a cohort of its own.
-      return this.skipTo(events.at(-1)!);
+      return this.skipTo(seq);
     }
-    this.moveTo(events.at(-1)!);
-    const payloads = this.options.newestOnly
-      ? [this.encodeWithPrevious(rendered[0]!, events[0]!, before)]
-      : rendered.map((one) => one.bytes);
+    this.position = seq;
     let count = 0;
     for (const subscriber of this.subscribers) {
-      subscriber.offer(events, payloads, before.seq);
+      subscriber.offer(batch);
       count += 1;
       if (count % SUBSCRIBERS_PER_TURN === 0) await nextTurn();
     }
@@ -108,7 +110,7 @@ export class Cohort implements CohortLike {
     counters.encodings += 1;
     // The JSON alone is needed only where subscribers may need different `previous` cursors.
     return {
-      json: this.options.newestOnly ? json : "",
+      json: this.options.newestOnly || this.options.filter ? json : "",
       bytes: this.encode(json, event, { seq: event.seq - 1, mark: event.prior }),
     };
   }

@@ -2,7 +2,9 @@ import { RequestError } from "../platform/graphql/errors.js";
 import { marksMatch, type TopicHead } from "./live-event.js";
 
 const FORM = /^(\d{1,9})\.(\d{1,15})\.(?:([0-9a-z]{1,7})\.)?([0-9a-f]{8})$/;
-const tag = (topicId: string): string => topicId.replaceAll("-", "").slice(-8);
+
+/** Returns the part of a topic's id that its cursors contain. */
+export const tagOf = (topicId: string): string => topicId.replaceAll("-", "").slice(-8);
 
 /** The parts of a cursor from a client. They are not validated yet. */
 export interface ParsedCursor {
@@ -22,7 +24,7 @@ export type TopicPosition = Pick<TopicHead, "topicId" | "epoch" | "mark"> & { re
  * the digits reveal cursors of another topic or from before a restore of the database.
  */
 export function encodeCursor({ topicId, epoch, seq, mark }: TopicPosition): string {
-  return Buffer.from(`${epoch}.${seq}.${mark.toString(36)}.${tag(topicId)}`).toString("base64url");
+  return Buffer.from(`${epoch}.${seq}.${mark.toString(36)}.${tagOf(topicId)}`).toString("base64url");
 }
 
 /** Returns the parts of a cursor; null if the text is not a cursor. */
@@ -39,7 +41,7 @@ export function parseCursor(cursor: string): ParsedCursor | null {
  * `EPOCH_CHANGED`, `CURSOR_AHEAD` or `CURSOR_EXPIRED` if the client must reload.
  */
 export function validateCursor(cursor: ParsedCursor | null, topic: TopicHead, storedMark: number | null): number {
-  if (cursor?.tag !== tag(topic.topicId))
+  if (cursor?.tag !== tagOf(topic.topicId))
     throw new RequestError(
       "BAD_USER_INPUT",
       "after: this is not a cursor of this subscription. Send a liveCursor or the cursor of an event, unchanged.",

@@ -10,7 +10,14 @@ import { Tail } from "./tail.js";
 import type { Transport } from "./transport.js";
 import { Cohort } from "./cohort.js";
 import { WatchedTopic } from "./watched-topic.js";
-import type { Attributes, CohortSelector, Sink, SubscriptionControl, SubscriptionGrant } from "./subscription.types.js";
+import type {
+  Attributes,
+  CohortSelector,
+  EventFilter,
+  Sink,
+  SubscriptionControl,
+  SubscriptionGrant,
+} from "./subscription.types.js";
 
 /** How often a page is read again after an error, with growing pauses of 100, 200, 300 … ms. */
 const ATTEMPTS = 8;
@@ -37,6 +44,8 @@ export interface HubOptions {
   readonly maxCatchUps: number;
   /** Size of the cache for rendered events, in bytes. */
   readonly maxRenderedBytes: number;
+  /** Kinds of events that come in crowds. They wait a moment, so that several share a write. All others never wait. */
+  readonly kindsThatMayWait?: ReadonlySet<string>;
   /** Returns the current attributes for each request, in the same order; null if the account is no longer admitted. */
   readonly recheck: (requests: readonly RecheckRequest[]) => Promise<(Attributes | null)[]>;
   readonly onError: (error: unknown) => void;
@@ -92,22 +101,26 @@ export class Hub implements SubscriberHost {
   }
 
   joinCohort(subscriber: Subscriber, attributes: Attributes, alone: boolean): Cohort {
-    const { topic: head, newestOnly } = subscriber.grant;
+    const { topic: head, newestOnly, filter } = subscriber.grant;
     const topic = this.watch(head);
     if (subscriber.cohort) this.leaveCohort(subscriber);
     this.subscribers.add(subscriber);
     this.counters.subscribers = this.subscribers.size;
     const definition = subscriber.selector.cohortFor(attributes, alone);
-    let cohort = topic.cohorts.get(definition.key);
+    const key = filter ? `${definition.key}\0${filter.key}` : definition.key;
+    let cohort = topic.cohorts.get(key);
     if (!cohort) {
       cohort = new Cohort({
         topic,
+        key,
         definition,
+        attributes,
+        filter,
         newestOnly,
         renderedEvents: this.renderedEvents,
         counters: this.counters,
       });
-      topic.cohorts.set(definition.key, cohort);
+      topic.cohorts.set(key, cohort);
     }
     cohort.subscribers.add(subscriber);
     return cohort;
@@ -134,12 +147,19 @@ export class Hub implements SubscriberHost {
   }
 
   /** Reads a page of events that are no longer in memory. Retries after database errors. */
-  async readPage(topicId: string, after: number): Promise<LiveEvent[]> {
+  async readPage(
+    { topicId, head }: Pick<TopicHead, "topicId" | "head">,
+    after: number,
+    filter?: EventFilter,
+  ): Promise<LiveEvent[]> {
+    const { pageSize } = this.options;
     for (let attempt = 1; ; attempt += 1) {
       try {
         this.counters.pages += 1;
         return await this.pageReads.run(() =>
-          this.journal.eventsAfter(new Map([[topicId, after]]), this.options.pageSize),
+          filter
+            ? this.journal.eventsWhere(filter.condition, { topicId, after, until: head }, pageSize)
+            : this.journal.eventsAfter(new Map([[topicId, after]]), pageSize),
         );
       } catch (error) {
         if (attempt === ATTEMPTS || this.closed) throw error;
@@ -162,7 +182,7 @@ export class Hub implements SubscriberHost {
     // The permission check ran before the epoch was raised.
     if (known && head.epoch < known.epoch) throw epochChanged();
     if (known) this.endAfterRestore(known);
-    const topic = new WatchedTopic<Cohort>(head, this.options.ringSize);
+    const topic = new WatchedTopic<Cohort>(head, this.options.ringSize, this.options.kindsThatMayWait);
     this.topics.set(head.topicId, topic);
     this.counters.topics = this.topics.size;
     this.transport.follow(head);
@@ -174,10 +194,9 @@ export class Hub implements SubscriberHost {
   private leaveCohort(subscriber: Subscriber): void {
     const { cohort } = subscriber;
     cohort.subscribers.delete(subscriber);
-    const { definition } = cohort.options;
+    const { key } = cohort.options;
     const topic = cohort.options.topic as WatchedTopic<Cohort>;
-    if (cohort.subscribers.size === 0 && topic.cohorts.get(definition.key) === cohort)
-      topic.cohorts.delete(definition.key);
+    if (cohort.subscribers.size === 0 && topic.cohorts.get(key) === cohort) topic.cohorts.delete(key);
   }
 
   /** Ends all subscriptions of a topic with `EPOCH_CHANGED`, because the database was restored. */

@@ -6,6 +6,7 @@ import type { Json } from "../platform/kernel/json.js";
 import type { AuditRows } from "./audit-rows.js";
 import { checkIdentity, IdentityReader, raiseEpochs } from "./database-identity.js";
 import type { LiveEvent, TopicHead } from "./live-event.js";
+import type { EventFilter } from "./subscription.types.js";
 
 /** An event that a mutation publishes on a topic. */
 export interface NewEvent extends EventOptions {
@@ -75,6 +76,8 @@ const APPEND = `
 
 const COLUMNS = "e.topic_id, e.seq, e.mark, e.prior, t.epoch, e.at, e.by, e.kind, e.body, e.cuts, e.renews, e.ends";
 const MARKS = 2 ** 31;
+/** The most events that one statement examines for a filter, so that it stays short. */
+const MAX_EXAMINED = 20_000;
 
 /**
  * Stores events and returns them with their numbers. Only `Transactions.run` calls this, once, as the last statement of a
@@ -128,6 +131,25 @@ export class Journal {
          CROSS JOIN LATERAL (SELECT * FROM live_event WHERE topic_id = w.topic_id AND seq > w.after ORDER BY seq LIMIT $3) e
          ORDER BY e.topic_id, e.seq`,
         [[...after.keys()], [...after.values()], limit],
+      ),
+    );
+    return rows.map(toEvent);
+  }
+
+  /**
+   * Returns up to `limit` events of a range that fulfil a condition, in order. Also returns the first and the last event that it
+   * has examined: the first shows that nothing was deleted, and the last where to go on.
+   */
+  async eventsWhere(
+    { sql, values }: EventFilter["condition"],
+    { topicId, after, until }: { readonly topicId: string; readonly after: number; readonly until: number },
+    limit: number,
+  ): Promise<LiveEvent[]> {
+    const rows: Row[] = await this.database.read((tx) =>
+      tx.query(
+        `SELECT ${COLUMNS} FROM live_event e JOIN live_topic t USING (topic_id)
+         WHERE e.topic_id = $1 AND e.seq BETWEEN $2 AND $3 AND (e.seq IN ($2, $3) OR e.ends OR (${sql})) ORDER BY e.seq LIMIT $4`,
+        [topicId, after + 1, Math.min(until, after + MAX_EXAMINED), limit, ...values],
       ),
     );
     return rows.map(toEvent);

@@ -37,6 +37,8 @@ export interface LiveEvent {
   readonly ends: boolean;
 }
 
+export type EventPosition = Pick<LiveEvent, "seq" | "mark">;
+
 /** The newest state of a topic. */
 export interface TopicHead {
   readonly topicId: string;

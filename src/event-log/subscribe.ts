@@ -10,6 +10,7 @@ import { RequestError } from "../platform/graphql/errors.js";
 import { type DocumentSharing, sharingOf, variablesKey } from "../platform/graphql/sharing.js";
 import { renderEvent } from "../platform/graphql/render-event.js";
 import type { Hub } from "./hub.js";
+import { SubscriberGroup } from "./subscriber-group.js";
 import { SubscriptionEnd } from "./subscription-end.js";
 import {
   type Attributes,
@@ -17,7 +18,6 @@ import {
   type CohortSelector,
   LiveSource,
   type Sink,
-  type SubscriptionGrant,
 } from "./subscription.types.js";
 
 export interface SubscribeOptions {
@@ -42,7 +42,10 @@ export async function subscribeToEvents(
   if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
   const end = new SubscriptionEnd();
   try {
-    const subscriber = hub.join(source.grant, cohortSelectorFor(args, source.grant, maskErrors), sink, end);
+    const { grant } = source;
+    const selector = cohortSelectorFor(args, ("grants" in grant ? grant.grants[0]! : grant).principalId, maskErrors);
+    const subscriber =
+      "grants" in grant ? new SubscriberGroup(grant, hub, selector, sink, end) : hub.join(grant, selector, sink, end);
     end.leave = () => subscriber.leave();
     return end;
   } catch (error) {
@@ -57,7 +60,7 @@ export async function subscribeToEvents(
  */
 function cohortSelectorFor(
   args: ExecutionArgs,
-  grant: SubscriptionGrant,
+  principalId: string,
   maskErrors: SubscribeOptions["maskErrors"],
 ): CohortSelector {
   const { contextValue, rootValue: _root, ...operation } = args;
@@ -75,7 +78,7 @@ function cohortSelectorFor(
     cohortFor: (attributes: Attributes, alone: boolean) =>
       isShareable && !alone
         ? cohortOf(`shared ${JSON.stringify(attributes)}`, (rows) => context.forCohort(attributes, rows))
-        : cohortOf(`one ${grant.principalId} ${JSON.stringify(attributes)}`, (rows) => context.withLoaders(rows)),
+        : cohortOf(`one ${principalId} ${JSON.stringify(attributes)}`, (rows) => context.withLoaders(rows)),
   };
 }
 

@@ -2,10 +2,17 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { RequestError } from "../platform/graphql/errors.js";
 import { NotShareable } from "../platform/graphql/sharing.js";
 import { cursorExpired, epochChanged } from "./cursor.js";
-import { follows, type LiveEvent, type TopicHead } from "./live-event.js";
+import { type EventPosition, follows, type LiveEvent, type TopicHead } from "./live-event.js";
 import type { Cohort } from "./cohort.js";
-import type { SubscriberLike } from "./watched-topic.js";
-import type { Attributes, CohortSelector, Sink, SubscriptionControl, SubscriptionGrant } from "./subscription.types.js";
+import type { Batch, SubscriberLike } from "./watched-topic.js";
+import type {
+  Attributes,
+  CohortSelector,
+  EventFilter,
+  Sink,
+  SubscriptionControl,
+  SubscriptionGrant,
+} from "./subscription.types.js";
 
 /**
  * Events that are rendered together while catching up. Those that the client cannot receive yet are rendered again
@@ -17,8 +24,8 @@ const NO_EVENTS: readonly LiveEvent[] = [];
 
 /** The methods of the hub that a subscriber uses. */
 export interface SubscriberHost {
-  /** Reads a page of events after the given `seq` from the database. */
-  readPage(topicId: string, after: number): Promise<LiveEvent[]>;
+  /** Reads a page of events after the given `seq` from the database. With a filter, it can leave out some after the first. */
+  readPage(topic: Pick<TopicHead, "topicId" | "head">, after: number, filter?: EventFilter): Promise<LiveEvent[]>;
   /** Moves the subscriber into the cohort for these attributes. `alone`: into a cohort of its own. */
   joinCohort(subscriber: Subscriber, attributes: Attributes, alone: boolean): Cohort;
   /** Applies events that were committed after the permission check and before the subscriber joined. */
@@ -35,12 +42,14 @@ export interface SubscriberHost {
  * own, from memory or from the database, until it has reached the position of its cohort again.
  */
 export class Subscriber implements SubscriberLike {
-  /** The `seq` of the last event that was sent. */
+  /** The `seq` of the last event that was sent, or that the filter has left out. */
   position: number;
   /** The mark of that event. The next event must name it as `prior`. */
   mark: number;
   cohort: Cohort;
   attributes: Attributes;
+  /** The next message names this event as `previous`, so that the client sees no gap. */
+  private lastSent: EventPosition | null;
   private isUpToDate = false;
   private isCatchingUp = false;
   private ended = false;
@@ -63,6 +72,7 @@ export class Subscriber implements SubscriberLike {
     const { topic, after, mark, attributes, newestOnly } = grant;
     this.position = after;
     this.mark = mark;
+    this.lastSent = newestOnly ? null : { seq: after, mark };
     this.attributes = attributes;
     this.cohort = host.joinCohort(this, attributes, false);
     if (newestOnly) this.initialState = stateAt(topic, after, mark);
@@ -75,11 +85,11 @@ export class Subscriber implements SubscriberLike {
     return this.grant.topic.topicId;
   }
 
-  offer(events: readonly LiveEvent[], payloads: readonly Buffer[], before: number): void {
+  offer(batch: Batch): void {
+    const { events, before } = batch;
     if (!this.isUpToDate || this.position >= events.at(-1)!.seq) return;
     const fits = this.position === before && this.revokedAt === Infinity && this.continues(events[0]!);
-    if (!fits || continuesAfterEnd(events) || !this.sink.write(payloads)) return this.fallBehind();
-    this.recordSent(events);
+    if (!fits || !this.sendAll(batch)) this.fallBehind();
   }
 
   applyAccessChange(event: LiveEvent): void {
@@ -162,35 +172,41 @@ export class Subscriber implements SubscriberLike {
 
   /** Renders the events and sends as many as the client can receive now. */
   private async send(events: readonly LiveEvent[]): Promise<void> {
-    const { cohort } = this;
-    let rendered;
+    let batch;
     try {
-      rendered = await Promise.all(events.map((event) => cohort.render(event)));
+      batch = await this.cohort.prepare(events, this.position);
     } catch (error) {
       if (!(error instanceof NotShareable) || this.alone) throw error;
       return this.leaveSharedCohort();
     }
-    const before = this.initialState ? null : { seq: this.position, mark: this.mark };
-    const messages = rendered.map((one, index) =>
-      this.grant.newestOnly ? cohort.encodeWithPrevious(one, events[index]!, events[index - 1] ?? before) : one.bytes,
-    );
-    const isUnrestricted = !this.ended && !this.needsRecheck && events.at(-1)!.seq < this.revokedAt;
-    if (isUnrestricted && !continuesAfterEnd(events) && this.sink.write(messages)) return this.recordSent(events);
+    if (this.ended || this.needsRecheck) return;
+    if (events.at(-1)!.seq < this.revokedAt && this.sendAll(batch)) return;
     // The events are sent one by one, as far as possible.
-    for (const [index, event] of events.entries()) {
-      if (this.ended || this.needsRecheck || event.seq >= this.revokedAt) return;
-      if (!this.sink.write([messages[index]!])) return;
-      this.recordSent([event]);
+    const messages = batch.messagesAfter(this.lastSent);
+    for (const event of events) {
+      if (this.ended) return;
+      if (event.seq >= this.revokedAt) return this.revoke();
+      const message = messages[batch.selected.indexOf(event)];
+      if (message && !this.sink.write([message])) return;
+      this.moveTo(event, message ? [event] : NO_EVENTS);
     }
   }
 
-  private recordSent(events: readonly LiveEvent[]): void {
-    this.host.counters.deliveries += events.length;
-    const last = events.at(-1)!;
+  /** Returns false if it has sent nothing, because the client cannot receive that much or must not. */
+  private sendAll({ events, selected, messagesAfter }: Batch): boolean {
+    if (continuesAfterEnd(events)) return false;
+    if (selected.length > 0 && !this.sink.write(messagesAfter(this.lastSent))) return false;
+    this.moveTo(events.at(-1)!, selected);
+    return true;
+  }
+
+  private moveTo({ seq, mark, ends }: LiveEvent, sent: readonly LiveEvent[]): void {
+    this.host.counters.deliveries += sent.length;
+    this.lastSent = sent.at(-1) ?? this.lastSent;
     this.initialState = null;
-    this.position = last.seq;
-    this.mark = last.mark;
-    if (last.ends || this.hasReachedEnd()) this.complete();
+    this.position = seq;
+    this.mark = mark;
+    if (ends || this.hasReachedEnd()) this.complete();
   }
 
   /** Returns the next few events, from memory or from the database. */
@@ -201,8 +217,8 @@ export class Subscriber implements SubscriberLike {
     const recent = topic.eventsAfter(this.position, STEP_SIZE);
     if (recent) return this.requireNext(recent);
     this.page = this.page.filter((event) => event.seq > this.position);
-    if (this.page[0]?.seq !== this.position + 1) {
-      const page = this.requireNext(await this.host.readPage(this.topicId, this.position));
+    if (this.page.length === 0) {
+      const page = this.requireNext(await this.host.readPage(topic, this.position, this.grant.filter));
       // The database may be ahead of this node, which then has not applied the revocations in the newest events yet.
       this.page = page.filter((event) => event.seq <= topic.head);
     }

@@ -19,11 +19,39 @@ export interface SubscriptionGrant {
   readonly attributes: Attributes;
   /** True: start with the current state, and send only the newest event if the client is behind. */
   readonly newestOnly: boolean;
+  /** Without it, the subscription sends all events. */
+  readonly filter?: EventFilter | undefined;
+}
+
+/** Decides which events of a topic a subscription sends. */
+export interface EventFilter {
+  /** Subscribers share a cohort only if their filters have the same key. */
+  readonly key: string;
+  /** Returns the events to send, in order. It must not reveal more than the events show to viewers with these attributes. */
+  select(events: readonly LiveEvent[], attributes: Attributes): Promise<readonly LiveEvent[]>;
+  /**
+   * An SQL condition on `live_event e` that holds at least for those events, so that a subscriber that is behind does not load
+   * the others. `$1` is the topic, and the values begin with `$5`.
+   */
+  readonly condition: { readonly sql: string; readonly values: readonly unknown[] };
+}
+
+/** One subscription to several topics. It goes on while at least one of them does. */
+export interface GroupGrant {
+  readonly grants: readonly SubscriptionGrant[];
+  /** Calls `join` for each topic to which the viewer is admitted later. */
+  watch(join: (grant: SubscriptionGrant) => void): AdmissionWatch;
+}
+
+export interface AdmissionWatch {
+  /** The viewer has lost access to a topic after the event `seq`, and may be admitted again. */
+  revoked(topicId: string, seq: number): void;
+  stop(): void;
 }
 
 /** The return value of a subscription's resolver. It carries the grant to `subscribeToEvents` and is never iterated. */
 export class LiveSource implements AsyncIterable<never> {
-  constructor(readonly grant: SubscriptionGrant) {}
+  constructor(readonly grant: SubscriptionGrant | GroupGrant) {}
 
   [Symbol.asyncIterator](): AsyncIterator<never> {
     throw new Error("A LiveSource cannot be iterated. Pass it to Hub.join");
@@ -45,7 +73,7 @@ export interface CohortSelector {
   cohortFor(attributes: Attributes, alone: boolean): CohortDefinition;
 }
 
-/** Writes the messages of one subscription to its WebSocket. It has no queue. */
+/** Writes the messages of one subscription to its WebSocket or stream. It has no queue. */
 export interface Sink {
   /** Returns whether the client can receive more now. If not, wait for `whenReady`. */
   isReady(): boolean;
@@ -60,7 +88,7 @@ export interface Sink {
   whenClosed(callback: () => void): void;
 }
 
-/** Ends the subscription in the WebSocket protocol. */
+/** Ends the subscription in the protocol of its transport. */
 export interface SubscriptionControl {
   complete(): void;
   fail(error: Error): void;

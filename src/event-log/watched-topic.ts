@@ -1,11 +1,27 @@
-import { follows, type LiveEvent, type TopicHead } from "./live-event.js";
+import { type EventPosition, follows, type LiveEvent, type TopicHead } from "./live-event.js";
+
+/** Events that a cohort has rendered together. */
+export interface Batch {
+  /** The `seq` that they follow. */
+  readonly before: number;
+  readonly events: readonly LiveEvent[];
+  /** Those that pass the cohort's filter. */
+  readonly selected: readonly LiveEvent[];
+  /** Returns a message for each selected event. `previous`: the last event that the subscriber was sent. */
+  messagesAfter(previous: EventPosition | null): readonly Buffer[];
+}
+
+/** Events that may wait are written together after this time, in milliseconds. A write costs the same for one as for ten. */
+const SHARED_WRITE_MS = 90;
+/** After a pause of this length, no further event is expected soon, so the first one does not wait. */
+const QUIET_MS = 1_000;
 
 /** The methods of a subscriber that its topic and its cohort call. */
 export interface SubscriberLike {
   /** Receives every event that revokes or rechecks the access of any account. */
   applyAccessChange(event: LiveEvent): void;
-  /** Sends the rendered events if the subscriber is up to date and its position is `before`. */
-  offer(events: readonly LiveEvent[], payloads: readonly Buffer[], before: number): void;
+  /** Sends the events if the subscriber is up to date and they follow its position. */
+  offer(batch: Batch): void;
   /** From now on the subscriber reads the events on its own. */
   fallBehind(): void;
 }
@@ -30,10 +46,15 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
   /** True when the newest event is the last one of the topic. */
   ended: boolean;
   private readonly recent: LiveEvent[] = [];
+  /** Whether an event that must not wait has arrived since the cohorts were woken. */
+  private isUrgent = false;
+  private wokenAt = -Infinity;
+  private wakeTimer: NodeJS.Timeout | undefined;
 
   constructor(
     head: TopicHead,
     private readonly ringSize: number,
+    private readonly kindsThatMayWait?: ReadonlySet<string>,
   ) {
     this.topicId = head.topicId;
     this.epoch = head.epoch;
@@ -53,6 +74,7 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     this.mark = event.mark;
     this.headReceivedAt = performance.now();
     this.ended ||= event.ends;
+    this.isUrgent ||= !this.kindsThatMayWait?.has(event.kind);
     this.recent.push(event);
     if (this.recent.length > this.ringSize) this.recent.shift();
     if (event.revokes.length > 0 || event.rechecks.length > 0)
@@ -71,7 +93,17 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     return this.recent.at(-1);
   }
 
+  /** Lets the cohorts send the new events, at once or together with the next ones. */
   wake(): void {
+    if (this.isUrgent || (!this.wakeTimer && performance.now() - this.wokenAt > QUIET_MS)) this.wakeCohorts();
+    else this.wakeTimer ??= setTimeout(() => this.wakeCohorts(), SHARED_WRITE_MS).unref();
+  }
+
+  private wakeCohorts(): void {
+    clearTimeout(this.wakeTimer);
+    this.wakeTimer = undefined;
+    this.isUrgent = false;
+    this.wokenAt = performance.now();
     for (const cohort of this.cohorts.values()) cohort.wake();
   }
 }

@@ -6,7 +6,7 @@ import { type Config, isLoopback } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { managesConference } from "../domain/conference/conference.policy.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
-import { FeedService } from "../domain/feed/feed.service.js";
+import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
 import type { Viewer } from "../domain/identity/viewer.policy.js";
 import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
@@ -200,6 +200,7 @@ function makeHub({ journal, transport }: Infrastructure, services: Services, log
     ringSize: 256,
     pageSize: 200,
     maxCatchUps: 8,
+    kindsThatMayWait: VOTE_KINDS,
     maxRenderedBytes: 32 * 1024 * 1024,
     recheck: (requests) => feed.recheck(requests),
     onError: (error) => log.error({ err: error }, "reading the event log failed; retrying"),

@@ -1,4 +1,4 @@
-import { Arg, Ctx, Field, ID, Int, ObjectType, Resolver, Root, Subscription } from "type-graphql";
+import { Arg, Args, ArgsType, Ctx, Field, ID, Int, ObjectType, Resolver, Root, Subscription } from "type-graphql";
 import { encodeCursor } from "../../event-log/cursor.js";
 import type { EventDeclaration } from "../../event-log/declared-event.js";
 import type { LiveEvent } from "../../event-log/live-event.js";
@@ -11,6 +11,9 @@ import { RequestError } from "../../platform/graphql/errors.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { RoundTableEvent } from "../round-table/round-table-event.js";
+import { ConferenceFeedService, MAX_CURSORS } from "./conference-feed.service.js";
+import { RoundTableEventFilter } from "./event-filter.types.js";
+import { EventFilters } from "./event-filters.service.js";
 import { FeedService } from "./feed.service.js";
 
 @ObjectType({ description: "A new state of a ballot." })
@@ -62,6 +65,39 @@ async function requireAdmitted(context: Context, roundTableId: string): Promise<
   throw new RequestError("REVOKED", "Your admission has ended. You receive no further events.");
 }
 
+const FILTER_BY =
+  "Which events to send; all if omitted. The numbers in `seq` then have gaps, but `extensions.live.previous` is still the cursor of the last event that you received.";
+
+@ArgsType()
+class RoundTableEventsArgs {
+  @Field(() => ID, { description: "The round table." })
+  roundTableId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "A `liveCursor` or the `cursor` of an event. If omitted, the subscription starts with the next event.",
+  })
+  after?: string | null;
+
+  @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
+  filterBy?: RoundTableEventFilter | null;
+}
+
+@ArgsType()
+class ConferenceEventsArgs {
+  @Field(() => ID, { description: "The conference." })
+  conferenceId!: string;
+
+  @Field(() => [String], {
+    nullable: true,
+    description: `One cursor for each round table, in any order and at most ${MAX_CURSORS}: \`liveCursors\` of the conference, or the last \`cursor\` that you received from it. A round table without a cursor starts with its next event. Cursors of other round tables are ignored.`,
+  })
+  after?: string[] | null;
+
+  @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
+  filterBy?: RoundTableEventFilter | null;
+}
+
 @Resolver()
 export class FeedResolver {
   constructor(private readonly events: ReadonlyMap<string, EventDeclaration>) {}
@@ -70,25 +106,40 @@ export class FeedResolver {
   @shareable
   @Subscription(() => RoundTableEvent, {
     description:
-      "All events of a round table, in order and without gaps. Starts with the next event, or with the first event after the cursor `after`. Fails with NOT_FOUND if the viewer is not admitted to the round table.",
-    subscribe: ({ args, context }: { args: { roundTableId: string; after?: string | null }; context: Context }) =>
-      context.services.get(FeedService).roundTable(viewerOf(context), args.roundTableId, args.after ?? null),
+      "The events of a round table, in order and without gaps. Starts with the next event, or with the first event after the cursor `after`. Fails with NOT_FOUND if the viewer is not admitted to the round table.",
+    subscribe: ({ args, context }: { args: RoundTableEventsArgs; context: Context }) => {
+      const filter = context.services.get(EventFilters).filterFor(args.filterBy);
+      return context.services
+        .get(FeedService)
+        .roundTable(viewerOf(context), args.roundTableId, args.after ?? null, filter);
+    },
   })
-  async roundTableEvents(
+  roundTableEvents(
     @Root() event: LiveEvent,
-    @Arg("roundTableId", () => ID, { description: "The round table." }) _roundTableId: string,
-    @Arg("after", () => String, {
-      nullable: true,
-      description:
-        "A `liveCursor` or the `cursor` of an event. If omitted, the subscription starts with the next event.",
-    })
-    _after: string | null,
+    @Args(() => RoundTableEventsArgs) _args: RoundTableEventsArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    await requireAdmitted(context, event.topicId);
-    const declaration = this.events.get(event.kind);
-    if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
-    return new declaration.Class(event) as RoundTableEvent;
+    return this.resolveEvent(event, context);
+  }
+
+  @guard(signedInOrCohort)
+  @shareable
+  @Subscription(() => RoundTableEvent, {
+    description:
+      "The events of all round tables of a conference to which the viewer is admitted. Those of each round table come in order and without gaps; there is no order between round tables. A round table that admits the viewer later joins with the event of the admission. One that ends the admission falls silent, and the last one ends the subscription with REVOKED. Fails with NOT_FOUND if none admits the viewer.",
+    subscribe: ({ args, context }: { args: ConferenceEventsArgs; context: Context }) => {
+      const filter = context.services.get(EventFilters).filterFor(args.filterBy);
+      return context.services
+        .get(ConferenceFeedService)
+        .conference(viewerOf(context), args.conferenceId, args.after ?? [], filter);
+    },
+  })
+  conferenceEvents(
+    @Root() event: LiveEvent,
+    @Args(() => ConferenceEventsArgs) _args: ConferenceEventsArgs,
+    @Ctx() context: Context,
+  ): Promise<RoundTableEvent> {
+    return this.resolveEvent(event, context);
   }
 
   @guard(signedInOrCohort)
@@ -107,5 +158,12 @@ export class FeedResolver {
     const ballot = await context.load(ballotById, event.topicId);
     if (ballot) await requireAdmitted(context, ballot.roundTableId);
     return new BallotTallyUpdate(event);
+  }
+
+  private async resolveEvent(event: LiveEvent, context: Context): Promise<RoundTableEvent> {
+    await requireAdmitted(context, event.topicId);
+    const declaration = this.events.get(event.kind);
+    if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
+    return new declaration.Class(event) as RoundTableEvent;
   }
 }

@@ -1,17 +1,32 @@
 import { parseCursor, validateCursor } from "../../event-log/cursor.js";
+import { kindOf } from "../../event-log/declared-event.js";
 import type { RecheckRequest } from "../../event-log/hub.js";
 import { HEAD, type HeadRow, toHead } from "../../event-log/journal.js";
 import type { TopicHead } from "../../event-log/live-event.js";
-import { type Attributes, LiveSource } from "../../event-log/subscription.types.js";
+import {
+  type Attributes,
+  type EventFilter,
+  LiveSource,
+  type SubscriptionGrant,
+} from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { BatchQueue } from "../../platform/kernel/batch-queue.js";
 import { isUuid } from "../../platform/kernel/ids.js";
+import { VoteCastEvent, VoteChangedEvent } from "../ballot/ballot.events.js";
+import { TurnoutChangedEvent } from "../ballot/secret/secret.events.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { type AdmissionRow, admissionsOf, cohortAttributes, toAdmission } from "../round-table/admission.policy.js";
 
-const NOT_FOUND =
-  "There is nothing with this id that you can subscribe to. Check the id and the account that you are signed in with.";
+/** The events of votes. They come in crowds, so they may wait a moment to share a write. */
+export const VOTE_KINDS = new Set([kindOf(VoteCastEvent), kindOf(VoteChangedEvent), kindOf(TurnoutChangedEvent)]);
+
+export function nothingToSubscribeTo(): RequestError {
+  return new RequestError(
+    "NOT_FOUND",
+    "There is nothing with this id that you can subscribe to. Check the id and the account that you are signed in with.",
+  );
+}
 
 /** A subscription that a viewer wants to start. */
 interface StartRequest {
@@ -65,22 +80,40 @@ export class FeedService {
    * Returns the events of a round table after the cursor `after`, or from the next event on if it is null. Throws
    * NOT_FOUND if the viewer is not admitted.
    */
-  async roundTable(viewer: Viewer, roundTableId: string, after: string | null): Promise<LiveSource> {
-    const cursor = after === null ? null : parseCursor(after);
-    const cursorSeq = cursor?.seq ?? null;
-    const { topic, attributes, storedMark } = await this.requireAdmission(viewer, roundTableId, false, cursorSeq);
-    const from =
-      after === null
-        ? { after: topic.head, mark: topic.mark }
-        : { after: validateCursor(cursor, topic, storedMark), mark: cursor!.mark! };
-    return new LiveSource({ topic, ...from, principalId: viewer.accountId, attributes, newestOnly: false });
+  async roundTable(
+    viewer: Viewer,
+    roundTableId: string,
+    after: string | null,
+    filter?: EventFilter,
+  ): Promise<LiveSource> {
+    const grant = await this.grantAfter(viewer, roundTableId, after);
+    if (!grant) throw nothingToSubscribeTo();
+    return new LiveSource({ ...grant, filter });
   }
 
   /** Returns the current state of a ballot and then its changes. A slow client receives only the newest state. */
   async ballot(viewer: Viewer, ballotId: string): Promise<LiveSource> {
-    const { topic, attributes } = await this.requireAdmission(viewer, ballotId, true, null);
-    const from = { after: topic.head, mark: topic.mark };
-    return new LiveSource({ topic, ...from, principalId: viewer.accountId, attributes, newestOnly: true });
+    const start = await this.start(viewer, ballotId, true, null);
+    if (!start) throw nothingToSubscribeTo();
+    return new LiveSource({ ...grantAtHead(viewer, start), newestOnly: true });
+  }
+
+  /** Like `roundTable`, but returns null if the viewer is not admitted. */
+  async grantAfter(viewer: Viewer, roundTableId: string, after: string | null): Promise<SubscriptionGrant | null> {
+    const cursor = after === null ? null : parseCursor(after);
+    const start = await this.start(viewer, roundTableId, false, cursor?.seq ?? null);
+    if (!start) return null;
+    if (after === null) return grantAtHead(viewer, start);
+    const seq = validateCursor(cursor, start.topic, start.storedMark);
+    return { ...grantAtHead(viewer, start), after: seq, mark: cursor!.mark! };
+  }
+
+  /** The same from a stored event on, which the server has chosen. */
+  async grantFrom(viewer: Viewer, roundTableId: string, seq: number): Promise<SubscriptionGrant | null> {
+    const start = await this.start(viewer, roundTableId, false, seq - 1);
+    if (!start) return null;
+    const grant = grantAtHead(viewer, start);
+    return start.storedMark === null ? grant : { ...grant, after: seq - 1, mark: start.storedMark };
   }
 
   /** Returns the current attributes of each subscriber at its round table; null if it is no longer admitted. */
@@ -101,16 +134,14 @@ export class FeedService {
     return pairs.map(({ principalId, roundTableId }) => byPair.get(`${principalId} ${roundTableId}`) ?? null);
   }
 
-  /** Throws NOT_FOUND if the viewer is not admitted to the round table or ballot. */
-  private async requireAdmission(
+  /** Returns null if the viewer is not admitted to the round table or ballot. */
+  private async start(
     { accountId }: Viewer,
     topicId: string,
     isBallot: boolean,
     cursorSeq: number | null,
-  ): Promise<SubscriptionStart> {
-    const start = isUuid(topicId) && (await this.starts.run("", { accountId, topicId, isBallot, cursorSeq }));
-    if (!start) throw new RequestError("NOT_FOUND", NOT_FOUND);
-    return start;
+  ): Promise<SubscriptionStart | null> {
+    return isUuid(topicId) ? this.starts.run("", { accountId, topicId, isBallot, cursorSeq }) : null;
   }
 
   /** Returns null for viewers who are not admitted. */
@@ -133,4 +164,8 @@ export class FeedService {
       };
     return starts;
   }
+}
+
+function grantAtHead({ accountId }: Viewer, { topic, attributes }: SubscriptionStart): SubscriptionGrant {
+  return { topic, after: topic.head, mark: topic.mark, principalId: accountId, attributes, newestOnly: false };
 }

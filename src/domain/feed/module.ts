@@ -1,7 +1,20 @@
 import type { DomainModule } from "../domain-module.js";
+import { ConferenceFeedService } from "./conference-feed.service.js";
+import { declareEventKinds } from "./event-filter.types.js";
+import { EventFilters } from "./event-filters.service.js";
 import { FeedResolver } from "./feed.resolver.js";
 import { FeedService } from "./feed.service.js";
+import { ConferenceCursorsResolver } from "./live-cursors.fields.js";
 
 export const feedModule: DomainModule = {
-  create: ({ database, events }) => ({ resolvers: [new FeedResolver(events)], services: [new FeedService(database)] }),
+  create({ database, events }) {
+    declareEventKinds(events);
+    const feed = new FeedService(database);
+    const conferences = new ConferenceFeedService(database, feed);
+    return {
+      resolvers: [new FeedResolver(events), new ConferenceCursorsResolver()],
+      services: [feed, conferences, new EventFilters(database)],
+      jobs: [{ name: "followNewAdmissions", interval: 1_000, run: () => conferences.followNewAdmissions() }],
+    };
+  },
 };

@@ -15,6 +15,8 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { participationsOf } from "../conference/conference.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { ActorPolicy } from "./actor.policy.js";
+import { RoundTable } from "./round-table.entity.js";
+import { roundTableById } from "./round-table.loaders.js";
 
 type RowsById<Row> = (reader: Reader, ids: readonly string[]) => Promise<(Row | null)[]>;
 
@@ -46,6 +48,11 @@ export abstract class RoundTableEvent<Own extends Payload = NoPayload> extends D
   })
   get cursor(): string {
     return encodeCursor(this.event);
+  }
+
+  @Field(() => RoundTable, { description: "The round table in its current state." })
+  roundTable(@Ctx() context: Context): Promise<RoundTable> {
+    return this.load(context, roundTableById, this.event.topicId);
   }
 
   @Field(() => Participation, {

@@ -12,17 +12,11 @@ import { AttendanceCall } from "./attendance-call.entity.js";
 import { attendanceCallById } from "./attendance-call.loaders.js";
 import { QuorumState } from "./quorum.types.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "./round-table-event.js";
-import { RoundTable } from "./round-table.entity.js";
-import { agendaItemById, roundTableById, seatById } from "./round-table.loaders.js";
+import { agendaItemById, seatById } from "./round-table.loaders.js";
 import { Seat } from "./seat.entity.js";
 
 @eventInterface("An event that changed the state, the agenda or the programme of the round table.")
-export abstract class SittingEvent<More extends Payload = NoPayload> extends RoundTableEvent<More> {
-  @Field(() => RoundTable, { description: "The round table in its current state." })
-  async roundTable(@Ctx() context: Context): Promise<RoundTable> {
-    return (await context.load(roundTableById, this.event.topicId))!;
-  }
-}
+export abstract class SittingEvent<More extends Payload = NoPayload> extends RoundTableEvent<More> {}
 
 @eventInterface("An event about an agenda item or about whether its speakers' list is open.")
 export abstract class AgendaItemEvent<More extends Payload = NoPayload> extends RoundTableEvent<

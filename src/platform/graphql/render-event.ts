@@ -14,6 +14,8 @@ import { NotShareable } from "./sharing.js";
 /** How long the viewers of an event share the rows that were loaded for it. */
 const SHARED_FOR_MS = 500;
 const sharedRows = new WeakMap<object, { rows: Loaders; since: number }>();
+/** Events whose rendering starts together share their loaders. All of them were committed before the first load. */
+let rowsOfBatch: Loaders | null = null;
 
 /** How often an event is rendered again after a database error, with pauses of 100, 200, 300 … ms. */
 const ATTEMPTS = 8;
@@ -57,7 +59,8 @@ function encode({ data, errors }: ExecutionResult, mask: RenderOptions["maskErro
 function sharedRowsOf(event: object): Loaders {
   const known = sharedRows.get(event);
   if (known && performance.now() - known.since < SHARED_FOR_MS) return known.rows;
-  const rows: Loaders = new Map();
+  if (!rowsOfBatch) queueMicrotask(() => (rowsOfBatch = null));
+  const rows: Loaders = (rowsOfBatch ??= new Map());
   sharedRows.set(event, { rows, since: performance.now() });
   // The event may stay in memory much longer than its rows should.
   setTimeout(() => {

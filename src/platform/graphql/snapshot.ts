@@ -1,7 +1,7 @@
 import { type DocumentNode, getOperationAST, Kind, OperationTypeNode, visit } from "graphql";
 
-/** A query that selects this field reads all its data in one snapshot of the database. */
-const CURSOR_FIELD = "liveCursor";
+/** A query that selects one of these fields reads all its data in one snapshot of the database. */
+const CURSOR_FIELDS = ["liveCursor", "liveCursors"];
 
 /** Returns whether the operation is a query that selects a live cursor at any depth. */
 export function wantsSnapshot(document: DocumentNode, operationName: string | null | undefined): boolean {
@@ -10,7 +10,7 @@ export function wantsSnapshot(document: DocumentNode, operationName: string | nu
   visit(document, {
     [Kind.FIELD]: {
       enter: (node: { name: { value: string } }) => {
-        if (node.name.value === CURSOR_FIELD) found = true;
+        if (CURSOR_FIELDS.includes(node.name.value)) found = true;
       },
     },
   });

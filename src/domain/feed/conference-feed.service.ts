@@ -1,0 +1,121 @@
+import { parseCursor, tagOf } from "../../event-log/cursor.js";
+import { type EventFilter, LiveSource, type SubscriptionGrant } from "../../event-log/subscription.types.js";
+import type { Database } from "../../platform/database/database.js";
+import { RequestError } from "../../platform/graphql/errors.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
+import { isUuid } from "../../platform/kernel/ids.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { type FeedService, nothingToSubscribeTo } from "./feed.service.js";
+
+/** The most cursors in `after`. A conference has fewer round tables. */
+export const MAX_CURSORS = 100;
+
+/** A running subscription to a conference. */
+interface Follower {
+  readonly viewer: Viewer;
+  readonly filter: EventFilter | undefined;
+  /** The round tables that do not admit the viewer, each with the `seq` up to which this is known. */
+  readonly outside: Map<string, number>;
+  readonly join: (grant: SubscriptionGrant) => void;
+}
+
+interface AccessChanges {
+  topicId: string;
+  head: number;
+  events: { seq: number; revokes: string[] | null; rechecks: string[] | null }[] | null;
+}
+
+const HEADS = `
+  SELECT t.id, l.last_seq::float8 AS head FROM round_table t JOIN live_topic l ON l.topic_id = t.id
+  WHERE t.conference_id = $1 AND EXISTS (SELECT FROM participation WHERE conference_id = $1 AND account_id = $2)`;
+
+const ACCESS_CHANGES = `
+  SELECT l.topic_id AS "topicId", l.last_seq::float8 AS head,
+         (SELECT json_agg(json_build_object('seq', seq, 'revokes', cuts, 'rechecks', renews) ORDER BY seq) FROM live_event
+          WHERE topic_id = l.topic_id AND seq > w.after AND (cuts IS NOT NULL OR renews IS NOT NULL)) AS events
+  FROM unnest($1::uuid[], $2::bigint[]) AS w(topic_id, after) JOIN live_topic l USING (topic_id)`;
+
+/** Subscriptions to all round tables of a conference. Each round table is checked as for a subscription of its own. */
+export class ConferenceFeedService {
+  private readonly followers = new Set<Follower>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly feed: FeedService,
+  ) {}
+
+  /** Throws NOT_FOUND if no round table of the conference admits the viewer. */
+  async conference(
+    viewer: Viewer,
+    conferenceId: string,
+    after: readonly string[],
+    filter: EventFilter | undefined,
+  ): Promise<LiveSource> {
+    const cursors = cursorsByTag(after);
+    if (!isUuid(conferenceId)) throw nothingToSubscribeTo();
+    // The heads are read before the admissions, so an admission that is not seen yet comes after them.
+    const heads: { id: string; head: number }[] = await this.database.read((tx) =>
+      tx.query(HEADS, [conferenceId, viewer.accountId]),
+    );
+    const found = await Promise.all(
+      heads.map(({ id }) => this.feed.grantAfter(viewer, id, cursors.get(tagOf(id)) ?? null)),
+    );
+    const grants = found.flatMap((grant) => (grant ? [{ ...grant, filter }] : []));
+    if (grants.length === 0) throw nothingToSubscribeTo();
+    const outside = new Map(heads.filter((_head, index) => !found[index]).map(({ id, head }) => [id, head]));
+    return new LiveSource({
+      grants,
+      watch: (join) => {
+        const follower = { viewer, filter, outside, join };
+        this.followers.add(follower);
+        return { revoked: (id, seq) => void outside.set(id, seq), stop: () => void this.followers.delete(follower) };
+      },
+    });
+  }
+
+  /** Adds round tables to the subscriptions of people whom they have admitted meanwhile. One query serves all. */
+  async followNewAdmissions(): Promise<void> {
+    const watched = [...this.followers].flatMap((follower) =>
+      [...follower.outside].map(([topicId, seq]) => ({ follower, topicId, seq })),
+    );
+    if (watched.length === 0) return;
+    const earliest = new Map<string, number>();
+    for (const { topicId, seq } of watched) earliest.set(topicId, Math.min(seq, earliest.get(topicId) ?? seq));
+    const rows: AccessChanges[] = await this.database.read((tx) =>
+      tx.query(ACCESS_CHANGES, [[...earliest.keys()], [...earliest.values()]]),
+    );
+    const changes = new Map(rows.map((row) => [row.topicId, row]));
+    await Promise.all(
+      watched.map(({ follower, topicId, seq }) => this.followIfAdmitted(follower, seq, changes.get(topicId))),
+    );
+  }
+
+  private async followIfAdmitted(follower: Follower, after: number, changes?: AccessChanges): Promise<void> {
+    if (!changes) return;
+    const { viewer, filter, outside, join } = follower;
+    let admittedAt: number | null = null;
+    for (const { seq, revokes, rechecks } of changes.events ?? []) {
+      if (seq <= after) continue;
+      if (revokes?.includes(viewer.accountId)) admittedAt = null;
+      else if (rechecks?.includes(viewer.accountId)) admittedAt ??= seq;
+    }
+    const grant = admittedAt === null ? null : await this.feed.grantFrom(viewer, changes.topicId, admittedAt);
+    if (!grant) return void outside.set(changes.topicId, changes.head);
+    outside.delete(changes.topicId);
+    join({ ...grant, filter });
+  }
+}
+
+/** Cursors of round tables that do not admit the viewer are never looked at, so they reveal nothing. */
+function cursorsByTag(after: readonly string[]): Map<string, string> {
+  if (after.length > MAX_CURSORS)
+    throw new RequestError("LIMIT_EXCEEDED", `after: send at most ${MAX_CURSORS} cursors.`, { limit: MAX_CURSORS });
+  const byTag = new Map<string, string>();
+  for (const cursor of after) {
+    const tag = parseCursor(cursor)?.tag;
+    if (!tag) rejectArgument("after", "a value is not a cursor. Send liveCursors or the cursors of events, unchanged.");
+    if (byTag.has(tag)) rejectArgument("after", "two cursors belong to the same round table. Send only the newest.");
+    byTag.set(tag, cursor);
+  }
+  return byTag;
+}

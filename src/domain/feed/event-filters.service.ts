@@ -1,0 +1,115 @@
+import DataLoader from "dataloader";
+import type { LiveEvent } from "../../event-log/live-event.js";
+import type { Attributes, EventFilter } from "../../event-log/subscription.types.js";
+import type { Database } from "../../platform/database/database.js";
+import { RequestError } from "../../platform/graphql/errors.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
+import { isUuid } from "../../platform/kernel/ids.js";
+import type { CommentAudience } from "../recommendation/comments/comment.entity.js";
+import { mayReadComment } from "../recommendation/comments/comment.policy.js";
+import type { ViewerRole } from "../round-table/admission.policy.js";
+import { MAX_FILTER_IDS, type RoundTableEventFilter, storedKindsOf } from "./event-filter.types.js";
+
+/** The keys of payloads that say what an event is about. */
+interface Subjects {
+  readonly agendaItemId?: string;
+  readonly recommendationId?: string;
+  /** The recommendations that were merged. */
+  readonly sourceIds?: readonly string[];
+  readonly ballotId?: string;
+  readonly presentationId?: string;
+  /** Only of comments. */
+  readonly audience?: CommentAudience;
+}
+
+/** When so many parents are cached, all are forgotten. */
+const MAX_PARENTS = 10_000;
+
+const PARENTS = `
+  SELECT id, recommendation_id AS parent FROM ballot WHERE id = ANY($1)
+  UNION ALL SELECT id, agenda_item_id FROM recommendation WHERE id = ANY($1)
+  UNION ALL SELECT id, agenda_item_id FROM presentation WHERE id = ANY($1)`;
+
+/** `ids` is SQL that returns ids of recommendations. */
+const aboutRecommendations = (ids: string): string => `
+  e.body->>'recommendationId' IN (SELECT id::text FROM (${ids}) r) OR e.body ? 'sourceIds'
+  OR e.body->>'ballotId' IN (SELECT id::text FROM ballot WHERE round_table_id = $1 AND recommendation_id IN (${ids}))`;
+
+// $5, $6 and $7 are the lists of the filter; null if one is not given.
+const CONDITION = `
+  ($5::text[] IS NULL OR e.kind = ANY($5))
+  AND ($6::uuid[] IS NULL OR ${aboutRecommendations("SELECT unnest($6) AS id")})
+  AND ($7::uuid[] IS NULL OR e.body->>'agendaItemId' = ANY($7::text[])
+       OR e.body->>'presentationId' IN (SELECT id::text FROM presentation WHERE agenda_item_id = ANY($7))
+       OR ${aboutRecommendations("SELECT id FROM recommendation WHERE agenda_item_id = ANY($7)")})`;
+
+/** Turns the argument `filterBy` of a subscription into a filter for the event log. */
+export class EventFilters {
+  /** The recommendation of a ballot, and the agenda item of a recommendation or presentation. These never change. */
+  private readonly parents: DataLoader<string, string | undefined>;
+  private cachedParents = 0;
+
+  constructor(database: Database) {
+    this.parents = new DataLoader(async (ids) => {
+      if ((this.cachedParents += ids.length) > MAX_PARENTS) {
+        this.parents.clearAll();
+        this.cachedParents = 0;
+      }
+      const rows: { id: string; parent: string }[] = await database.read((tx) => tx.query(PARENTS, [ids]));
+      const byId = new Map(rows.map(({ id, parent }) => [id, parent]));
+      return ids.map((id) => byId.get(id));
+    });
+  }
+
+  /** Returns undefined if the argument selects all events. Ids that do not exist match nothing, so they reveal nothing. */
+  filterFor(filterBy: RoundTableEventFilter | null | undefined): EventFilter | undefined {
+    const kinds = filterBy?.kinds ? storedKindsOf(filterBy.kinds) : null;
+    const recommendationIds = readIds("recommendationIds", filterBy?.recommendationIds);
+    const agendaItemIds = readIds("agendaItemIds", filterBy?.agendaItemIds);
+    if (!kinds && !recommendationIds && !agendaItemIds) return undefined;
+    const values = [kinds, recommendationIds, agendaItemIds].map((set) => set && [...set].sort());
+    const hasSubject = async (event: LiveEvent, attributes: Attributes): Promise<boolean> => {
+      const subjects = await this.subjectsOf(event.payload, attributes["viewerRole"] as ViewerRole);
+      return hasAny(recommendationIds, subjects.recommendations) && hasAny(agendaItemIds, subjects.agendaItems);
+    };
+    return {
+      key: JSON.stringify(values),
+      condition: { sql: CONDITION, values },
+      select: async (events, attributes) => {
+        const ofKind = events.filter(({ kind }) => !kinds || kinds.has(kind));
+        if (!recommendationIds && !agendaItemIds) return ofKind;
+        const matches = await Promise.all(ofKind.map((event) => hasSubject(event, attributes)));
+        return ofKind.filter((_event, index) => matches[index]);
+      },
+    };
+  }
+
+  private async subjectsOf(
+    { agendaItemId, recommendationId, sourceIds = [], ballotId, presentationId, audience }: Subjects,
+    viewerRole: ViewerRole,
+  ): Promise<Record<"recommendations" | "agendaItems", readonly (string | undefined)[]>> {
+    // The event does not show which text a hidden comment is about, so a filter must not either.
+    if (audience && !mayReadComment(viewerRole, { audience })) return { recommendations: [], agendaItems: [] };
+    const recommendation = recommendationId ?? (await this.parentOf(ballotId));
+    const agendaItem = agendaItemId ?? (await this.parentOf(presentationId ?? recommendation));
+    return { recommendations: [recommendation, ...sourceIds], agendaItems: [agendaItem] };
+  }
+
+  private async parentOf(id: string | undefined): Promise<string | undefined> {
+    return id && this.parents.load(id);
+  }
+}
+
+function readIds(name: string, ids: readonly string[] | null | undefined): ReadonlySet<string> | null {
+  if (!ids) return null;
+  if (ids.length > MAX_FILTER_IDS)
+    throw new RequestError("LIMIT_EXCEEDED", `filterBy.${name}: send at most ${MAX_FILTER_IDS} ids.`, {
+      limit: MAX_FILTER_IDS,
+    });
+  if (!ids.every(isUuid)) rejectArgument(`filterBy.${name}`, "each value must be the id of an object.");
+  return new Set(ids.map((id) => id.toLowerCase()));
+}
+
+function hasAny(wanted: ReadonlySet<string> | null, ids: readonly (string | undefined)[]): boolean {
+  return !wanted || ids.some((id) => id !== undefined && wanted.has(id));
+}
