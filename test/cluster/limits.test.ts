@@ -1,5 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../src/config.js";
+import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
+import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
@@ -27,6 +29,8 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "running operations of a person": LIMITS.parallelOperations,
   "running operations of an address before signing in": LIMITS.parallelOperationsPerAddress,
   "rows that it loads": LIMITS.rows,
+  "ids in each list of a filter of events": MAX_FILTER_IDS,
+  "cursors of `conferenceEvents`": MAX_CURSORS,
 };
 
 /** Nothing listens there. The server asks the provider only after it has read the request. */

@@ -81,6 +81,40 @@ describe("the hub", () => {
     expect(subscriber.writes).toBeLessThan(5);
   });
 
+  it("sends each filtered event once and names the one before, to readers that are fast, slow or far behind", async () => {
+    const topicId = await log.openTopic();
+    const isWanted = (seq: number): boolean => seq % 7 < 2 && (seq < 60 || seq > 110);
+    const filter = {
+      key: "wanted",
+      condition: { sql: "e.seq % $5 < 3", values: [7] },
+      select: async (events: readonly LiveEvent[]) => events.filter(({ seq }) => isWanted(seq)),
+    };
+    await log.append(...range(1, 50).map(() => topicId));
+    const hub = openHub();
+    const [behind, slow, fast] = [
+      new TestSubscriber(hub, { ...(await startingPosition(topicId, 0)), filter }),
+      new TestSubscriber(hub, { ...(await startingPosition(topicId, 0)), filter }),
+      new TestSubscriber(hub, { ...(await startingPosition(topicId)), filter }),
+    ];
+    slow.pauseAfter(3);
+    for (let turn = 0; turn < 30; turn += 1) await log.append(...range(0, turn % 6).map(() => topicId));
+    slow.resume();
+    await log.append({ topicId, ends: true });
+    const { head } = await log.head(topicId);
+    for (const [subscriber, first] of [
+      [behind, 1],
+      [slow, 1],
+      [fast, 51],
+    ] as const) {
+      expect(await subscriber.ended).toBeNull();
+      expect(subscriber.seqs).toEqual(range(first, head).filter(isWanted));
+      const positions = subscriber.payloads.map(({ extensions }) => extensions.live);
+      expect(positions.slice(1).map(({ previous }) => previous)).toEqual(
+        positions.slice(0, -1).map(({ cursor }) => cursor),
+      );
+    }
+  });
+
   it("finds events by polling if nothing announces them", async () => {
     const topicId = await log.openTopic();
     const subscriber = new TestSubscriber(openHub(new Hints(), { pollMilliseconds: 20 }), { topicId });

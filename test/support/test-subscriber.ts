@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Hub, HubOptions } from "../../src/event-log/hub.js";
 import type { LiveEvent } from "../../src/event-log/live-event.js";
-import type { Attributes, Sink } from "../../src/event-log/subscription.types.js";
+import type { Attributes, EventFilter, Sink } from "../../src/event-log/subscription.types.js";
 
 /** Small limits for a hub, so that tests reach them soon. */
 export const HUB_OPTIONS: HubOptions = {
@@ -28,6 +28,7 @@ export interface TestSubscriberOptions {
   readonly readAt?: number;
   readonly newestOnly?: boolean;
   readonly attributes?: Attributes;
+  readonly filter?: EventFilter;
   /** Called for each execution. Returns the payload as JSON. */
   readonly render?: (event: LiveEvent, alone: boolean) => Promise<string>;
 }
@@ -75,6 +76,7 @@ export class TestSubscriber implements Sink {
         principalId,
         attributes: options.attributes ?? {},
         newestOnly,
+        filter: options.filter,
       },
       {
         cohortFor: (attributes, alone) => ({
