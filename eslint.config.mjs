@@ -104,9 +104,9 @@ export default tseslint.config(
       ],
     },
   },
-  { files: ["**/*.mjs", "**/*.cjs"], languageOptions: { globals: node } },
+  { files: ["**/*.mjs", "**/*.cjs", "clients/sdk/*.js"], languageOptions: { globals: node } },
   { files: ["**/*.cjs"], languageOptions: { globals: { __dirname: "readonly" } } },
-  { files: ["clients/{playground,reference,web}/*.js"], languageOptions: { globals: browser } },
+  { files: ["clients/{playground,reference,web,examples/app}/*.js"], languageOptions: { globals: browser } },
   {
     files: ["**/*.ts"],
     ignores: ["clients/web/**"],

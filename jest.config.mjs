@@ -17,6 +17,7 @@ export const settings = {
     // What only Vite has: words come from the files themselves, style is not looked at.
     "^\\./catalogues\\.js$": "<rootDir>/test/support/web-catalogues.ts",
     "\\.css$": "<rootDir>/test/support/web-style.ts",
+    "^rotunda-sdk/(.*)$": "<rootDir>/clients/sdk/$1", // in clients/examples/
     "^graphql$": "<rootDir>/test/support/graphql.cjs",
     "^(\\.{1,2}/.*)\\.js$": "$1", // the sources import "./x.js", as Node wants it, and are ./x.ts
   },

@@ -7,6 +7,7 @@ import { codegen } from "@graphql-codegen/core";
 import * as typescript from "@graphql-codegen/typescript";
 import { parse } from "graphql";
 import ts from "typescript";
+import * as schemaTypes from "./schema-types.js";
 
 const source = import.meta.dirname;
 const root = join(source, "../..");
@@ -43,7 +44,7 @@ const types = await codegen({
   schema: parse(schema),
   documents: [],
   config: {
-    scalars: { ID: "string", Date: "string", DateTime: "string" },
+    scalars: { ID: "string", ...schemaTypes.scalars },
     enumsAsTypes: true,
     avoidOptionals: { field: true },
   },
@@ -53,6 +54,11 @@ const types = await codegen({
 });
 writeFileSync(join(output, "schema.d.ts"), types);
 writeFileSync(join(output, "schema.graphql"), schema);
+const constants = Object.entries(schemaTypes).map(
+  ([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`,
+);
+writeFileSync(join(output, "schema-types.js"), constants.join(""));
+cpSync(join(source, "schema-types.d.ts"), join(output, "schema-types.d.ts"));
 cpSync(join(source, "README.md"), join(output, "README.md"));
 cpSync(join(root, "LICENSE"), join(output, "LICENSE"));
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));

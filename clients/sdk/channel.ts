@@ -79,3 +79,7 @@ export async function requestStream(
   const renewed = response.status === 401 ? await token(true) : null;
   return renewed === null ? response : send(renewed);
 }
+
+export function isEventStream({ headers }: Response): boolean {
+  return headers.get("content-type")?.startsWith("text/event-stream") ?? false;
+}

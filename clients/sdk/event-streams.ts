@@ -1,6 +1,7 @@
 import {
   type Channel,
   type ChannelSettings,
+  isEventStream,
   openWebSocket,
   PATIENCE,
   type Receiver,
@@ -61,8 +62,13 @@ export class EventStreams implements Channel {
     try {
       expectMore();
       const response = await requestStream(this.settings, payload, stream.signal);
-      if (response.status === 413) return this.deliver(id, "next", await response.text());
-      if (!response.ok || !response.body) return lose(`HTTP ${response.status}`, response.status === 401 ? 4401 : 1006);
+      if (response.status === 401) return lose("Unauthorized", 4401);
+      if (!isEventStream(response) || !response.body) {
+        const body = await response.text();
+        // A node of a release without server-sent events answers BAD_REQUEST. The next attempt may reach another one.
+        const isRefused = [400, 413].includes(response.status) && !body.includes('"BAD_REQUEST"');
+        return isRefused ? this.deliver(id, "next", body) : lose(`HTTP ${response.status}`);
+      }
       for await (const { event, data } of eventsOf(response.body, expectMore)) {
         if (stream.signal.aborted) return;
         this.deliver(id, event, data);

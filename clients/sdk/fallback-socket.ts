@@ -1,6 +1,7 @@
 import {
   type Channel,
   type Closed,
+  isEventStream,
   openWebSocket,
   PATIENCE,
   type Receiver,
@@ -48,6 +49,7 @@ class FallbackSocket {
   }
 
   send(message: string): void {
+    if (this.readyState === CLOSED) return;
     if (this.channel) this.channel.send(message);
     else if (this.unsent.push(message) === 1) this.connect(message);
   }
@@ -80,7 +82,7 @@ class FallbackSocket {
     const response = await requestStream(this.settings, { query: "{__typename}" }, this.probe.signal);
     await response.text();
     if (response.status === 401) return this.close(4401, "Unauthorized");
-    if (!response.headers.get("content-type")?.startsWith("text/event-stream")) return;
+    if (!response.ok || !isEventStream(response)) return;
     const { EventStreams } = await import("./event-streams.js");
     if (this.probe.signal.aborted) return;
     const receiver: Receiver = {

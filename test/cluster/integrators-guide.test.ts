@@ -1,11 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { buildSchema, type GraphQLUnionType, parse, validate } from "graphql";
+import { buildSchema, type GraphQLUnionType } from "graphql";
 import { problemOf, recoveryFor } from "../../clients/sdk/error-handling.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { CLOSE, CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
-import { EVENTS, ROUND_TABLE, ROUND_TABLES, VOTE } from "../integrators/examples/rotunda.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 const GUIDE = read("docs/integrators.md");
@@ -16,14 +15,12 @@ const section = (title: string): string => {
 };
 
 describe("docs/integrators.md", () => {
-  it("links to each example program, which integrators-programs.test.ts runs", () => {
-    const files = readdirSync(join(packageRoot(), "test/integrators/examples"));
-    expect(files.filter((file) => !GUIDE.includes(`(../test/integrators/examples/${file})`))).toEqual([]);
-  });
-
-  it("has only valid GraphQL documents in these programs", () => {
-    for (const document of [ROUND_TABLES, ROUND_TABLE, VOTE, EVENTS])
-      expect([document, validate(schema, parse(document))]).toEqual([document, []]);
+  it("quotes each example of clients/examples/, which other tests run", () => {
+    const unindented = (code: string): string => code.replace(/^ +/gm, "");
+    const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```ts\n([^]*?)^```$/gm)];
+    for (const [, path, code] of quotes) expect(unindented(read(path!))).toContain(unindented(code!));
+    const files = readdirSync(join(packageRoot(), "clients/examples")).filter((file) => file.endsWith(".ts"));
+    expect(files.filter((file) => !quotes.some(([, path]) => path === `clients/examples/${file}`))).toEqual([]);
   });
 
   it("explains exactly the domain errors that castVote can return", () => {
@@ -38,7 +35,11 @@ describe("docs/integrators.md", () => {
   });
 
   it("gives the same advice after each end of a subscription as the SDK follows", () => {
-    const rows = [...section("Subscribe and resume").matchAll(/^\| (.*?) \| .*? \| (.*?) \|$/gm)].slice(2);
+    const rows = [
+      ...section("Subscribe and resume")
+        .split("\n### ")[0]!
+        .matchAll(/^\| (.*?) \| .*? \| (.*?) \|$/gm),
+    ].slice(2);
     const advice = {
       "retry|retry later": /again/,
       "retry much later": /half a minute/,

@@ -190,6 +190,8 @@ describe("the npm package rotunda-sdk", () => {
       import { WebSocket } from "ws";
       import { createLiveClient, overGraphqlWs } from "rotunda-sdk/graphql-ws";
       import { resume } from "rotunda-sdk";
+      import { scalars } from "rotunda-sdk/schema-types";
+      import { signIn } from "rotunda-sdk/session";
       import type { Ballot, CastVoteInput } from "rotunda-sdk/schema";
       export const vote = ({ id, mode }: Ballot): CastVoteInput => ({
         ballotId: id, choice: "FOR", expectedMode: mode, idempotencyKey: "1" });
@@ -198,14 +200,15 @@ describe("the npm package rotunda-sdk", () => {
       const sockets = createLiveClient(createClient, { url: "ws://127.0.0.1:1/graphql", token: () => null, webSocketImpl: WebSocket });
       const live = resume({ subscribe: overGraphqlWs(sockets), query: "subscription { a }", load: async () => null,
         onEvent: () => undefined });
-      console.log(live.state);
+      const session = await signIn({ url: "http://127.0.0.1:1/graphql", apiToken: "unused" });
+      console.log(live.state, await session.token(), scalars.DateTime);
       live.stop();\n`,
     );
     const compiler = join(packageRoot(), "node_modules/.bin/tsc");
     run(`${compiler} --strict --module nodenext --target es2023 --skipLibCheck --noImplicitAny false app.ts`, {
       cwd: project,
     });
-    expect(run("node app.js", { cwd: project })).toBe("connecting\n");
+    expect(run("node app.js", { cwd: project })).toBe("connecting unused string\n");
     expect(run(`node -p "require.resolve('rotunda-sdk/schema.graphql')"`, { cwd: project })).toMatch(
       /schema\.graphql\n$/,
     );

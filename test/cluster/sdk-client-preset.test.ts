@@ -5,6 +5,7 @@ import { preset } from "@graphql-codegen/client-preset";
 import { codegen } from "@graphql-codegen/core";
 import { buildSchema, parse } from "graphql";
 import ts from "typescript";
+import settings from "../../clients/examples/codegen.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 
 // Inside of the project, so that TypeScript finds the packages.
@@ -31,18 +32,21 @@ export const document = graphql(${JSON.stringify(OPERATIONS)});
 export const titles = (data: AgendaQuery): string[] => data.roundTable?.agendaItems.map(({ title }) => title) ?? [];
 export const refusal = ({ castVote }: VoteMutation): string | null =>
   castVote.__typename === "CastVoteSuccess" ? null : castVote.message;
+export const start = (data: AgendaQuery): string | null | undefined => data.roundTable?.startsAt;
+// @ts-expect-error A time is a string.
+export const time = (data: AgendaQuery): number | null | undefined => data.roundTable?.startsAt;
 // @ts-expect-error There is no such field.
 export const wrong = (data: AgendaQuery) => data.roundTable?.titel;
 `;
 
-it("the client preset of GraphQL Code Generator makes a typed client from the published schema without settings", async () => {
+it("the client preset of GraphQL Code Generator makes a typed client from the published schema with the settings of the guide", async () => {
   const schema = readFileSync(join(packageRoot(), "schema/schema.graphql"), "utf8");
   const files = await preset.buildGeneratesSection({
     baseOutputDir: `${directory}/gql/`,
     schema: parse(schema),
     schemaAst: buildSchema(schema),
     documents: [{ location: "operations.graphql", document: parse(OPERATIONS), rawSDL: OPERATIONS }],
-    config: {},
+    config: settings.generates["src/gql/"].config,
     presetConfig: {},
     plugins: [],
     pluginMap: {},

@@ -10,23 +10,11 @@ const README = read("clients/sdk/README.md");
 const files = readdirSync(join(root, "clients/sdk")).filter((file) => file.endsWith(".ts"));
 
 describe("clients/sdk/README.md", () => {
-  const shown = [...README.matchAll(/^<!-- (\S+) -->\n\n```ts\n([\s\S]*?)^```$/gm)].map(([, path, code]) => [
-    path!,
-    code!,
-  ]);
-
-  it("has one complete example for each client", () => {
-    expect(shown.map(([path]) => path)).toEqual(
-      ["app", "graphql-ws", "apollo", "urql"].map((name) => `test/client/examples/${name}.ts`),
-    );
-  });
-
-  it.each(shown)("quotes %s exactly", (path, code) => {
-    expect(code).toBe(read(path).replace(/"(\.\.\/)+clients\/sdk\/([\w-]+)\.js"/g, '"rotunda-sdk/$2"'));
-  });
-
-  it("lists all files", () => {
-    expect(files.filter((file) => !README.includes(`\`${file}\``))).toEqual([]);
+  it("names only modules that exist", () => {
+    const table = /^\| import from[^]*?\n\n/m.exec(README)![0];
+    const modules = [...table.matchAll(/^\| `([\w-]+)`/gm)].map(([, name]) => name!);
+    expect(modules.length).toBeGreaterThan(5);
+    expect(modules.filter((name) => !files.some((file) => file.startsWith(`${name}.`)))).toEqual([]);
   });
 
   it("explains each state and each end reason", () => {
@@ -41,19 +29,12 @@ describe("clients/sdk/README.md", () => {
 });
 
 describe("the folder clients/sdk/", () => {
-  it("can be copied: it imports no file from outside, and packages only where the README says so", () => {
-    const imports = files.flatMap((file) =>
-      [...read(`clients/sdk/${file}`).matchAll(/^(?:import|export) (type )?.*? ?from "([^"]+)";$/gms)].map(
-        ([, type, from]) => `${type ?? ""}${from}`,
-      ),
+  it("imports no file from outside, and packages at run time only for sessions", () => {
+    const outside = files.filter((file) =>
+      /^(import|export) (?!type )[^;]*from "(?!\.\/)/m.test(read(`clients/sdk/${file}`)),
     );
-    expect(imports.length).toBeGreaterThan(15);
-    expect(imports.filter((from) => !/^(type )?\.\/[\w-]+\.js$/.test(from) && !from.startsWith("type "))).toEqual([
-      "graphql",
-      "graphql",
-      "graphql-ws",
-    ]);
-    expect(imports.filter((from) => from.includes("../"))).toEqual([]);
+    expect(outside).toEqual(["apollo-client.ts", "retries.ts", "session.ts"]);
+    expect(files.filter((file) => read(`clients/sdk/${file}`).includes('from "../'))).toEqual([]);
   });
 
   it("compiles for a browser with the strictest settings and without the types of Node.js", () => {

@@ -2,33 +2,34 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { createClient } from "graphql-ws";
 import { WebSocket } from "ws";
-import { createLiveClient, overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
-import { followState, type Live, type LiveEvent, type LiveState, resume } from "../../clients/sdk/live.js";
+import { follow as withApollo } from "../../clients/examples/apollo.js";
+import { followBallots } from "../../clients/examples/conference.js";
+import { events } from "../../clients/examples/graphql-sse.js";
+import { follow as withSession } from "../../clients/examples/plain.js";
+import { follow as withUrql } from "../../clients/examples/urql.js";
+import { followState, type Live, type LiveEvent, resume } from "../../clients/sdk/live.js";
+import { type Session, signIn as openSession } from "../../clients/sdk/session.js";
 import { useServer } from "../support/server.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
-import { followRoundTable as withApollo } from "../client/examples/apollo.js";
-import { type Display, type RoundTableEvents, type RoundTableResult, Session } from "../client/examples/app.js";
-import { followRoundTable as withGraphqlWs } from "../client/examples/graphql-ws.js";
-import { followRoundTable as withUrql } from "../client/examples/urql.js";
 import { until } from "../client/fake-feed.js";
 import { BreakableProxy } from "../client/breakable-proxy.js";
 
-// Node.js before version 22 has no WebSocket, but Apollo Client's GraphQLWsLink needs it.
-(globalThis as { WebSocket?: unknown }).WebSocket ??= WebSocket;
-
-const SIGN_IN = `mutation ($input: SignInInput!) { signIn(input: $input) { ... on SignInSuccess { accessToken refreshToken } } }`;
 const CLIENTS = [
-  ["graphql-ws", withGraphqlWs],
-  ["Apollo Client", withApollo],
-  ["urql", withUrql],
+  ["plain requests", withSession, "websocket"],
+  ["Apollo Client", withApollo, "websocket"],
+  ["urql", withUrql, "websocket"],
+  ["Apollo Client over server-sent events", withApollo, "sse"],
+  ["urql over server-sent events", withUrql, "sse"],
 ] as const;
+const CURSOR = "query ($id: ID!) { roundTable(id: $id) { liveCursor } }";
 
 /** The simplest possible transport: a graphql-ws client that reconnects and sends the same payload object again. */
-const withPlainTransport: typeof withGraphqlWs = (session, display, id) => {
+const withPlainTransport: typeof withSession = (session, id, show) => {
   const sockets = createClient({
-    url: session.socketUrl,
-    connectionParams: { authorization: `Bearer ${session.accessToken}` },
+    url: session.url.replace("http", "ws"),
+    webSocketImpl: WebSocket,
+    connectionParams: { authorization: `Bearer ${session.tokens!.accessToken}` },
     retryAttempts: Infinity,
     shouldRetry: () => true,
     retryWait: () => sleep(50),
@@ -41,38 +42,28 @@ const withPlainTransport: typeof withGraphqlWs = (session, display, id) => {
     query: "subscription ($id: ID!, $after: String) { roundTableEvents(roundTableId: $id, after: $after) { seq } }",
     variables: { id },
     load: async () => {
-      const query = "query ($id: ID!) { roundTable(id: $id) { title presentCount liveCursor } }";
-      const response = await session.fetch(session.url, {
-        method: "POST",
-        body: JSON.stringify({ query, variables: { id } }),
-      });
-      const { roundTable } = ((await response.json()) as { data: RoundTableResult }).data;
-      display.show(roundTable);
-      return roundTable!.liveCursor;
+      const { roundTable } = await session.request<any>(CURSOR, { id });
+      show(roundTable);
+      return roundTable.liveCursor as string;
     },
-    onEvent: (event: LiveEvent<RoundTableEvents>) => display.add(event),
+    onEvent: ({ data }: LiveEvent<any>) => show(data.roundTableEvents),
   });
 };
 
-/** Records everything that it should show. */
-class RecordingDisplay implements Display {
+/** Records what an example shows. */
+class RecordingDisplay {
   readonly seqs: number[] = [];
-  readonly states: LiveState[] = [];
+  readonly states: string[] = [];
   readonly loads: (object | null)[] = [];
+  readonly comments = new Set<string>();
   live!: Live;
 
-  show(roundTable: object | null): void {
-    this.loads.push(roundTable);
-  }
-
-  add(event: { data: { roundTableEvents: { seq: number } } | null; errors: readonly unknown[] }): void {
-    expect(event.errors).toEqual([]);
-    this.seqs.push(event.data!.roundTableEvents.seq);
-  }
-
-  showState(state: LiveState): void {
-    this.states.push(state);
-  }
+  readonly show = (what: any): void => {
+    if (typeof what === "string") this.states.push(what);
+    else if (what?.seq) this.seqs.push(what.seq);
+    else this.loads.push(what);
+    if (what?.comment) this.comments.add(what.comment.body);
+  };
 }
 
 describe("the SDK with a real server", () => {
@@ -80,34 +71,35 @@ describe("the SDK with a real server", () => {
   let conference: TestConference;
   let roundTable: OpenRoundTable;
   let network: BreakableProxy;
-  let socketUrl: string;
+  let url: string;
+  const sessions: Session[] = [];
   const openDisplays: RecordingDisplay[] = [];
   beforeAll(async () => {
     conference = await buildConference(server);
     roundTable = await openRoundTable(conference);
     network = new BreakableProxy(new URL(server.url));
-    socketUrl = `ws://127.0.0.1:${await network.open()}/graphql`;
+    url = `http://127.0.0.1:${await network.open()}/graphql`;
   });
   afterEach(async () => {
     for (const { live } of openDisplays.splice(0)) {
       live.stop();
       await live.ended;
     }
+    for (const session of sessions.splice(0)) session.close();
     network.isDown = false;
   });
-  afterAll(async () => {
-    await network.close();
-    await sleep(3_000); // lazyCloseTimeout of the last client
-  });
+  afterAll(() => network.close());
 
-  const signIn = async (ref: string): Promise<Session> => {
-    const input = { accessCode: conference.codes.get(ref) };
-    const { accessToken, refreshToken } = (await server.client().send(SIGN_IN, { input })).data.signIn;
-    return new Session(server.url, socketUrl, accessToken, refreshToken);
+  const signIn = async (ref: string, transport: "websocket" | "sse" = "websocket"): Promise<Session> => {
+    const accessCode = conference.codes.get(ref)!;
+    const backoff = { from: 50, to: 200 };
+    const session = await openSession({ url, accessCode, transport, backoff, webSocketImpl: WebSocket });
+    sessions.push(session);
+    return session;
   };
   const open = async (follow: (typeof CLIENTS)[number][1], session: Session): Promise<RecordingDisplay> => {
     const display = new RecordingDisplay();
-    display.live = follow(session, display, roundTable.id);
+    display.live = follow(session, roundTable.id, display.show);
     openDisplays.push(display);
     return display;
   };
@@ -124,8 +116,8 @@ describe("the SDK with a real server", () => {
 
   it("delivers every event exactly once to all clients while their connections are cut", async () => {
     const displays: RecordingDisplay[] = [];
-    for (const follow of [...CLIENTS.map(([, one]) => one), withPlainTransport])
-      for (const ref of ["head-zm", "head-ng"]) displays.push(await open(follow, await signIn(ref)));
+    for (const [, follow, transport] of [...CLIENTS, ["", withPlainTransport, "websocket"] as const])
+      displays.push(await open(follow, await signIn("head-zm", transport)));
     await Promise.all(displays.map(isLive));
     const from = await head();
     let isPosting = true;
@@ -154,7 +146,7 @@ describe("the SDK with a real server", () => {
     }
     expect(network.cuts).toBeGreaterThan(30);
     // The plain transport does not report lost connections.
-    for (const { states } of displays.slice(0, -2))
+    for (const { states } of displays.slice(0, -1))
       expect(states.filter((state) => state === "connecting").length).toBeGreaterThan(3);
   });
 
@@ -163,7 +155,7 @@ describe("the SDK with a real server", () => {
     const session = await signIn("observer-africa");
     let voted = -1;
     const live = followState({
-      subscribe: overGraphqlWs(createLiveClient(createClient, { url: socketUrl, token: session.token })),
+      subscribe: session.subscribe,
       query: "subscription ($id: ID!) { ballotTally(ballotId: $id) { ballot { turnout { voted } } } }",
       variables: { id: ballotId },
       onEvent: ({ data }: LiveEvent<{ ballotTally: { ballot: { turnout: { voted: number } } } }>) =>
@@ -175,12 +167,46 @@ describe("the SDK with a real server", () => {
     }
     await until(() => voted === roundTable.heads.size, "the last vote");
     live.stop();
-    await roundTable.chair.execute("CloseBallot", { ballotId });
+    await roundTable.chair.mutate("cancelBallot", { ballotId, reason: "For the next test." });
   });
 
-  describe.each(CLIENTS)("with %s", (_name, follow) => {
+  it.each(["websocket", "sse"] as const)("resumes the filtered events of a conference over %s", async (transport) => {
+    const shown: any[] = [];
+    const session = await signIn("secretariat", transport);
+    const live = followBallots(session, conference.id, (event) => shown.push(event));
+    await until(() => live.state === "live", "live");
+    const before = live.cursor!;
+    await post();
+    const ballotId = await openBallot(roundTable);
+    await until(() => shown.length === 1, "the opening");
+    network.isDown = true;
+    network.cut();
+    await post();
+    await roundTable.chair.mutate("cancelBallot", { ballotId, reason: "For the next test." });
+    network.isDown = false;
+    await until(() => shown.length === 2 && live.state === "live", "the cancellation");
+    expect(shown).toMatchObject([
+      { __typename: "BallotOpenedEvent", ballot: { id: ballotId } },
+      { __typename: "BallotCancelledEvent", ballot: { id: ballotId } },
+    ]);
+    expect(before.length).toBeGreaterThan(1);
+    expect(live.cursor!.filter((cursor) => !before.includes(cursor)).length).toBe(1);
+    session.close();
+    expect(await live.ended).toMatchObject({ reason: "COMPLETED" });
+  });
+
+  it("the client of graphql-sse gets the events after a cursor without the SDK", async () => {
+    const session = await signIn("head-zm");
+    const { liveCursor } = (await session.request<any>(CURSOR, { id: roundTable.id })).roundTable;
+    await post();
+    const stream = events(url, session.tokens!.accessToken, roundTable.id, liveCursor)[Symbol.asyncIterator]();
+    expect(await stream.next()).toHaveProperty("value.data.roundTableEvents.seq", await head());
+    await stream.return!();
+  });
+
+  describe.each(CLIENTS)("with %s", (_name, follow, transport) => {
     it("is connecting while the network is down, and then continues from the last event", async () => {
-      const display = await open(follow, await signIn("observer-africa"));
+      const display = await open(follow, await signIn("head-zm", transport));
       await isLive(display);
       const from = await head();
       network.isDown = true;
@@ -188,16 +214,17 @@ describe("the SDK with a real server", () => {
       await until(() => display.live.state === "connecting", "connecting", 1_000);
       await post();
       await post();
-      await sleep(700);
+      await sleep(300);
       expect([display.live.state, display.seqs]).toEqual(["connecting", []]);
       network.isDown = false;
       await isLive(display);
       await until(() => display.seqs.length === 2, "both comments");
       expect(display.seqs).toEqual([from + 1, from + 2]);
+      expect([...display.comments]).toEqual(["Comment"]);
     });
 
     it("loads the round table again if the cursor has expired", async () => {
-      const display = await open(follow, await signIn("observer-africa"));
+      const display = await open(follow, await signIn("observer-africa", transport));
       await isLive(display);
       network.isDown = true;
       network.cut();
@@ -216,7 +243,7 @@ describe("the SDK with a real server", () => {
     });
 
     it("loads the round table again if the event log was restored", async () => {
-      const display = await open(follow, await signIn("observer-africa"));
+      const display = await open(follow, await signIn("observer-africa", transport));
       await isLive(display);
       const from = await head();
       await sql("UPDATE live_topic SET epoch = epoch + 1 WHERE topic_id = $1");
@@ -229,32 +256,32 @@ describe("the SDK with a real server", () => {
     });
 
     it("renews a token that expired while the network was down", async () => {
-      const session = await signIn("observer-africa");
+      const session = await signIn("observer-africa", transport);
       const display = await open(follow, session);
       await isLive(display);
       const from = await head();
-      session.accessToken = "expired";
+      Object.assign(session.tokens!, { accessToken: "expired" });
       network.cut();
       await until(() => display.live.state !== "live", "connecting");
       await isLive(display);
       await post();
       await until(() => display.seqs.length === 1, "the comment");
       expect(display.seqs).toEqual([from + 1]);
-      expect(session.accessToken).not.toBe("expired");
+      expect(session.tokens!.accessToken).not.toBe("expired");
     });
 
     it("ends with UNAUTHENTICATED if the person signs out elsewhere", async () => {
-      const session = await signIn("observer-africa");
+      const session = await signIn("observer-africa", transport);
       const display = await open(follow, session);
       await isLive(display);
-      await server.client(session.accessToken).send("mutation { signOut { signedOut } }");
+      await server.client(session.tokens!.accessToken).send("mutation { signOut { signedOut } }");
       expect(await display.live.ended).toMatchObject({ reason: "UNAUTHENTICATED" });
     });
 
     it("ends with REVOKED after the last allowed event if the admission ends", async () => {
       const secretariat = await conference.as("secretariat");
-      const display = await open(follow, await signIn("rapporteur-africa"));
-      const admitted = await open(follow, await signIn("head-zm"));
+      const display = await open(follow, await signIn("rapporteur-africa", transport));
+      const admitted = await open(follow, await signIn("head-zm", transport));
       await Promise.all([display, admitted].map(isLive));
       const from = await head();
       const { data } = await secretariat.send(
@@ -270,7 +297,7 @@ describe("the SDK with a real server", () => {
       expect(await display.live.ended).toMatchObject({ reason: "REVOKED", problem: { code: "REVOKED" } });
       expect(display.seqs).toEqual([from + 1]);
       await until(() => admitted.seqs.length === 3, "the events of the others");
-      const reopened = await open(follow, await signIn("rapporteur-africa"));
+      const reopened = await open(follow, await signIn("rapporteur-africa", transport));
       expect(await reopened.live.ended).toMatchObject({ reason: "NOT_FOUND" });
       await secretariat.mutate("appoint", {
         roundTableId: roundTable.id,

@@ -29,7 +29,7 @@ const BALLOT = `query B($id: ID!) { ballot(id: $id) {
 
 /** Opens the round table. Tests use Zambia for the delegate in the browser. */
 export async function openDelegateRoundTable(
-  environment: TestEnvironment,
+  environment: Pick<TestEnvironment, "client" | "roundTableId">,
   code = "AFR",
   chairCode = "demo-facilitator-africa",
 ): Promise<DelegateRoundTable> {

@@ -15,6 +15,8 @@ export interface Network {
   disconnect(): void;
   /** Blocks new WebSockets until `restore` is called: resets them, removes their upgrade, or never answers. */
   blockWebSockets(how: "refuse" | "strip" | "hang"): void;
+  /** Delays everything that the server sends on new streams of server-sent events, like a proxy that buffers. */
+  holdStreams(): void;
   restore(): void;
   close(): Promise<void>;
 }
@@ -26,6 +28,7 @@ export async function openNetwork(serverPort: number): Promise<Network> {
   let isPulled = false;
   let isStalled = false;
   let blocking: string | null = null;
+  let holdsStreams = false;
   const pairs = new Set<readonly [Socket, Socket]>();
   const server = createServer((near) => {
     if (isPulled) {
@@ -41,6 +44,7 @@ export async function openNetwork(serverPort: number): Promise<Network> {
     };
     for (const socket of pair) socket.setNoDelay(true).on("error", end).on("close", end);
     near.on("data", (chunk) => {
+      if (holdsStreams && chunk.includes("subscription")) far.pause();
       if (!blocking || !UPGRADE.test(chunk.toString())) far.write(chunk);
       else if (blocking === "strip") far.write(chunk.toString().replace(UPGRADE, ""));
       else if (blocking === "refuse") end();
@@ -64,9 +68,10 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       cut();
     },
     blockWebSockets: (how) => void (blocking = how),
+    holdStreams: () => void (holdsStreams = true),
     restore: () => {
       blocking = null;
-      isPulled = isStalled = false;
+      isPulled = isStalled = holdsStreams = false;
       all().forEach((socket) => socket.resume());
     },
     close: async () => {

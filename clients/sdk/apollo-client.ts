@@ -1,0 +1,33 @@
+import { ApolloClient, ApolloLink, CombinedGraphQLErrors, HttpLink, InMemoryCache } from "@apollo/client";
+import { GraphQLWsLink } from "@apollo/client/link/subscriptions";
+import type { Client } from "graphql-ws";
+import { possibleTypes, typePolicies } from "./schema-types.js";
+import type { Session } from "./session.js";
+
+export { overApollo } from "./apollo.js";
+
+/** Returns an Apollo Client that sends everything through the session, with the cache settings for this schema. */
+export function createApolloClient(session: Session): ApolloClient {
+  return new ApolloClient({ link: apolloLink(session), cache: new InMemoryCache({ possibleTypes, typePolicies }) });
+}
+
+/** The last link of a client that you create yourself. It needs no link for authentication or retries before it. */
+export function apolloLink(session: Session): ApolloLink {
+  return ApolloLink.split(
+    ({ operationType }) => String(operationType) === "subscription",
+    new GraphQLWsLink(withApolloErrors(session.sockets)),
+    new HttpLink({ uri: session.url, fetch: session.fetch }),
+  );
+}
+
+/** `GraphQLWsLink` converts a list of errors too, but reads the global `WebSocket` first, which Node.js 20 does not have. */
+function withApolloErrors(sockets: Client): Client {
+  return {
+    ...sockets,
+    subscribe: (payload, sink) =>
+      sockets.subscribe(payload, {
+        ...sink,
+        error: (error) => sink.error(Array.isArray(error) ? new CombinedGraphQLErrors({ errors: error }) : error),
+      }),
+  };
+}

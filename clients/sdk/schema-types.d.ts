@@ -1,0 +1,11 @@
+/** The object types of each interface and union. Without them, a cache drops fragments such as `... on DomainError`. */
+export const possibleTypes: Record<string, string[]>;
+
+/**
+ * For Apollo Client: objects without an id, such as `Tally`, are stored in their parent and merged. So an event that selects
+ * some of their fields keeps the others.
+ */
+export const typePolicies: Record<string, { keyFields: false; merge: true }>;
+
+/** The option `scalars` of GraphQL Code Generator. */
+export const scalars: Record<string, string>;

@@ -1,0 +1,16 @@
+import { gql, InMemoryCache } from "@apollo/client";
+import { expect, it } from "@jest/globals";
+import { possibleTypes, typePolicies } from "../../clients/sdk/schema-types.js";
+
+it("with the SDK's settings, an event updates the fields that it selects in Apollo's cache and keeps the others", () => {
+  const cache = new InMemoryCache({ possibleTypes, typePolicies });
+  const ballot = (tally: object) => ({ __typename: "Ballot", id: "1", tally: { __typename: "Tally", ...tally } });
+  const query = gql('{ ballot(id: "1") { id tally { for against } } }');
+  cache.writeQuery({ query, data: { ballot: ballot({ for: 1, against: 5 }) } });
+  cache.write({
+    dataId: "ROOT_SUBSCRIPTION",
+    query: gql("subscription { roundTableEvents { ... on BallotEvent { ballot { id tally { for } } } } }"),
+    result: { roundTableEvents: { __typename: "VoteCastEvent", ballot: ballot({ for: 2 }) } },
+  });
+  expect(cache.readQuery({ query })).toEqual({ ballot: ballot({ for: 2, against: 5 }) });
+});
