@@ -113,7 +113,9 @@ describe("the GraphQL operations of the web app", () => {
   });
 
   const subscriptions = operations.filter(({ definition }) => definition.operation === OperationTypeNode.SUBSCRIPTION);
-  it.each(subscriptions)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
+  // Each of its few events goes to one delegation only.
+  const shared = subscriptions.filter(({ name }) => name !== "DelegateOwnEvents");
+  it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({
       isShareable: true,
       cursorVariable: "after",

@@ -5,6 +5,7 @@ import { EventFilters } from "./event-filters.service.js";
 import { FeedResolver } from "./feed.resolver.js";
 import { FeedService } from "./feed.service.js";
 import { ConferenceCursorsResolver } from "./live-cursors.fields.js";
+import { OwnBallotEventsResolver } from "./own-ballot-events.resolver.js";
 
 export const feedModule: DomainModule = {
   create({ database, events }) {
@@ -12,7 +13,7 @@ export const feedModule: DomainModule = {
     const feed = new FeedService(database);
     const conferences = new ConferenceFeedService(database, feed);
     return {
-      resolvers: [new FeedResolver(events), new ConferenceCursorsResolver()],
+      resolvers: [new FeedResolver(events), new ConferenceCursorsResolver(), new OwnBallotEventsResolver()],
       services: [feed, conferences, new EventFilters(database)],
       jobs: [{ name: "followNewAdmissions", interval: 1_000, run: () => conferences.followNewAdmissions() }],
     };

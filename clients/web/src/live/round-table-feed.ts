@@ -1,3 +1,4 @@
+import type { DocumentNode } from "graphql";
 import type { CombinedError, TypedDocumentNode } from "urql";
 import { type EndReason, type Live, resume } from "../../../sdk/live.js";
 import { overUrql } from "../../../sdk/urql.js";
@@ -66,6 +67,8 @@ export class RoundTableFeed {
   private readonly eventListeners = new Set<(event: RoundTableEvent) => void>();
   private readonly connection: Connection;
   private live: Live;
+  /** The cursor of the last main query. */
+  private loadedAt: string | null = null;
   private reloadTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -101,6 +104,27 @@ export class RoundTableFeed {
     this.live.stop();
     this.set({ ended: null });
     this.live = this.follow();
+  }
+
+  /**
+   * Keeps the cache up to date from a second subscription to this round table, from where the feed has started. Call it again
+   * when `loadCount` changes. Returns a function that stops it.
+   */
+  followAlso(query: DocumentNode): () => void {
+    const { urql, sockets } = this.api;
+    const live = resume({
+      subscribe: overUrql(urql, sockets),
+      query,
+      variables: { roundTableId: this.roundTableId },
+      load: async (why) => {
+        if (why === "START") return this.loadedAt;
+        // Events were missed, so all queries must be repeated.
+        this.restart();
+        return null;
+      },
+      onEvent: () => undefined,
+    });
+    return () => live.stop();
   }
 
   stop(): void {
@@ -154,8 +178,9 @@ export class RoundTableFeed {
       this.set({ error });
       throw error ?? new Error("The round table could not be loaded.");
     }
+    this.loadedAt = data.roundTable?.liveCursor ?? null;
     if (data.roundTable) this.set({ isLoaded: true, loadCount: this.state.loadCount + 1, texts, error: undefined });
-    return data.roundTable?.liveCursor ?? null;
+    return this.loadedAt;
   }
 
   private set(part: Partial<FeedState>): void {

@@ -7,7 +7,7 @@ import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { placeOf } from "../../parts/text/voting-order.js";
-import { useBallot, useOwnVote } from "./ballot-query.js";
+import { useBallot, useOwnSecretVote } from "./ballot-query.js";
 import { Consensus } from "./consensus.js";
 import { type Ballot, isTakingVotes, type Viewer } from "./viewer.js";
 import { RecordedVote } from "./recorded-vote.js";
@@ -25,8 +25,7 @@ interface CardProps {
 export function BallotCard({ id, viewer, read }: CardProps) {
   const { session } = useApp();
   const { ballot, error, refetch } = useBallot(id);
-  const hasVoted = ballot ? ballot.myVote !== null || ballot.hasVoted === true : false;
-  useOwnVote(id, hasVoted);
+  useOwnSecretVote(id, ballot);
   const heading = useId();
   const isOver = ballot ? !isTakingVotes(ballot) : false;
   useEffect(() => {

@@ -16,6 +16,7 @@ import { FloorScreen } from "./floor-screen.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
+import { useOwnEvents } from "./ballot-query.js";
 import { ProgrammeNotice } from "./programme-notice.js";
 import { TextPanel } from "./text.js";
 
@@ -70,6 +71,7 @@ export function DelegatePage({
   const latest = useHeld(ballots[0], (id) => id !== undefined && isWriting(objectionDraft(id)));
   const shownBallots = latest === undefined || ballots.includes(latest) ? ballots : [...ballots, latest];
   const { opened } = useNotifications(viewer);
+  useOwnEvents();
   useNewPresentations();
   useFocusOnOpening(now, opened, showsNow);
   const vote = (): void => {

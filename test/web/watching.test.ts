@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
+import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+
+/** Longer than any delay with which a page repeats a query after an event. */
+const AFTER_ALL_DELAYS = 2_500;
+
+interface WatchingPage {
+  readonly page: Page;
+  readonly sent: string[];
+}
+
+/** Returns what each page has sent since the last call. */
+async function requestsOf(...pages: readonly WatchingPage[]): Promise<string[][]> {
+  await pages[0]!.page.waitForTimeout(AFTER_ALL_DELAYS);
+  return pages.map(({ sent }) => sent.splice(0));
+}
+
+describeInBrowser("pages that only watch", () => {
+  let environment: TestEnvironment;
+  let roundTable: DelegateRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    roundTable = await openDelegateRoundTable(environment);
+  });
+  afterAll(() => environment?.close());
+
+  /** Opens a page, and collects the names of the operations that it sends. */
+  async function watch(accessCode: string, width: number): Promise<WatchingPage> {
+    const { page } = await environment.visit(accessCode, roundTable.path, { width });
+    const sent: string[] = [];
+    page.on("request", (request) => {
+      const name = request.url().endsWith("/graphql") && request.postDataJSON().operationName;
+      if (name && name !== "WebServerTime") sent.push(name);
+    });
+    return { page, sent };
+  }
+  const shows = (page: Page, text: string | RegExp): Promise<void> => expectText(page.locator("main").first(), text);
+
+  it("show comments, texts and speakers of others without a request", async () => {
+    const phone = await watch("demo-delegate-zm", 360);
+    const chair = await watch("demo-facilitator-africa", 1280);
+    await phone.page.getByRole("button", { name: "Read the text" }).click();
+    await chair.page.locator("#comments > summary").click();
+    await phone.page.locator("ul.remarks").waitFor();
+    await requestsOf(phone, chair);
+
+    const kenya = await environment.client("demo-delegate-ke");
+    const post = async (body: string, parentId: string | null = null): Promise<string> =>
+      (await kenya.mutate("postComment", { recommendationId: roundTable.textId, body, parentId }, "comment { id }"))
+        .comment.id;
+    await post("The States.", await post("Who pays?"));
+    await kenya.mutate("withdrawComment", { commentId: await post("Never mind.") });
+    for (const { page } of [phone, chair]) await shows(page, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
+    await expectText(chair.page.locator("#comments > summary"), "3");
+
+    const agendaItemId = roundTable.itemId;
+    const text = { title: "On wells", text: "Urges to dig." };
+    expect(await kenya.mutate("proposeRecommendation", { agendaItemId, ...text })).toMatchObject({
+      __typename: "ProposeRecommendationSuccess",
+    });
+    await roundTable.chair.mutate("openSpeakersList", { agendaItemId });
+    await kenya.mutate("requestFloor", { agendaItemId, kind: "STATEMENT" });
+    await expectText(chair.page.locator(".speakers"), "Kenya");
+    expect(await requestsOf(phone, chair)).toEqual([[], []]);
+    await phone.page.getByRole("button", { name: "Agenda" }).click();
+    await shows(phone.page, "On wells");
+    await phone.page.locator(".seat-tabs button").last().click();
+    await shows(phone.page, /1\.\s+Kenya/);
+    for (const { page } of [phone, chair]) await page.context().close();
+  });
+
+  it("show a vote from the opening to the announcement with one query, also with a hidden tally", async () => {
+    const phone = await watch("demo-alternate-zm", 360);
+    const laptop = await watch("demo-delegate-ke", 1280);
+    await laptop.page.locator("ul.remarks").waitFor();
+    await phone.page.getByText("As soon as a vote opens, it appears here.").waitFor();
+    await requestsOf(phone, laptop);
+
+    const ballotId = await roundTable.openBallot({ tallyVisibility: "HIDDEN" });
+    for (const { page } of [phone, laptop]) await page.locator(".choice").first().waitFor();
+    await roundTable.castVote("zm", ballotId, "FOR");
+    await waitForRecordedVote(phone.page, "FOR");
+    for (const country of ["ng", "gh"]) await roundTable.castVote(country, ballotId, "FOR");
+    await shows(phone.page, /\b3 of \d+/);
+    await roundTable.closeBallot(ballotId);
+    await phone.page.locator(".ballot[data-state=CLOSED]").waitFor();
+    await roundTable.chair.mutate("declareDecision", { ballotId });
+    for (const { page } of [phone, laptop]) await expectText(page.locator(".result-sentence"), /\b3\b/);
+    expect(await requestsOf(phone, laptop)).toEqual([["DelegateBallot"], ["DelegateBallot"]]);
+  });
+});
