@@ -67,8 +67,8 @@ describe("the own delegation in a ballot", () => {
     "does not exist for the %s",
     async (who) => {
       const watch = await follow(viewers.as[who]);
-await watch.ended;
-expect(watch.messages).toMatchObject([{ errors: [{ extensions: { code: "NOT_FOUND" } }] }]);
+      await watch.ended;
+      expect(watch.messages).toMatchObject([{ errors: [{ extensions: { code: "NOT_FOUND" } }] }]);
     },
   );
 

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -27,8 +28,8 @@ describeInBrowser("pages that only watch", () => {
   afterAll(() => environment?.close());
 
   /** Opens a page, and collects the names of the operations that it sends. */
-  async function watch(accessCode: string, width: number): Promise<WatchingPage> {
-    const { page } = await environment.visit(accessCode, roundTable.path, { width });
+  async function watch(accessCode: string, width: number, path = roundTable.path): Promise<WatchingPage> {
+    const { page } = await environment.visit(accessCode, path, { width });
     const sent: string[] = [];
     page.on("request", (request) => {
       const name = request.url().endsWith("/graphql") && request.postDataJSON().operationName;
@@ -71,23 +72,44 @@ describeInBrowser("pages that only watch", () => {
     for (const { page } of [phone, chair]) await page.context().close();
   });
 
+  it("show the secret vote of a colleague when the ballot has ended", async () => {
+    const { page } = await watch("demo-alternate-zm", 360);
+    const ballotId = await roundTable.openBallot({ mode: "SECRET" });
+    await page.locator(".choice").first().waitFor();
+    const head = await environment.client("demo-delegate-zm");
+    await castSecretVote(head, ballotId, (await optionsOf(head, ballotId)).FOR);
+    await roundTable.cancelBallot(ballotId);
+    await expectText(page.locator(".recorded"), "your vote is in the ballot box");
+    await page.context().close();
+  });
+
   it("show a vote from the opening to the announcement with one query, also with a hidden tally", async () => {
     const phone = await watch("demo-alternate-zm", 360);
     const laptop = await watch("demo-delegate-ke", 1280);
-    await laptop.page.locator("ul.remarks").waitFor();
-    await phone.page.getByText("As soon as a vote opens, it appears here.").waitFor();
-    await requestsOf(phone, laptop);
+    const chair = await watch("demo-facilitator-africa", 1280);
+    const screen = await roundTable.chair.mutate("openHallScreen", { roundTableId: roundTable.id }, "accessCode");
+    const hall = await watch(screen.accessCode, 1920, `/hall/${roundTable.id}`);
+    await laptop.page.locator("ul.remarks").first().waitFor();
+    await phone.page.locator(".room-now").waitFor();
+    await chair.page.locator("#comments").waitFor();
+    await hall.page.locator(".hall header").waitFor();
+    await requestsOf(phone, laptop, chair, hall);
 
-    const ballotId = await roundTable.openBallot({ tallyVisibility: "HIDDEN" });
+    const ballotId = await roundTable.openBallot({ tallyVisibility: "TURNOUT" });
     for (const { page } of [phone, laptop]) await page.locator(".choice").first().waitFor();
+    // Otherwise the laptop goes on to the next text after the announcement.
+    await laptop.page.getByRole("button", { name: "Read the text" }).click();
+    const atOpening = await requestsOf(phone, laptop, hall, chair);
+    expect(atOpening.slice(0, 3)).toEqual([["DelegateBallot"], ["DelegateBallot"], ["HallBallot"]]);
     await roundTable.castVote("zm", ballotId, "FOR");
     await waitForRecordedVote(phone.page, "FOR");
     for (const country of ["ng", "gh"]) await roundTable.castVote(country, ballotId, "FOR");
     await shows(phone.page, /\b3 of \d+/);
+    expect(await requestsOf(phone, laptop, chair, hall)).toEqual([[], [], [], []]);
     await roundTable.closeBallot(ballotId);
     await phone.page.locator(".ballot[data-state=CLOSED]").waitFor();
     await roundTable.chair.mutate("declareDecision", { ballotId });
     for (const { page } of [phone, laptop]) await expectText(page.locator(".result-sentence"), /\b3\b/);
-    expect(await requestsOf(phone, laptop)).toEqual([["DelegateBallot"], ["DelegateBallot"]]);
+    expect(await requestsOf(phone, laptop, hall)).toEqual([[], [], ["HallBallot"]]);
   });
 });

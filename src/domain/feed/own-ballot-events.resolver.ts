@@ -46,7 +46,7 @@ export class OwnBallotEventsResolver {
     @Args(() => OwnBallotEventsArgs) _args: OwnBallotEventsArgs,
     @Ctx() context: Context,
   ): Promise<BallotEvent> {
-    // Somebody who has left the delegation can still be admitted in another function.
+    // A slow client may still be receiving events from before it left the delegation. They show the current vote.
     if ((await ownDelegationId(context, event.topicId)) !== event.payload["delegationId"])
       throw new RequestError("REVOKED", "You no longer belong to this delegation. You receive no further events.");
     return new (CLASSES.get(event.kind)!)(event) as BallotEvent;

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { AnyVariables, CombinedError, TypedDocumentNode } from "urql";
+import { type AnyVariables, type CombinedError, createRequest, type TypedDocumentNode } from "urql";
 import { useFeed, useFeedState } from "./app-context.js";
 import { useQuery } from "./use-query.js";
 import type { RoundTableEvent } from "../live/round-table-feed.js";
@@ -59,36 +59,39 @@ export function useRoundTableQuery<Data, Variables extends AnyVariables>(
   const isLoading = fetching || (stale && !error);
   const latest = useRef({ refetch, changedBy, isLoading });
   latest.current = { refetch, changedBy, isLoading };
-  // urql ignores a query that is already running, so the repetition waits until the response has arrived.
-  const mustRepeat = useRef(false);
-  useEffect(() => {
-    if (isLoading || !mustRepeat.current) return;
-    mustRepeat.current = false;
-    latest.current.refetch();
-  }, [isLoading]);
-  const repeat = (): void => {
-    if (latest.current.isLoading) mustRepeat.current = true;
-    else latest.current.refetch();
-  };
+  const { key } = createRequest(query, variables);
   const lastLoad = useRef(loadCount);
   useEffect(() => {
-    if (!pause && loadCount !== lastLoad.current) repeat();
-    lastLoad.current = loadCount;
-  }, [loadCount, pause]);
-  useEffect(() => {
     if (pause) return;
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    const user = { key, latest };
+    users.add(user);
     const off = feed.onEvent((event) => {
-      if (!latest.current.changedBy?.(event)) return;
-      timer ??= setTimeout(() => {
-        timer = undefined;
-        repeat();
-      }, refetchDelay(spread));
+      if (latest.current.changedBy?.(event)) repeatAfter(refetchDelay(spread), key);
     });
     return () => {
-      clearTimeout(timer);
+      users.delete(user);
       off();
     };
-  }, [feed, pause, spread]);
+  }, [feed, key, pause, spread]);
+  useEffect(() => {
+    if (loadCount !== lastLoad.current) repeatAfter(0, key);
+    lastLoad.current = loadCount;
+  }, [loadCount, key]);
   return { data, error: isLoading ? undefined : error, refetch };
+}
+
+/** The mounted hooks. Several components can use the same query, which is repeated once for all of them. */
+const users = new Set<{ key: number; latest: { current: { isLoading: boolean; refetch: () => void } } }>();
+const plannedKeys = new Set<number>();
+
+function repeatAfter(delay: number, key: number): void {
+  if (plannedKeys.has(key)) return;
+  plannedKeys.add(key);
+  setTimeout(() => {
+    plannedKeys.delete(key);
+    const hooks = [...users].flatMap((user) => (user.key === key ? [user.latest.current] : []));
+    // urql ignores a query that is already running, so the repetition waits until the response has arrived.
+    if (hooks.some(({ isLoading }) => isLoading)) repeatAfter(MIN_DELAY, key);
+    else hooks[0]?.refetch();
+  }, delay);
 }
