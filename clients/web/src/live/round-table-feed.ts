@@ -116,11 +116,10 @@ export class RoundTableFeed {
       subscribe: overUrql(urql, sockets),
       query,
       variables: { roundTableId: this.roundTableId },
-      load: async (why) => {
-        if (why === "START") return this.loadedAt;
-        // Events were missed, so all queries must be repeated.
-        this.restart();
-        return null;
+      load: (why) => {
+        // After any other reason, events were missed, so all queries must be repeated.
+        if (why !== "START") this.restart();
+        return Promise.resolve(why === "START" ? this.loadedAt : null);
       },
       onEvent: () => undefined,
     });
