@@ -49,6 +49,7 @@ import { CreateApiToken1764000120000 } from "./1764000120000-CreateApiToken.js";
 import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
+import { PublishCounts1764000160000 } from "./1764000160000-PublishCounts.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -103,4 +104,5 @@ export const MIGRATIONS = [
   CreateWebhook1764000130000,
   LinkIdentities1764000140000,
   AddQuotas1764000150000,
+  PublishCounts1764000160000,
 ];

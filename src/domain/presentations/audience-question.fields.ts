@@ -32,7 +32,7 @@ export class PresentationQuestionsResolver {
   @shareable
   @FieldResolver(() => AudienceQuestionConnection, {
     description:
-      "The questions from the floor: those with the most support first, then in the order in which they were asked. Questions that were set aside are only on the list of the staff of the round table. Support changes without an event, so a client that shows this list repeats the query every few seconds. A question whose support changes while you load pages can be missing or occur twice.",
+      "The questions from the floor: those with the most support first, then in the order in which they were asked. Questions that were set aside are only on the list of the staff of the round table. `QuestionSupportChangedEvent` tells of changes of support. A question whose support changes while you load pages can be missing or occur twice.",
   })
   async questions(
     @Root() { id, roundTableId }: Presentation,

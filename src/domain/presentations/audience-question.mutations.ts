@@ -77,7 +77,7 @@ export class AudienceQuestionMutations {
 
   @mutation(
     SupportQuestion,
-    "Supports a question, so that it moves up on the list. Each person counts once. It publishes no event. Repeating it changes nothing. Everybody admitted to the round table may do this.",
+    "Supports a question, so that it moves up on the list. Each person counts once. `QuestionSupportChangedEvent` follows within a moment and names nobody. Repeating it changes nothing. Everybody admitted to the round table may do this.",
   )
   @confidential
   async supportQuestion(
@@ -89,7 +89,7 @@ export class AudienceQuestionMutations {
 
   @mutation(
     WithdrawQuestionSupport,
-    "Takes back the support of a question. It publishes no event. Repeating it changes nothing. Everybody admitted to the round table may do this.",
+    "Takes back the support of a question. `QuestionSupportChangedEvent` follows within a moment and names nobody. Repeating it changes nothing. Everybody admitted to the round table may do this.",
   )
   @confidential
   async withdrawQuestionSupport(

@@ -14,6 +14,7 @@ import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
 import type { AskQuestionInput } from "./audience-question.mutations.js";
+import type { CountPublisher } from "./count-publisher.service.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Presentation } from "./presentation.entity.js";
 import { AudienceQuestionAskedEvent, AudienceQuestionChangedEvent } from "./presentation.events.js";
@@ -30,11 +31,17 @@ export class AudienceQuestionService {
   /** Whether people support a question, by question. */
   private readonly supports: CrowdQueue<AudienceQuestion, boolean>;
 
-  constructor(private readonly transactions: Transactions) {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly counts: CountPublisher,
+  ) {
     this.supports = new CrowdQueue(transactions, {
       type: AudienceQuestion,
       check: requireSupportable,
-      write: writeSupport,
+      write: (tx, question, supports) => {
+        counts.wakeAfter(tx);
+        return writeSupport(tx, question, supports);
+      },
     });
   }
 
@@ -95,6 +102,8 @@ export class AudienceQuestionService {
       const split = await tx.findBy(AudienceQuestion, { mergedIntoId: id });
       await tx.update(AudienceQuestion, { mergedIntoId: id }, { state: OPEN, mergedIntoId: null });
       await tx.update(AudienceQuestion, { id }, { state: WITHDRAWN, mergedIntoId: null, isShown: false });
+      if (question.mergedIntoId)
+        await this.counts.noteSupportChange(tx, question.presentationId, question.mergedIntoId);
       for (const one of [question, ...split]) publishQuestion(tx, one, AudienceQuestionChangedEvent);
       return tx.findOneByOrFail(AudienceQuestion, { id });
     });
@@ -141,21 +150,26 @@ function requireSupportable(question: AudienceQuestion): void {
 /** Taking back the support of a question also takes back that of the questions merged into it. */
 async function writeSupport(
   tx: Transaction,
-  { id }: AudienceQuestion,
+  { id, presentationId }: AudienceQuestion,
   supports: ReadonlyMap<string, boolean>,
 ): Promise<void> {
   const people = (isSupported: boolean): string[] =>
     [...supports].flatMap(([participationId, value]) => (value === isSupported ? participationId : [])).sort();
   const [supporters, others] = [people(true), people(false)];
-  if (supporters.length > 0)
-    await tx.query(
-      "INSERT INTO question_support (question_id, participation_id) SELECT $1, unnest($2::uuid[]) ON CONFLICT DO NOTHING",
-      [id, supporters],
-    );
-  if (others.length > 0)
-    await tx.query(
-      `DELETE FROM question_support WHERE participation_id = ANY($2)
-         AND question_id IN (SELECT id FROM audience_question WHERE id = $1 OR merged_into_id = $1)`,
-      [id, others],
-    );
+  if (supporters.length > 0) await tx.query(ADD_SUPPORT, [id, supporters, presentationId]);
+  if (others.length > 0) await tx.query(REMOVE_SUPPORT, [id, others, presentationId]);
 }
+
+/** SQL: notes the questions whose rows `change` has written, and the question `$1`. A mere repetition notes nothing. */
+const notingCounts = (change: string): string => `
+  WITH changed AS (${change} RETURNING question_id)
+  INSERT INTO changed_count (id, presentation_id, question_id)
+  SELECT gen_random_uuid(), $3, question_id FROM (SELECT question_id FROM changed UNION SELECT $1 FROM changed) q`;
+
+const ADD_SUPPORT = notingCounts(
+  "INSERT INTO question_support (question_id, participation_id) SELECT $1::uuid, unnest($2::uuid[]) ON CONFLICT DO NOTHING",
+);
+
+const REMOVE_SUPPORT = notingCounts(`
+  DELETE FROM question_support WHERE participation_id = ANY($2)
+    AND question_id IN (SELECT id FROM audience_question WHERE id = $1 OR merged_into_id = $1)`);

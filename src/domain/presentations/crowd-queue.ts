@@ -31,7 +31,7 @@ const DELAY_MS = 100;
 
 /**
  * Records what many people send at the same moment in few transactions, by the same means as votes. They lock only the
- * row and, shared, its round table, so other round tables do not wait. They publish no events.
+ * row and, shared, its round table, so other round tables do not wait. `CountPublisher` publishes the new counts later.
  */
 export class CrowdQueue<Row extends { readonly id: string; readonly roundTableId: string }, Item> {
   private readonly queue: BatchQueue<Request<Item>, Row>;

@@ -4,11 +4,13 @@ import { AudienceQuestion, QuestionSupport } from "./audience-question.entity.js
 import { AudienceQuestionResolver, PresentationQuestionsResolver } from "./audience-question.fields.js";
 import { AudienceQuestionMutations } from "./audience-question.mutations.js";
 import { AudienceQuestionService } from "./audience-question.service.js";
+import { CountPublisher } from "./count-publisher.service.js";
 import { PollAnswerService } from "./poll-answer.service.js";
 import { Poll, PollAnswer } from "./poll.entity.js";
 import { PollResolver, PresentationPollsResolver } from "./poll.fields.js";
 import { PollMutations } from "./poll.mutations.js";
 import { closePollsOf, PollService } from "./poll.service.js";
+import { ChangedCount, PresentationFeed } from "./presentation-feed.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
 import {
   AgendaItemPresentationResolver,
@@ -18,34 +20,55 @@ import {
 } from "./presentation.fields.js";
 import { PresentationMutations } from "./presentation.mutations.js";
 import { PresentationService } from "./presentation.service.js";
+import { PresenterFeedResolver } from "./presenter-feed.resolver.js";
 import { QuestionListMutations } from "./question-list.mutations.js";
 import { QuestionListService } from "./question-list.service.js";
 import * as presentationEvents from "./presentation.events.js";
 import { SlidesService } from "./slides.service.js";
 
 export const presentationsModule: DomainModule = {
-  entities: [Presentation, PresentationSpeaker, Slides, AudienceQuestion, QuestionSupport, Poll, PollAnswer],
+  entities: [
+    Presentation,
+    PresentationSpeaker,
+    Slides,
+    AudienceQuestion,
+    QuestionSupport,
+    Poll,
+    PollAnswer,
+    PresentationFeed,
+    ChangedCount,
+  ],
   events: [presentationEvents],
   hooks: {
     onSittingEnd: async (tx, roundTableId, state) => {
       if (state !== RoundTableState.SUSPENDED) await closePollsOf(tx, roundTableId);
     },
   },
-  create: ({ transactions }) => ({
-    resolvers: [
-      new PresentationMutations(new PresentationService(transactions)),
-      new AudienceQuestionMutations(new AudienceQuestionService(transactions)),
-      new QuestionListMutations(new QuestionListService(transactions)),
-      new PollMutations(new PollService(transactions), new PollAnswerService(transactions)),
-      new AgendaItemPresentationResolver(),
-      new PresentationResolver(),
-      new PresentationSpeakerResolver(),
-      new SlidesResolver(),
-      new PresentationQuestionsResolver(),
-      new AudienceQuestionResolver(),
-      new PresentationPollsResolver(),
-      new PollResolver(),
-    ],
-    routes: () => new SlidesService(transactions).routes,
-  }),
+  create({ transactions }) {
+    const counts = new CountPublisher(transactions);
+    const presenterFeed = new PresenterFeedResolver(transactions);
+    return {
+      resolvers: [
+        new PresentationMutations(new PresentationService(transactions)),
+        new AudienceQuestionMutations(new AudienceQuestionService(transactions, counts)),
+        new QuestionListMutations(new QuestionListService(transactions, counts)),
+        new PollMutations(new PollService(transactions), new PollAnswerService(transactions, counts)),
+        new AgendaItemPresentationResolver(),
+        new PresentationResolver(),
+        new PresentationSpeakerResolver(),
+        new SlidesResolver(),
+        new PresentationQuestionsResolver(),
+        new AudienceQuestionResolver(),
+        new PresentationPollsResolver(),
+        new PollResolver(),
+        presenterFeed,
+      ],
+      services: [presenterFeed],
+      routes: () => new SlidesService(transactions).routes,
+      jobs: [
+        { name: "publishCounts", interval: 100, run: () => counts.publishDue() },
+        { name: "findUnpublishedCounts", interval: 2_000, run: async () => counts.wake() },
+      ],
+    };
+  },
 };

@@ -5,6 +5,7 @@ import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
+import type { CountPublisher } from "./count-publisher.service.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Poll, type PollAnswer, PollKind, PollState } from "./poll.entity.js";
 import type { AnswerPollInput } from "./poll.mutations.js";
@@ -18,8 +19,15 @@ type Answer = Pick<PollAnswer, "choices" | "words">;
 export class PollAnswerService {
   private readonly queue: CrowdQueue<Poll, Answer>;
 
-  constructor(transactions: Transactions) {
-    this.queue = new CrowdQueue(transactions, { type: Poll, check: checkAnswer, write: writeAnswers });
+  constructor(transactions: Transactions, counts: CountPublisher) {
+    this.queue = new CrowdQueue(transactions, {
+      type: Poll,
+      check: checkAnswer,
+      write: (tx, poll, answers) => {
+        counts.wakeAfter(tx);
+        return writeAnswers(tx, poll, answers);
+      },
+    });
   }
 
   /** Returns the poll and the recorded answer. */
@@ -55,14 +63,23 @@ function checkAnswer(poll: Poll, { choices, words }: Answer): void {
     invalid("choices", `Send ${most === 1 ? "one number" : "one or several numbers"} from 1 to ${highest}.`);
 }
 
-// The rows are inserted in the order of people, so that two servers cannot block each other.
+// The rows are inserted in the order of people, so that two servers cannot block each other. `xmax` is 0 in a new row:
+// a changed answer changes no count, and nobody may learn of it.
 const WRITE = `
-  INSERT INTO poll_answer (poll_id, participation_id, choices, words)
-  SELECT $1, participation_id, ARRAY(SELECT jsonb_array_elements_text(choices)::int), ARRAY(SELECT jsonb_array_elements_text(words))
-  FROM jsonb_to_recordset($2::jsonb) AS a(participation_id uuid, choices jsonb, words jsonb) ORDER BY participation_id
-  ON CONFLICT (poll_id, participation_id) DO UPDATE SET choices = excluded.choices, words = excluded.words`;
+  WITH written AS (
+    INSERT INTO poll_answer (poll_id, participation_id, choices, words)
+    SELECT $1, participation_id, ARRAY(SELECT jsonb_array_elements_text(choices)::int), ARRAY(SELECT jsonb_array_elements_text(words))
+    FROM jsonb_to_recordset($2::jsonb) AS a(participation_id uuid, choices jsonb, words jsonb) ORDER BY participation_id
+    ON CONFLICT (poll_id, participation_id) DO UPDATE SET choices = excluded.choices, words = excluded.words
+    RETURNING xmax = 0 AS is_new
+  )
+  INSERT INTO changed_count (id, presentation_id) SELECT gen_random_uuid(), $3 WHERE EXISTS (SELECT FROM written WHERE is_new)`;
 
-async function writeAnswers(tx: Transaction, { id }: Poll, answers: ReadonlyMap<string, Answer>): Promise<void> {
+async function writeAnswers(
+  tx: Transaction,
+  { id, presentationId }: Poll,
+  answers: ReadonlyMap<string, Answer>,
+): Promise<void> {
   const rows = [...answers].map(([participationId, answer]) => ({ participation_id: participationId, ...answer }));
-  await queryPrepared(tx, "write_poll_answers", WRITE, [id, JSON.stringify(rows)]);
+  await queryPrepared(tx, "write_poll_answers", WRITE, [id, JSON.stringify(rows), presentationId]);
 }

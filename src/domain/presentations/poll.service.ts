@@ -15,6 +15,7 @@ import type { PreparePollInput } from "./poll.mutations.js";
 import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
 import { PollClosedEvent, PollOpenedEvent, PollResultsShownEvent } from "./presentation.events.js";
 import { mayRun, requireMayRun } from "./presentation.policy.js";
+import { tellPresenters } from "./presenter-topic.js";
 
 const { PREPARED, OPEN, CLOSED, SHOWN } = PollState;
 const MAX_POLLS = 50;
@@ -41,6 +42,7 @@ export class PollService {
       if ((await tx.countBy(Poll, { presentationId })) >= MAX_POLLS)
         refuseState("TOO_MANY_POLLS", "FULL", `A presentation has at most ${MAX_POLLS} polls.`);
       await tx.insert(Poll, { ...content, id, roundTableId: roundTable.id, state: PREPARED });
+      await tellPresenters(tx, presentationId);
       return tx.findOneByOrFail(Poll, { id });
     });
   }
@@ -50,6 +52,7 @@ export class PollService {
     return this.withLockedPoll(viewer, pollId, async (tx, poll) => {
       if (poll.state !== PREPARED) refuse(pollState(poll), [poll]);
       await tx.delete(Poll, { id: poll.id });
+      await tellPresenters(tx, poll.presentationId);
       return tx.findOneByOrFail(Presentation, { id: poll.presentationId });
     });
   }
@@ -126,6 +129,7 @@ async function change(
 ): Promise<Poll> {
   await tx.update(Poll, { id }, values);
   tx.publish(kind, roundTableId, { pollId: id, presentationId });
+  await tellPresenters(tx, presentationId);
   return tx.findOneByOrFail(Poll, { id });
 }
 

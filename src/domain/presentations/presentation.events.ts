@@ -1,17 +1,15 @@
-import { Ctx, Field, ObjectType } from "type-graphql";
-import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import { Ctx, Field, ID, Int } from "type-graphql";
+import { DeclaredEvent, eventKind, type NoPayload, type Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
-import { RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { AudienceQuestion } from "./audience-question.entity.js";
 import { Poll } from "./poll.entity.js";
 import { Presentation } from "./presentation.entity.js";
 import { pollById, presentationById, questionById } from "./presentation.loaders.js";
 import { isVisibleQuestion } from "./presentation.policy.js";
 
-// Support of questions and answers to polls publish no events, because hundreds of people send them at the same moment.
-
-@ObjectType()
+@eventInterface("An event about a presentation, its questions from the floor or its polls.")
 abstract class PresentationEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { presentationId: string } & More
 > {
@@ -21,8 +19,13 @@ abstract class PresentationEvent<More extends Payload = NoPayload> extends Round
   }
 }
 
-@ObjectType()
+@eventInterface("An event about one question from the floor.")
 abstract class AudienceQuestionEvent extends PresentationEvent<{ questionId: string }> {
+  @Field(() => ID, { description: "The id of the question. If `question` is null, remove it from your list." })
+  questionId(): string {
+    return this.payload.questionId;
+  }
+
   @Field(() => AudienceQuestion, {
     nullable: true,
     description:
@@ -34,7 +37,7 @@ abstract class AudienceQuestionEvent extends PresentationEvent<{ questionId: str
   }
 }
 
-@ObjectType()
+@eventInterface("An event about one poll.")
 abstract class PollEvent extends PresentationEvent<{ pollId: string }> {
   @Field(() => Poll, { description: "The poll in its current state." })
   poll(@Ctx() context: Context): Promise<Poll> {
@@ -56,15 +59,48 @@ export class AudienceQuestionAskedEvent extends AudienceQuestionEvent {}
 @roundTableEvent(
   "AUDIENCE_QUESTION_CHANGED",
   actorForNobody,
-  "A question from the floor was shown or hidden on the hall screen, answered, merged, set aside, withdrawn or opened again. Support publishes no events.",
+  "A question from the floor was shown or hidden on the hall screen, answered, merged, set aside, withdrawn or opened again.",
 )
 export class AudienceQuestionChangedEvent extends AudienceQuestionEvent {}
 
-@roundTableEvent("POLL_OPENED", actorForEveryone, "A poll was opened. People can answer. Answers publish no events.")
+@roundTableEvent(
+  "QUESTION_SUPPORT_CHANGED",
+  actorForNobody,
+  "The support of questions from the floor changed. One event stands for all changes since the last one, and a presentation has at most three in a second.",
+  { isOmitted: true },
+)
+export class QuestionSupportChangedEvent extends PresentationEvent<{ questionIds: readonly string[] }> {
+  @Field(() => [AudienceQuestion], {
+    description: "The questions in their current state, without those that `Presentation.questions` hides.",
+  })
+  async questions(@Ctx() context: Context): Promise<AudienceQuestion[]> {
+    const questions = await Promise.all(this.payload.questionIds.map((id) => this.load(context, questionById, id)));
+    const areVisible = await Promise.all(questions.map((question) => isVisibleQuestion(context, question)));
+    return questions.filter((_question, index) => areVisible[index]);
+  }
+}
+
+@roundTableEvent(
+  "POLL_OPENED",
+  actorForEveryone,
+  "A poll was opened. People can answer. Only `presentationPolls` tells of their answers.",
+)
 export class PollOpenedEvent extends PollEvent {}
 
 @roundTableEvent("POLL_CLOSED", actorForEveryone, "A poll was closed. Nobody sees its results yet.")
 export class PollClosedEvent extends PollEvent {}
 
 @roundTableEvent("POLL_RESULTS_SHOWN", actorForEveryone, "The results of a poll are visible to everybody.")
-export class PollResultsShownEvent extends PollEvent {}
+export class PollResultsShownEvent extends PollEvent {
+  @Field(() => Int, { description: "The number of people who answered." })
+  async answerCount(@Ctx() context: Context): Promise<number> {
+    return (await this.poll(context)).answerCount!;
+  }
+}
+
+/**
+ * Only for the topic of `presentationPolls`. At the round table, everybody could count these events, and so the answers, even
+ * if they had no fields.
+ */
+@eventKind("POLLS_CHANGED")
+export class PollsChangedEvent extends DeclaredEvent {}

@@ -8,6 +8,7 @@ import { lockRow, requireChair } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { AudienceQuestion, AudienceQuestionState } from "./audience-question.entity.js";
 import { publishQuestion, questionState } from "./audience-question.service.js";
+import type { CountPublisher } from "./count-publisher.service.js";
 import { AudienceQuestionChangedEvent } from "./presentation.events.js";
 import { visibleStates } from "./presentation.policy.js";
 
@@ -17,7 +18,10 @@ type Change = Partial<Pick<AudienceQuestion, "state" | "isShown" | "mergedIntoId
 
 /** What the chair and the secretariat do with questions from the floor. Repeating a step changes nothing. */
 export class QuestionListService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly counts: CountPublisher,
+  ) {}
 
   /** Shows an open question on the hall screen, instead of the one that is shown now. */
   show(viewer: Viewer, questionId: string): Promise<AudienceQuestion> {
@@ -69,9 +73,11 @@ export class QuestionListService {
 
   /** Undoes the other steps: the question is open again. */
   reopen(viewer: Viewer, questionId: string): Promise<AudienceQuestion> {
-    return this.change(viewer, questionId, async (_tx, question) => {
+    return this.change(viewer, questionId, async (tx, question) => {
       if (question.state === OPEN) return null;
       requireState(question, [ANSWERED, MERGED, SET_ASIDE]);
+      if (question.mergedIntoId)
+        await this.counts.noteSupportChange(tx, question.presentationId, question.mergedIntoId);
       return { state: OPEN, mergedIntoId: null, reason: null };
     });
   }
