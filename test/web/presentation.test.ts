@@ -145,6 +145,34 @@ describeInBrowser("a presentation", () => {
     expect(requests.filter((text) => text.includes("AgendaPresentations"))).toEqual([]);
   });
 
+  it("shows others' questions, support and answers without a request of a phone, the chair or the hall", async () => {
+    const pages = [phone!, chair!, hall!];
+    for (const page of pages) await page.reload();
+    for (const page of pages) await page.getByText("Is it clear?").first().waitFor();
+    const requests: string[] = [];
+    for (const page of pages) page.on("request", (request) => void requests.push(request.postData() ?? ""));
+    const people = await Promise.all(["gh", "ng", "ca", "fr", "jo"].map((country) => plenary.delegate(country)));
+    const questionId = await ask(people[3]!, presentationId, "Who pays for it?", false);
+    const aside = await ask(people[4]!, presentationId, "What is for lunch?");
+    await Promise.all(people.map((person) => expectSuccess(person.mutate("supportQuestion", { questionId }))));
+    await phone!.getByRole("button", { name: "Support this question. Now 5" }).waitFor();
+    await expectValue(() => phone!.locator(".question-row").first().textContent(), expect.stringContaining("Who pays"));
+    await chair!.getByText("▲ 5").waitFor();
+    await expectSuccess(plenary.chair.mutate("setQuestionAside", { questionId: aside, reason: "Off topic" }));
+    await phone!.getByText("What is for lunch?").waitFor({ state: "detached" });
+
+    const pollId = await openPoll(plenary.chair, presentationId, { question: "Shall we go on?" });
+    for (const page of pages) await page.getByText("Shall we go on?").waitFor();
+    await Promise.all(people.map((person) => expectSuccess(person.mutate("answerPoll", { pollId, choices: [2] }))));
+    await chair!.getByText("Open · 5 answers").waitFor();
+    for (const step of ["closePoll", "showPollResults"]) await expectSuccess(plenary.chair.mutate(step, { pollId }));
+    await phone!.getByRole("row", { name: "No 5" }).waitFor();
+    await phone!.getByText("5 answers").waitFor();
+    // A page would ask again within 2.3 seconds of an event.
+    await phone!.waitForTimeout(2_500);
+    expect(requests.filter((text) => text !== "" && !text.includes("serverTime"))).toEqual([]);
+  });
+
   it("can be loaded again after a failure", async () => {
     // The page also loads again by itself, which would remove the button. So the query fails until the click.
     await phone!.route("**/graphql", async (route) => {

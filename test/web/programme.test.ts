@@ -75,6 +75,32 @@ describeInBrowser("the programme page", () => {
     await context.close();
   });
 
+  it("follows changes on the lobby, the programme and its editor, with no timer", async () => {
+    const visits = [
+      await environment.visit("demo-delegate-zm", "/", PHONE),
+      await environment.visit("demo-delegate-zm", programme.path, PHONE),
+      await environment.visit("demo-secretariat", programme.path),
+    ];
+    for (const { page } of visits) await page.getByText("Room 1").first().waitFor();
+    await programme.change(await programme.sittingOf("AFR", { room: "Room 7" }));
+    for (const { page } of visits) await page.getByText("Room 7").first().waitFor();
+    const chair = await environment.client("demo-facilitator-africa");
+    const input = { roundTableId: await environment.roundTableId("AFR") };
+    const { data } = await chair.send(
+      "query($roundTableId: ID!) { roundTable(id: $roundTableId) { seats { delegation { id } } } }",
+      input,
+    );
+    const entries = data.roundTable.seats.map(({ delegation }: any) => ({
+      delegationId: delegation.id,
+      isPresent: true,
+    }));
+    await chair.mutate("callAttendance", { ...input, entries });
+    await chair.mutate("openRoundTable", input);
+    await visits[0]!.page.getByRole("link", { name: /In session.*Africa/ }).waitFor();
+    for (const { context } of visits) await context.close();
+    await programme.change(await programme.sittingOf("AFR", { room: "Room 1" }));
+  });
+
   it("gives a participant a calendar at a secret address, which can be removed", async () => {
     const { page, context } = await environment.visit("demo-delegate-zm", programme.path);
     const open = page.getByRole("button", { name: "Add to my calendar" });

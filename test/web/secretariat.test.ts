@@ -24,7 +24,9 @@ describeInBrowser("the secretariat page", () => {
   });
   afterAll(() => environment?.close());
 
-  it("shows presence, agenda item and open ballot of all round tables live", async () => {
+  it("shows presence, agenda item and open ballot of all round tables live, with WebSockets blocked", async () => {
+    // A stream for each of the six round tables would leave the browser no connection for the queries below.
+    environment.network.blockWebSockets("refuse");
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}`);
     const africa = page.getByRole("row", { name: "Africa 0 of 49" });
     await africa.getByText("Not yet open").waitFor();
@@ -65,7 +67,12 @@ describeInBrowser("the secretariat page", () => {
     await chair.mutate("closeBallot", { ballotId: ballot.id });
     await row.getByText("Result to be announced").waitFor();
     await expectCount(page.locator("tbody tr"), 6);
+
+    environment.network.cut();
+    await chair.mutate("declareDecision", { ballotId: ballot.id });
+    await row.getByText("In session").waitFor();
     await context.close();
+    environment.network.restore();
   });
 
   it("has one filled button, on the first task, and says which text has no translation", async () => {

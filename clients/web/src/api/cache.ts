@@ -48,6 +48,10 @@ const createGraphcache = () =>
           const event = result["roundTableEvents"] as RoundTableEvent | null;
           if (event) applyEvent(cache, event, roundTableId as string);
         },
+        conferenceEvents: (result, _arguments, cache) => {
+          const event = result["roundTableEvents"] as (RoundTableEvent & { roundTable: { id: string } }) | undefined;
+          if (event) applyEvent(cache, event, event.roundTable.id);
+        },
       },
     },
   });

@@ -76,6 +76,7 @@ export class RoundTableFeed {
     private readonly document: RoundTableDocument,
     readonly roundTableId: string,
     private readonly details: VoteDetails,
+    private readonly transport = overUrql(api.urql, api.sockets),
   ) {
     this.connection = watchConnection(api.sockets, (phase, upToDateUntil) => this.set({ phase, upToDateUntil }));
     this.live = this.follow();
@@ -135,9 +136,8 @@ export class RoundTableFeed {
   }
 
   private follow(): Live {
-    const { urql, sockets } = this.api;
     const live = resume<RoundTableEventsSubscription, typeof RoundTableEventsDocument>({
-      subscribe: overUrql(urql, sockets),
+      subscribe: this.transport,
       query: RoundTableEventsDocument,
       variables: { roundTableId: this.roundTableId, ...this.details },
       load: () => this.load(),

@@ -10,6 +10,8 @@ export const UPDATE_INTERVAL = 250;
 interface Frequent {
   readonly __typename: string;
   readonly ballot?: { readonly id: string };
+  /** Only in the events of a conference. */
+  readonly roundTable?: { readonly id: string };
   readonly eligibleDelegation?: object | null;
   readonly seat?: object;
 }
@@ -63,7 +65,7 @@ export class EventThrottle {
     if (event.eligibleDelegation) this.voters.push(event.eligibleDelegation);
     if (event.seat) this.seats.push(event.seat);
     // Deleting first moves the ballot to the end of the map, so ballots are delivered in the order of their last votes.
-    const key = event.ballot?.id ?? "presence";
+    const key = event.ballot?.id ?? event.roundTable?.id ?? "presence";
     this.waiting.delete(key);
     this.waiting.set(key, result);
     const wait = this.deliveredAt + UPDATE_INTERVAL - this.now();

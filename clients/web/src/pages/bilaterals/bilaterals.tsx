@@ -18,7 +18,10 @@ import { AskForm } from "./ask-form.js";
 
 type Request = NonNullable<NonNullable<BilateralsQuery["conference"]>["bilateralRequests"]>[number];
 
-/** How often the requests are loaded again, in milliseconds. There are no events about them, because these could be seen by others. */
+/**
+ * How often the requests are loaded again, in milliseconds. They belong to no round table, and an event would show others that
+ * delegations meet.
+ */
 const INTERVAL = 30_000;
 
 /** The bilateral meetings of the user's delegation; nothing for people who are neither head nor alternate. */

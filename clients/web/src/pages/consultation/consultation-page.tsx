@@ -14,7 +14,10 @@ import { Totals } from "./totals.js";
 
 const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
 
-/** Answers of colleagues publish no events, so the page looks for them this often, in milliseconds. */
+/**
+ * How often the page looks for the answers of colleagues, in milliseconds. An event would reveal when a bureau answers, and a
+ * consultation belongs to no round table.
+ */
 const INTERVAL = 10_000;
 
 /** The consultations of a conference. The secretariat sees them on one of its pages, where it can prepare and close them. */

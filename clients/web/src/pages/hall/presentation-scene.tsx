@@ -1,16 +1,10 @@
 import "./presentation-scene.css";
-import { HallPresentationDocument } from "../../api/generated/hall.js";
-import type { HallPresentationQuery } from "../../api/generated/types.js";
 import { enumLabel } from "../../parts/action.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { number } from "../../messages/formats.js";
-import { locale, t } from "../../messages/messages.js";
-import { changesPresentations } from "../presentation/use-presentation.js";
+import { t } from "../../messages/messages.js";
+import { type Poll, type Presentation, usePresentation } from "../presentation/use-presentation.js";
 import type { HallRoundTable } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
-
-type Presentation = NonNullable<HallPresentationQuery["presentation"]>;
-type Poll = Presentation["polls"][number];
 
 interface PresentationSceneProps {
   readonly id: string;
@@ -19,12 +13,7 @@ interface PresentationSceneProps {
 
 /** What the hall looks at: an open poll, the question that is answered, the speaker, the last results, or the title. */
 export default function PresentationScene({ id, roundTable }: PresentationSceneProps) {
-  const { data } = useRoundTableQuery(
-    HallPresentationDocument,
-    { id, locale: locale() },
-    { changedBy: changesPresentations },
-  );
-  const presentation = data?.presentation;
+  const { presentation } = usePresentation(id);
   if (!presentation) return null;
   const { polls, shownQuestion } = presentation;
   const open = polls.findLast(({ state }) => state === "OPEN");

@@ -1,5 +1,5 @@
 import "./lobby.css";
-import { Suspense, useEffect, useRef } from "react";
+import { Suspense, useRef } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
 import type { LobbyQuery } from "../../api/generated/types.js";
@@ -20,6 +20,7 @@ import { useQuery } from "../../parts/use-query.js";
 const LaterLinks = lazy(() =>
   withMessages("conclusions", withMessages("consultation", withMessages("files", import("./later-links.js")))),
 );
+const LobbyChanges = lazy(() => import("./lobby-changes.js"));
 
 type Participation = LobbyQuery["viewer"]["participations"][number];
 type RoundTable = Participation["conference"]["roundTables"][number];
@@ -27,15 +28,12 @@ type RoundTable = Participation["conference"]["roundTables"][number];
 /** The round tables that the user may enter, those in session first. */
 export function Lobby() {
   const { session } = useApp();
-  const [{ data, error, fetching }, refetch] = useQuery({
+  const [{ data, error, fetching, stale }, refetch] = useQuery({
     query: LobbyDocument,
     variables: { locale: locale() },
     requestPolicy: "cache-and-network",
   });
-  useEffect(() => {
-    const timer = setInterval(() => refetch({ requestPolicy: "network-only" }), 30_000);
-    return () => clearInterval(timer);
-  }, [refetch]);
+  const reload = (): void => refetch({ requestPolicy: "network-only" });
   return (
     <main className="page lobby">
       <header className="lobby-head">
@@ -54,7 +52,7 @@ export function Lobby() {
       {!data && error && !fetching && (
         <p className="notice is-wrong" role="alert">
           {causeOf(error)}{" "}
-          <button type="button" className="button is-small" onClick={() => refetch({ requestPolicy: "network-only" })}>
+          <button type="button" className="button is-small" onClick={reload}>
             {t("page.tryAgain")}
           </button>
         </p>
@@ -62,6 +60,13 @@ export function Lobby() {
       {data?.viewer.participations.map((one) => (
         <Conference key={one.id} participation={one} />
       ))}
+      <ErrorBoundary>
+        <Suspense>
+          {data?.viewer.participations.map(({ id, conference }) => (
+            <LobbyChanges key={id} conference={conference} reload={reload} isLoading={fetching || (stale && !error)} />
+          ))}
+        </Suspense>
+      </ErrorBoundary>
       {data?.viewer.isAdmin && (
         <p>
           <Link className="button" href="/conference/new">

@@ -1,5 +1,5 @@
 import "./planning.css";
-import { Suspense, useEffect, useState } from "react";
+import { Suspense, useState } from "react";
 import { ChangeProgrammeDocument, ProgrammePlanDocument } from "../../api/generated/planning.js";
 import { locale, t } from "../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../parts/action.js";
@@ -11,6 +11,7 @@ import { Loading } from "../../parts/loading.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Programme, type Sitting } from "../programme/programme.js";
+import { PROGRAMME_KINDS, useReloadAfterChanges } from "../programme/use-reload-after-changes.js";
 import {
   addChange,
   applyChanges,
@@ -30,26 +31,20 @@ import { whenAndWhere } from "./when-and-where.js";
 /** Loaded after the programme, which is needed first. */
 const Arrangement = lazy(() => import("../bilaterals/arrangement.js"));
 
-/** How often the programme is loaded again, in milliseconds. */
-const INTERVAL = 60_000;
-
 /**
  * The programme on the secretariat page. Changes are collected and saved in one step, so that two sittings can swap their rooms.
  * Until then they are a draft, which survives a reload.
  */
 export default function ProgrammeEditor({ id }: { readonly id: string }) {
-  const [{ data, error }, execute] = useQuery({
+  const [{ data, error, fetching }, execute] = useQuery({
     query: ProgrammePlanDocument,
     variables: { id, locale: locale() },
     // A cached programme could have values that are older than its version.
     requestPolicy: "network-only",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  useEffect(() => {
-    const timer = setInterval(() => execute({ requestPolicy: "network-only" }), INTERVAL);
-    return () => clearInterval(timer);
-  }, [execute]);
   const plan = data?.conference;
+  useReloadAfterChanges({ conference: plan, kinds: PROGRAMME_KINDS, reload, isLoading: fetching });
   if (!plan) return <Loading error={error} retry={reload} />;
   return <Editor plan={plan} reload={reload} />;
 }

@@ -10,10 +10,11 @@ import { type Presentation, usePresentation } from "./use-presentation.js";
 
 /** A presentation for the people who listen: open polls first, then questions from the floor. */
 export default function Audience({ id }: { readonly id: string }) {
-  const { presentation, error, refetch } = usePresentation(id, { spread: LONG_SPREAD });
+  const { presentation, error, refetch, change } = usePresentation(id, LONG_SPREAD);
   if (!presentation) return <Loading error={error} retry={refetch} />;
   const isOpen = ({ state }: { readonly state: string }): boolean => state === "OPEN";
-  const cards = (polls: Presentation["polls"]) => polls.map((poll) => <PollCard key={poll.id} poll={poll} />);
+  const cards = (polls: Presentation["polls"]) =>
+    polls.map((poll) => <PollCard key={poll.id} poll={poll} change={change} />);
   return (
     <div className="presentation stack">
       {cards(presentation.polls.filter(isOpen))}
@@ -21,8 +22,8 @@ export default function Audience({ id }: { readonly id: string }) {
         <About presentation={presentation} />
       </section>
       {cards(presentation.polls.filter((poll) => !isOpen(poll)))}
-      {presentation.mayRun && <PollControls presentation={presentation} refetch={refetch} />}
-      <Questions presentation={presentation} refetch={refetch} />
+      {presentation.mayRun && <PollControls presentation={presentation} />}
+      <Questions presentation={presentation} refetch={refetch} change={change} />
     </div>
   );
 }

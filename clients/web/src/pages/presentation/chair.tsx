@@ -1,5 +1,5 @@
 import "./presentation.css";
-import { type RefObject, useId, useRef, useState } from "react";
+import { type RefObject, useId, useReducer, useRef, useState } from "react";
 import {
   FacilitatorCloseQuestionsDocument,
   FacilitatorHideQuestionDocument,
@@ -29,7 +29,7 @@ interface ChairProps {
 
 /** A presentation for the chair: the questions from the floor, those with the most support first, and the polls. */
 export default function Chair({ id, mayPreside }: ChairProps) {
-  const { presentation, error, refetch } = usePresentation(id, { isChair: true });
+  const { presentation, error, refetch } = usePresentation(id);
   if (!presentation) return <Loading error={error} retry={refetch} />;
   return (
     <div className="presentation stack">
@@ -37,8 +37,8 @@ export default function Chair({ id, mayPreside }: ChairProps) {
         <h1 dir="auto">{presentation.agendaItem.title}</h1>
         <About presentation={presentation} />
       </section>
-      <QuestionList presentation={presentation} mayPreside={mayPreside} refetch={refetch} />
-      {presentation.mayRun && <PollControls presentation={presentation} refetch={refetch} />}
+      <QuestionList presentation={presentation} mayPreside={mayPreside} />
+      {presentation.mayRun && <PollControls presentation={presentation} />}
     </div>
   );
 }
@@ -46,10 +46,9 @@ export default function Chair({ id, mayPreside }: ChairProps) {
 interface QuestionListProps {
   readonly presentation: Presentation;
   readonly mayPreside: boolean;
-  readonly refetch: () => void;
 }
 
-function QuestionList({ presentation, mayPreside, refetch }: QuestionListProps) {
+function QuestionList({ presentation, mayPreside }: QuestionListProps) {
   const heading = useId();
   const open = useAction(FacilitatorOpenQuestionsDocument);
   const close = useAction(FacilitatorCloseQuestionsDocument);
@@ -60,6 +59,8 @@ function QuestionList({ presentation, mayPreside, refetch }: QuestionListProps) 
     presentation.openQuestions.nodes.filter(({ state }) => state === "OPEN"),
     list,
   );
+  // Rendering again ends the held order.
+  const [, release] = useReducer((count: number) => count + 1, 0);
   const settled = presentation.settledQuestions.nodes;
   return (
     <section className="panel stack" aria-labelledby={heading}>
@@ -69,16 +70,16 @@ function QuestionList({ presentation, mayPreside, refetch }: QuestionListProps) 
           type="button"
           className="button"
           disabled={toggle.isBusy}
-          onClick={() => void toggle.run({ input: { presentationId: id } }).then(refetch)}
+          onClick={() => void toggle.run({ input: { presentationId: id } })}
         >
           {t(isTakingQuestions ? "presentation.questions.close" : "presentation.questions.open")}
         </button>
       )}
       <Problem message={open.problem ?? close.problem} />
       {waiting.length === 0 && <p className="quiet">{t("presentation.questions.none")}</p>}
-      <ol className="stack" ref={list}>
+      <ol className="stack" ref={list} onPointerLeave={release} onBlur={release}>
         {waiting.map((question) => (
-          <Waiting key={question.id} question={question} others={waiting} mayPreside={mayPreside} refetch={refetch} />
+          <Waiting key={question.id} question={question} others={waiting} mayPreside={mayPreside} />
         ))}
       </ol>
       {settled.length > 0 && (
@@ -86,7 +87,7 @@ function QuestionList({ presentation, mayPreside, refetch }: QuestionListProps) 
           <summary>{t("presentation.questions.settled", { count: settled.length })}</summary>
           <ul className="stack">
             {settled.map((question) => (
-              <Settled key={question.id} question={question} mayPreside={mayPreside} refetch={refetch} />
+              <Settled key={question.id} question={question} mayPreside={mayPreside} />
             ))}
           </ul>
         </details>
@@ -114,7 +115,6 @@ function useHeldOrder(questions: readonly Question[], list: RefObject<HTMLOListE
 interface RowProps {
   readonly question: Question;
   readonly mayPreside: boolean;
-  readonly refetch: () => void;
 }
 
 function Words({ question: { text, author, supportCount, isShown } }: Pick<RowProps, "question">) {
@@ -130,7 +130,7 @@ function Words({ question: { text, author, supportCount, isShown } }: Pick<RowPr
   );
 }
 
-function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonly others: readonly Question[] }) {
+function Waiting({ question, others, mayPreside }: RowProps & { readonly others: readonly Question[] }) {
   const openDialog = useDialogs();
   const show = useAction(FacilitatorShowQuestionDocument);
   const hide = useAction(FacilitatorHideQuestionDocument);
@@ -147,7 +147,7 @@ function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonl
             type="button"
             className="button is-small"
             disabled={isBusy}
-            onClick={() => void display.run({ input }).then(refetch)}
+            onClick={() => void display.run({ input })}
           >
             {t(question.isShown ? "presentation.question.hide" : "presentation.question.show")}
           </button>
@@ -155,7 +155,7 @@ function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonl
             type="button"
             className="button is-small"
             disabled={isBusy}
-            onClick={() => void answered.run({ input }).then(refetch)}
+            onClick={() => void answered.run({ input })}
           >
             {t("presentation.question.answered")}
           </button>
@@ -164,9 +164,7 @@ function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonl
               type="button"
               className="button is-small is-plain"
               onClick={() =>
-                openDialog((onClose) => (
-                  <MergeDialog question={question} others={others} onClose={onClose} refetch={refetch} />
-                ))
+                openDialog((onClose) => <MergeDialog question={question} others={others} onClose={onClose} />)
               }
             >
               {t("presentation.question.merge")}
@@ -175,9 +173,7 @@ function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonl
           <button
             type="button"
             className="button is-small is-plain"
-            onClick={() =>
-              openDialog((onClose) => <SetAsideDialog question={question} onClose={onClose} refetch={refetch} />)
-            }
+            onClick={() => openDialog((onClose) => <SetAsideDialog question={question} onClose={onClose} />)}
           >
             {t("presentation.question.setAside")}
           </button>
@@ -188,7 +184,7 @@ function Waiting({ question, others, mayPreside, refetch }: RowProps & { readonl
   );
 }
 
-function Settled({ question, mayPreside, refetch }: RowProps) {
+function Settled({ question, mayPreside }: RowProps) {
   const reopen = useAction(FacilitatorReopenQuestionDocument);
   return (
     <li className="remark">
@@ -207,7 +203,7 @@ function Settled({ question, mayPreside, refetch }: RowProps) {
           type="button"
           className="button is-small is-plain"
           disabled={reopen.isBusy}
-          onClick={() => void reopen.run({ input: { questionId: question.id } }).then(refetch)}
+          onClick={() => void reopen.run({ input: { questionId: question.id } })}
         >
           {t("presentation.question.putBack")}
         </button>
@@ -220,10 +216,9 @@ function Settled({ question, mayPreside, refetch }: RowProps) {
 interface DialogProps {
   readonly question: Question;
   readonly onClose: () => void;
-  readonly refetch: () => void;
 }
 
-function SetAsideDialog({ question, onClose, refetch }: DialogProps) {
+function SetAsideDialog({ question, onClose }: DialogProps) {
   const setAside = useAction(FacilitatorSetQuestionAsideDocument);
   return (
     <ReasonDialog
@@ -235,7 +230,6 @@ function SetAsideDialog({ question, onClose, refetch }: DialogProps) {
       onClose={onClose}
       onConfirm={async (reason) => {
         const outcome = await setAside.run({ input: { questionId: question.id, reason } });
-        refetch();
         return outcome?.kind === "done";
       }}
     />
@@ -243,12 +237,11 @@ function SetAsideDialog({ question, onClose, refetch }: DialogProps) {
 }
 
 /** Chooses the question into which another one is merged. The people who support both are counted once. */
-function MergeDialog({ question, others, onClose, refetch }: DialogProps & { readonly others: readonly Question[] }) {
+function MergeDialog({ question, others, onClose }: DialogProps & { readonly others: readonly Question[] }) {
   const merge = useAction(FacilitatorMergeQuestionDocument);
   const [chosen, setChosen] = useState<string | null>(null);
   const confirm = async (): Promise<void> => {
     const outcome = await merge.run({ input: { questionId: question.id, intoQuestionId: chosen! } });
-    refetch();
     if (outcome?.kind === "done") onClose();
   };
   return (

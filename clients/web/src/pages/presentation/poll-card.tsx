@@ -3,6 +3,7 @@ import { DelegateAnswerPollDocument } from "../../api/generated/presentations.js
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
+import { type Change, ownAnswer } from "./presentation-changes.js";
 import { Results } from "./results.js";
 import type { Presentation } from "./use-presentation.js";
 
@@ -13,11 +14,13 @@ interface Answer {
 }
 
 /** A poll for the people at the round table. The answer can be changed until the poll closes. */
-export function PollCard({ poll }: { readonly poll: AnsweredPoll }) {
+export function PollCard({ poll, change }: { readonly poll: AnsweredPoll; readonly change: (change: Change) => void }) {
   const answer = useAction(DelegateAnswerPollDocument);
   const heading = useId();
   const send = ({ choices = [], words = [] }: Answer): void =>
-    void answer.run({ input: { pollId: poll.id, choices: [...choices], words: [...words] } });
+    void answer.run({ input: { pollId: poll.id, choices: [...choices], words: [...words] } }).then((outcome) => {
+      if (outcome?.kind === "done") change(ownAnswer(poll.id, outcome.success.poll.myAnswer));
+    });
   const isAnswered = poll.myAnswer !== null;
   return (
     <section className="panel stack poll" aria-labelledby={heading} data-state={poll.state}>

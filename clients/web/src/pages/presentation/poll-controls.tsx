@@ -13,34 +13,28 @@ import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
 import { Results } from "./results.js";
+import { usePolls } from "./use-polls.js";
 import type { Poll, Presentation } from "./use-presentation.js";
 
 interface PollControlsProps {
   readonly presentation: Presentation;
-  readonly refetch: () => void;
 }
 
 /** The polls for the chair and the speakers: prepare, open, close, and show the results. */
-export function PollControls({ presentation, refetch }: PollControlsProps) {
+export function PollControls({ presentation }: PollControlsProps) {
   const heading = useId();
   const [isPreparing, setPreparing] = useState(false);
-  const polls: readonly Poll[] = [...presentation.polls, ...presentation.preparedPolls];
+  const polls = usePolls(presentation);
   return (
     <section className="panel stack" aria-labelledby={heading}>
       <h3 id={heading}>{t("presentation.polls.run")}</h3>
       <ul className="stack">
         {polls.map((poll) => (
-          <PollRow key={poll.id} poll={poll} refetch={refetch} />
+          <PollRow key={poll.id} poll={poll} />
         ))}
       </ul>
       {isPreparing ? (
-        <PrepareForm
-          presentationId={presentation.id}
-          onClose={() => {
-            setPreparing(false);
-            refetch();
-          }}
-        />
+        <PrepareForm presentationId={presentation.id} onClose={() => setPreparing(false)} />
       ) : (
         <button type="button" className="button is-small" onClick={() => setPreparing(true)}>
           {t("presentation.polls.prepare")}
@@ -50,7 +44,7 @@ export function PollControls({ presentation, refetch }: PollControlsProps) {
   );
 }
 
-function PollRow({ poll, refetch }: { readonly poll: Poll; readonly refetch: () => void }) {
+function PollRow({ poll }: { readonly poll: Poll }) {
   const open = useAction(FacilitatorOpenPollDocument);
   const close = useAction(FacilitatorClosePollDocument);
   const show = useAction(FacilitatorShowPollResultsDocument);
@@ -83,7 +77,7 @@ function PollRow({ poll, refetch }: { readonly poll: Poll; readonly refetch: () 
           label={t("presentation.polls.close")}
           action={close}
           onCancel={cancel}
-          onConfirm={() => void close.run({ input }).then(refetch)}
+          onConfirm={() => void close.run({ input })}
         >
           {t("presentation.polls.closeWords")}
         </Confirmation>
@@ -93,7 +87,7 @@ function PollRow({ poll, refetch }: { readonly poll: Poll; readonly refetch: () 
           label={t("presentation.polls.delete")}
           action={remove}
           onCancel={cancel}
-          onConfirm={() => void remove.run({ input }).then(refetch)}
+          onConfirm={() => void remove.run({ input })}
         >
           {t("presentation.polls.deleteWords")}
         </Confirmation>
@@ -104,7 +98,7 @@ function PollRow({ poll, refetch }: { readonly poll: Poll; readonly refetch: () 
             type="button"
             className="button"
             disabled={isBusy}
-            onClick={() => (poll.state === "OPEN" ? setAskedIn("OPEN") : void step[1].run({ input }).then(refetch))}
+            onClick={() => (poll.state === "OPEN" ? setAskedIn("OPEN") : void step[1].run({ input }))}
           >
             {step[0]}
           </button>

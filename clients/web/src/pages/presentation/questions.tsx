@@ -10,15 +10,17 @@ import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { type Change, ownSupport } from "./presentation-changes.js";
 import type { Presentation, Question } from "./use-presentation.js";
 
 interface QuestionsProps {
   readonly presentation: Presentation;
   readonly refetch: () => void;
+  readonly change: (change: Change) => void;
 }
 
 /** The questions from the floor, with a form to ask one and the fate of the own questions. */
-export function Questions({ presentation, refetch }: QuestionsProps) {
+export function Questions({ presentation, refetch, change }: QuestionsProps) {
   const { isTakingQuestions, openQuestions, settledQuestions, myQuestions } = presentation;
   const heading = useId();
   const mine = new Set(myQuestions.map(({ id }) => id));
@@ -47,7 +49,13 @@ export function Questions({ presentation, refetch }: QuestionsProps) {
           <h4>{t("presentation.questions.others")}</h4>
           <ul className="stack">
             {others.map((question) => (
-              <OtherQuestion key={question.id} question={question} presentation={presentation} refetch={refetch} />
+              <OtherQuestion
+                key={question.id}
+                question={question}
+                presentation={presentation}
+                refetch={refetch}
+                change={change}
+              />
             ))}
           </ul>
         </>
@@ -136,14 +144,15 @@ function OwnQuestion({ question, onChange }: { readonly question: Question; read
   );
 }
 
-function OtherQuestion({ question, presentation, refetch }: { readonly question: Question } & QuestionsProps) {
+function OtherQuestion({ question, presentation, refetch, change }: { readonly question: Question } & QuestionsProps) {
   const support = useAction(DelegateSupportQuestionDocument);
   const withdraw = useAction(DelegateWithdrawQuestionSupportDocument);
   const { id, text, author, state, isShown, supportCount } = question;
   const isSupported = presentation.supportedQuestionIds.includes(id);
   const toggle = async (): Promise<void> => {
-    await (isSupported ? withdraw : support).run({ input: { questionId: id } });
-    refetch();
+    const outcome = await (isSupported ? withdraw : support).run({ input: { questionId: id } });
+    if (outcome?.kind === "done") change(ownSupport(id, !isSupported));
+    else refetch();
   };
   return (
     <li className="remark question-row">

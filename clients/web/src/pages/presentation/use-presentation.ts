@@ -1,44 +1,41 @@
-import { useEffect } from "react";
-import { PresentationDocument } from "../../api/generated/presentations.js";
-import type { PresentationQuery } from "../../api/generated/types.js";
-import { locale } from "../../messages/messages.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
-import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useEffect, useRef, useState } from "react";
+import type { CombinedError } from "urql";
+import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
+import type { Change, Presentation } from "./presentation-changes.js";
+import { PresentationFeed, type PresentationState } from "./presentation-feed.js";
 
-export type Presentation = NonNullable<PresentationQuery["presentation"]>;
-export type Question = Presentation["openQuestions"]["nodes"][number];
-export type Poll = Presentation["polls"][number] | Presentation["preparedPolls"][number];
+export type { Poll, Presentation, Question } from "./presentation-changes.js";
 
-/** Returns whether the event changes presentations, their questions or their polls. */
-export const changesPresentations = ({ __typename }: Pick<RoundTableEvent, "__typename">): boolean =>
-  /^(Presentation|AudienceQuestion|Poll)/.test(__typename);
-
-/** Support and answers change without events, so people who run a presentation load it again at this interval, in milliseconds. */
-const REFRESH = 4_000;
-
-interface Options {
-  /** Time over which clients spread their requests after an event, in milliseconds. */
-  readonly spread?: number;
-  /** Whether to load the presentation again every few seconds, also for people who may not run it. */
-  readonly isChair?: boolean;
+export interface LivePresentation {
+  readonly presentation: Presentation | undefined;
+  readonly error: CombinedError | undefined;
+  readonly refetch: () => void;
+  /** Notes what the user has done and no event tells: the own support or answer. */
+  readonly change: (change: Change) => void;
 }
 
-/** Returns a presentation with its questions and polls, and keeps it current. */
-export function usePresentation(id: string, { spread = 0, isChair = false }: Options = {}) {
-  const result = useRoundTableQuery(
-    PresentationDocument,
-    { id, locale: locale() },
-    { changedBy: changesPresentations, spread },
-  );
-  const presentation = result.data?.presentation;
-  useEvery(isChair || presentation?.mayRun ? REFRESH : undefined, result.refetch);
-  return { ...result, presentation };
-}
-
-function useEvery(milliseconds: number | undefined, refetch: () => void): void {
+/**
+ * Returns a presentation with its questions and polls, and keeps it current. `spread`: the time in milliseconds over which
+ * clients spread their requests after the few events that need one.
+ */
+export function usePresentation(id: string, spread = 0): LivePresentation {
+  const { api } = useApp();
+  const { roundTableId } = useFeed();
+  const { loadCount } = useFeedState();
+  const [state, setState] = useState<PresentationState>({});
+  const feed = useRef<PresentationFeed | null>(null);
+  // The round table is loaded again when its agenda has changed, and with it the title.
   useEffect(() => {
-    if (!milliseconds) return;
-    const timer = setInterval(() => document.visibilityState === "visible" && refetch(), milliseconds);
-    return () => clearInterval(timer);
-  });
+    const made = new PresentationFeed(api, { id, roundTableId, spread }, (part) =>
+      setState((earlier) => ({ ...earlier, ...part })),
+    );
+    feed.current = made;
+    return () => made.stop();
+  }, [api, id, roundTableId, spread, loadCount]);
+  return {
+    presentation: state.presentation?.id === id ? state.presentation : undefined,
+    error: state.error,
+    refetch: () => feed.current?.reload(),
+    change: (change) => feed.current?.change(change),
+  };
 }

@@ -16,7 +16,7 @@ const NO_ANSWERS: ListAnswers = { columns: [], functions: [], countries: [] };
  * Enrols delegates from a CSV file. The server first reads it and asks what it cannot know, then checks every line without
  * changing anything. Lines with problems are left out when the list is enrolled.
  */
-export function Enrolment({ conference }: { readonly conference: Conference }) {
+export default function Enrolment({ conference }: { readonly conference: Conference }) {
   const { read, enrol } = useDelegateList(conference.id);
   const label = useId();
   const [bytes, setBytes] = useState<Uint8Array | null>(null);

@@ -1,9 +1,11 @@
-import { useCallback, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
 import { SecretariatDelegationsDocument, SecretariatRoundTablesDocument } from "../../api/generated/secretariat.js";
+import { useApp } from "../../parts/app-context.js";
 import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { RoundTableRow } from "./round-table-row.js";
+import { shareSubscription } from "./share-subscription.js";
 import { TaskItem } from "./task-item.js";
 import { findTasks, type Sitting } from "./tasks.js";
 import type { Conference } from "./types.js";
@@ -23,6 +25,8 @@ export function Overview({ conference }: { readonly conference: Conference }) {
     [],
   );
   const now = useNow();
+  const { api } = useApp();
+  const transport = useMemo(() => shareSubscription(api, conference.id), [api, conference.id]);
   const { roundTables, ruleSet } = data?.conference ?? {};
   const delegations = people?.conference?.delegations;
   const pending = delegations?.filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING") ?? [];
@@ -70,6 +74,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
                 appointsIn={conference.myParticipation?.isSecretariat ? conference.id : null}
                 needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
                 now={now}
+                transport={transport}
                 onChange={update}
               />
             ))}

@@ -19,12 +19,13 @@ const SIZE = { delegationCount: 24, agendaItemsPerRoundTable: 2, speed: 10 };
  * Starts and stops a simulated conference. Its delegations are invented, and the public API is used for everything.
  * People can watch it and take part.
  */
-export function Rehearsal() {
+export default function Rehearsal() {
   const [{ data }, refetch] = useQuery({ query: SecretariatRehearsalDocument, requestPolicy: "cache-and-network" });
   const start = useAction(SecretariatStartRehearsalDocument);
   const stop = useAction(SecretariatStopRehearsalDocument);
   const rehearsal = data?.rehearsal;
   const isRunning = rehearsal?.state === "RUNNING";
+  // The progress has no events, and the simulated conference does not admit the person who has started it.
   useEffect(() => {
     if (!isRunning) return;
     const timer = setInterval(() => refetch({ requestPolicy: "network-only" }), 2_000);

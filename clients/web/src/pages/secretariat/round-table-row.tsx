@@ -18,6 +18,7 @@ import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
+import type { shareSubscription } from "./share-subscription.js";
 import { isDue, type Sitting } from "./tasks.js";
 
 type RoundTable = NonNullable<SecretariatRoundTableQuery["roundTable"]>;
@@ -29,15 +30,16 @@ interface RowProps {
   /** Whether a vote can open only on texts with checked translations. */
   readonly needsTranslations: boolean;
   readonly now: number;
+  /** The subscription that all rows share. */
+  readonly transport: ReturnType<typeof shareSubscription>;
   readonly onChange: (sitting: Sitting) => void;
 }
 
 /**
- * One round table. Each row follows the events of its own round table, over one shared WebSocket, so nothing is polled. A
- * single query for all round tables would exceed the API's row limit.
+ * One round table. Each row loads its own, because a single query for all would exceed the API's row limit.
  */
 export function RoundTableRow(props: RowProps) {
-  const feed = useRoundTableFeed(SecretariatRoundTableDocument, props.id);
+  const feed = useRoundTableFeed(SecretariatRoundTableDocument, props.id, {}, props.transport);
   if (!feed) return null;
   return (
     <FeedProvider value={feed}>

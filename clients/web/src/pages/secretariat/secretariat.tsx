@@ -12,13 +12,13 @@ import { causeOf } from "../../parts/failure.js";
 import { Badges } from "./badges.js";
 import { ConferenceFile } from "./conference-file.js";
 import { Delegations } from "./delegations.js";
-import { Enrolment } from "./enrolment.js";
 import { Overview } from "./overview.js";
-import { Rehearsal } from "./rehearsal.js";
 import { SetUp } from "./set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
+const Enrolment = lazy(() => import("./enrolment.js"));
+const Rehearsal = lazy(() => import("./rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("../identity-links/identity-links.js")));
 const Texts = lazy(() => withMessages("texts", import("../texts/texts.js")));
 const ProgrammeEditor = lazy(() =>

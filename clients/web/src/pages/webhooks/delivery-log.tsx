@@ -11,7 +11,7 @@ import { useQuery } from "../../parts/use-query.js";
 type Conference = NonNullable<SecretariatDeliveriesQuery["conference"]>;
 type Delivery = NonNullable<Conference["webhooks"]>[number]["deliveries"]["nodes"][number];
 
-/** Deliveries publish no events, so the log is queried repeatedly. */
+/** Attempts, retries and their results belong to no round table and publish no events, so the log is queried repeatedly. */
 const REFRESH_MS = 4_000;
 
 /** The deliveries of a webhook, newest first, in pages. */

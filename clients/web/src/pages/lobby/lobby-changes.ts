@@ -1,0 +1,20 @@
+import { type ReloadOptions, useReloadAfterChanges } from "../programme/use-reload-after-changes.js";
+
+const KINDS: ReloadOptions["kinds"] = [
+  "ANY_SITTING",
+  "PROGRAMME_CHANGED",
+  "CONCLUSIONS_PUBLISHED",
+  "ADMISSION_GRANTED",
+  "ADMISSION_ENDED",
+  "CREDENTIALS_OFFICER_APPOINTED",
+  "CREDENTIALS_OFFICER_DISMISSED",
+];
+
+/** No event tells that the own admission has ended: its round table just falls silent. In milliseconds. */
+const INTERVAL = 300_000;
+
+/** Keeps the lobby up to date. It is a component so that it is loaded later: every page contains the lobby's code. */
+export default function LobbyChanges(options: Pick<ReloadOptions, "conference" | "reload" | "isLoading">): null {
+  useReloadAfterChanges({ ...options, kinds: KINDS, interval: INTERVAL });
+  return null;
+}

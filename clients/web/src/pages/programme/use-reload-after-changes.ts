@@ -1,0 +1,83 @@
+import { useEffect, useRef, useState } from "react";
+import { resumeConference } from "../../../../sdk/live.js";
+import { overUrql } from "../../../../sdk/urql.js";
+import { ConferenceChangesDocument, ConferenceCursorsDocument } from "../../api/generated/programme.js";
+import type { ConferenceChangesSubscription, RoundTableEventKind } from "../../api/generated/types.js";
+import { useApp } from "../../parts/app-context.js";
+import { LONG_SPREAD, refetchDelay } from "../../parts/use-round-table-query.js";
+
+/** How often a page is loaded again while it cannot follow events, in milliseconds. */
+const WITHOUT_EVENTS = 60_000;
+
+/** These bring the new state of their round table to the cache, and change nothing else. */
+const COMPLETE = /^RoundTable(Opened|OpeningUndone|Suspended|Resumed|Closed)Event$/;
+
+/** The events that change the programme. */
+export const PROGRAMME_KINDS: readonly RoundTableEventKind[] = [
+  "PROGRAMME_CHANGED",
+  "AGENDA_CHANGED",
+  "ROUND_TABLE_CANCELLED",
+  "ADMISSION_GRANTED",
+];
+
+export interface ReloadOptions {
+  /** From the page's query. Nothing happens while it is missing. */
+  readonly conference: { readonly id: string; readonly liveCursors: readonly string[] } | null | undefined;
+  /** Must be a constant. */
+  readonly kinds: readonly RoundTableEventKind[];
+  readonly reload: () => void;
+  readonly isLoading: boolean;
+  /** For a page that also shows what no event tells: how often to load it anyway, in milliseconds. */
+  readonly interval?: number | undefined;
+}
+
+/** Loads a page again after events of a conference. A person whom no round table admits gets none, and needs a timer. */
+export function useReloadAfterChanges({ conference, kinds, reload, isLoading, interval }: ReloadOptions): void {
+  const { urql, sockets } = useApp().api;
+  const [isDue, setDue] = useState(false);
+  const [hasEnded, setEnded] = useState(false);
+  const latest = useRef({ conference, reload });
+  latest.current = { conference, reload };
+  const conferenceId = conference?.id;
+  const admissions = conference?.liveCursors.length ?? 0;
+  useEffect(() => {
+    if (admissions === 0) return;
+    setEnded(false);
+    const live = resumeConference<ConferenceChangesSubscription, typeof ConferenceChangesDocument>({
+      subscribe: overUrql(urql, sockets),
+      query: ConferenceChangesDocument,
+      variables: { conferenceId, kinds },
+      after: latest.current.conference!.liveCursors,
+      load: async () => {
+        const { data, error } = await urql
+          .query(ConferenceCursorsDocument, { id: conferenceId! }, { requestPolicy: "network-only" })
+          .toPromise();
+        if (error) throw error;
+        setDue(true);
+        return data?.conference?.liveCursors ?? null;
+      },
+      onEvent: ({ data }) => COMPLETE.test(data?.conferenceEvents.__typename ?? "") || setDue(true),
+    });
+    void live.ended.then(({ reason }) => {
+      if (reason === "STOPPED") return;
+      setEnded(true);
+      setDue(true);
+    });
+    return () => live.stop();
+  }, [urql, sockets, conferenceId, kinds, admissions]);
+  // urql ignores a query that is already running, and its response may be older than the event.
+  useEffect(() => {
+    if (!isDue || isLoading) return;
+    const timer = setTimeout(() => {
+      setDue(false);
+      latest.current.reload();
+    }, refetchDelay(LONG_SPREAD));
+    return () => clearTimeout(timer);
+  }, [isDue, isLoading]);
+  const every = conferenceId && (hasEnded || admissions === 0 ? WITHOUT_EVENTS : interval);
+  useEffect(() => {
+    if (!every) return;
+    const timer = setInterval(() => document.hidden || setDue(true), every);
+    return () => clearInterval(timer);
+  }, [every]);
+}
