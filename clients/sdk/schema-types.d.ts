@@ -5,7 +5,7 @@ export const possibleTypes: Record<string, string[]>;
  * For Apollo Client: objects without an id, such as `Tally`, are stored in their parent and merged. So an event that selects
  * some of their fields keeps the others.
  */
-export const typePolicies: Record<string, { keyFields: false; merge: true }>;
+export const typePolicies: Record<string, { keyFields: false; merge: boolean }>;
 
 /** The option `scalars` of GraphQL Code Generator. */
 export const scalars: Record<string, string>;

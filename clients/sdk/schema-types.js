@@ -10,13 +10,13 @@ export const possibleTypes = Object.fromEntries(
   types.filter(isAbstractType).map((type) => [type.name, schema.getPossibleTypes(type).map(({ name }) => name)]),
 );
 
-/** Events and results of mutations are left out: two of them in the same place are different objects. */
+/** Events and results of mutations. Two of them in the same place are different objects, so one replaces the other. */
 const results = new Set(types.filter(isAbstractType).flatMap(({ name }) => possibleTypes[name]));
 
 export const typePolicies = Object.fromEntries(
   types
-    .filter((type) => isObjectType(type) && !type.getFields().id && !roots.includes(type) && !results.has(type.name))
-    .map(({ name }) => [name, { keyFields: false, merge: true }]),
+    .filter((type) => isObjectType(type) && !type.getFields().id && !roots.includes(type))
+    .map(({ name }) => [name, { keyFields: false, merge: !results.has(name) }]),
 );
 
 /** JSON carries every scalar of this API as a string. */

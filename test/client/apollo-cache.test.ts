@@ -1,5 +1,5 @@
 import { gql, InMemoryCache } from "@apollo/client";
-import { expect, it } from "@jest/globals";
+import { expect, it, jest } from "@jest/globals";
 import { possibleTypes, typePolicies } from "../../clients/sdk/schema-types.js";
 
 it("with the SDK's settings, an event updates the fields that it selects in Apollo's cache and keeps the others", () => {
@@ -13,4 +13,14 @@ it("with the SDK's settings, an event updates the fields that it selects in Apol
     result: { roundTableEvents: { __typename: "VoteCastEvent", ballot: ballot({ for: 2 }) } },
   });
   expect(cache.readQuery({ query })).toEqual({ ballot: ballot({ for: 2, against: 5 }) });
+});
+
+it("with the SDK's settings, an event replaces the one before it without a warning", () => {
+  const warn = jest.spyOn(console, "warn");
+  const cache = new InMemoryCache({ possibleTypes, typePolicies });
+  const query = gql("subscription { roundTableEvents { ... on VoteEvent { seq } } }");
+  for (const event of [{ __typename: "VoteCastEvent", seq: 1 }, { __typename: "BallotClosedEvent" }])
+    cache.write({ dataId: "ROOT_SUBSCRIPTION", query, result: { roundTableEvents: event } });
+  expect(cache.extract()["ROOT_SUBSCRIPTION"]?.["roundTableEvents"]).toEqual({ __typename: "BallotClosedEvent" });
+  expect(warn).not.toHaveBeenCalled();
 });

@@ -197,11 +197,12 @@ describe("the npm package rotunda-sdk", () => {
         ballotId: id, choice: "FOR", expectedMode: mode, idempotencyKey: "1" });
       // @ts-expect-error There is no such choice.
       export const choice: CastVoteInput["choice"] = "PERHAPS";
+      const session = await signIn({ url: "http://127.0.0.1:1/graphql", apiToken: "unused" });
+      const token = await session.token();
       const sockets = createLiveClient(createClient, { url: "ws://127.0.0.1:1/graphql", token: () => null, webSocketImpl: WebSocket });
       const live = resume({ subscribe: overGraphqlWs(sockets), query: "subscription { a }", load: async () => null,
         onEvent: () => undefined });
-      const session = await signIn({ url: "http://127.0.0.1:1/graphql", apiToken: "unused" });
-      console.log(live.state, await session.token(), scalars.DateTime);
+      console.log(live.state, token, scalars.DateTime);
       live.stop();\n`,
     );
     const compiler = join(packageRoot(), "node_modules/.bin/tsc");

@@ -24,7 +24,7 @@ const DOCS = FILES.filter((path) => /^([A-Z]+\.md|docs\/.*\.md|data\/demo\/READM
 /** Created at run time, or examples of files that do not exist here. */
 const NOT_IN_THE_TREE = /^(dist|\.data|node_modules)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
-const SHELL_VARIABLES = ["TOKEN"];
+const SHELL_VARIABLES = ["TOKEN", "VITE_ROTUNDA_URL"];
 
 interface Block {
   readonly language: string;
