@@ -6,10 +6,10 @@ import type { GraphqlRequest } from "./messages.js";
 
 const folder = join(packageRoot(), "schema", "operations");
 const read = (...path: string[]): DocumentNode => parse(readFileSync(join(folder, ...path), "utf8"));
-const contract = separateOperations(read("contract.graphql"));
-const web = separateOperations(
-  withTypenames(concatAST(readdirSync(join(folder, "web")).map((file) => read("web", file)))),
-);
+const textsOf = (document: DocumentNode): Map<string, string> =>
+  new Map(Object.entries(separateOperations(document)).map(([name, operation]) => [name, print(operation)]));
+const contract = textsOf(read("contract.graphql"));
+const web = textsOf(withTypenames(concatAST(readdirSync(join(folder, "web")).map((file) => read("web", file)))));
 
 /** Returns a request with an operation of the contract and the fragments that it needs, as clients send it. */
 export function contractRequest(name: string, variables: object, token?: string): GraphqlRequest {
@@ -35,12 +35,12 @@ function withTypenames(document: DocumentNode): DocumentNode {
 }
 
 function requestOf(
-  operations: Readonly<Record<string, DocumentNode>>,
+  operations: ReadonlyMap<string, string>,
   name: string,
   variables: object,
   token: string | undefined,
 ): GraphqlRequest {
-  const operation = operations[name];
-  if (!operation) throw new Error(`There is no operation ${name}.`);
-  return { query: print(operation), operationName: name, variables, token };
+  const query = operations.get(name);
+  if (!query) throw new Error(`There is no operation ${name}.`);
+  return { query, operationName: name, variables, token };
 }

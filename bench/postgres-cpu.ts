@@ -14,16 +14,30 @@ export class PostgresCpu {
     return new PostgresCpu(client);
   }
 
-  /** Returns null if the CPU time cannot be read. */
-  async read(): Promise<CpuByBackend | null> {
+  /** Returns null if the CPU time cannot be read. `application`: only backends whose application name begins with it. */
+  async read(application = ""): Promise<CpuByBackend | null> {
     const { rows } = await this.client.query<{ pid: number }>(
-      "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()",
+      "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid() AND starts_with(application_name, $1)",
+      [application],
     );
     try {
       return new Map(rows.map(({ pid }) => [pid, nanoseconds(pid) / 1_000]));
     } catch {
       return null;
     }
+  }
+
+  /** Returns the microseconds during `work`; NaN if they cannot be read. Reads every second, because idle backends end. */
+  async during(application: string, work: () => Promise<unknown>): Promise<number> {
+    const before = await this.read(application);
+    const newest = new Map<number, number>();
+    const update = async (): Promise<void> => {
+      for (const [pid, cpu] of (await this.read(application)) ?? []) newest.set(pid, cpu);
+    };
+    const timer = setInterval(() => void update(), 1_000);
+    await work().finally(() => clearInterval(timer));
+    await update();
+    return postgresCpuBetween(before, newest) ?? Number.NaN;
   }
 
   close(): Promise<void> {

@@ -20,6 +20,7 @@ export interface DataLocation {
 export interface RotundaOptions extends DataLocation {
   /** False: each request is executed separately. */
   readonly sharedReads?: boolean;
+  readonly metrics?: boolean;
 }
 
 /** Rotunda's schema and services, without an HTTP server. */
@@ -60,14 +61,14 @@ export function prepareContext(context: Context, document: DocumentNode, operati
   if (wantsSnapshot(document, operation)) context.useSnapshot();
 }
 
-function configOf({ databaseUrl, dataDir, sharedReads = true }: RotundaOptions): Config {
+function configOf({ databaseUrl, dataDir, sharedReads = true, metrics = false }: RotundaOptions): Config {
   return readConfig({
     DATA_DIR: dataDir,
     ...(databaseUrl ? { DATABASE_URL: databaseUrl } : {}),
     PORT: "0",
     LOG_LEVEL: "fatal",
     COMMENT_RATE: "1000000", // comments are the events of the benchmarks
-    METRICS: "off", // the other servers have neither metrics nor a request log
+    METRICS: metrics ? "on" : "off", // the other servers have neither metrics nor a request log
     PLAYGROUND: "off",
     SHARED_READS: sharedReads ? "on" : "off",
   });

@@ -12,6 +12,7 @@ import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
+import { sitting } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { trail } from "./scenarios/trail.js";
 import { votes } from "./scenarios/votes.js";
@@ -26,6 +27,7 @@ const SCENARIOS: readonly Scenario[] = [
   growth,
   requests,
   arrivals,
+  sitting,
   votes,
   secret,
   trail,
@@ -36,6 +38,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   live        ${describeGroup("live")}
   requests    ${describeGroup("requests")}
   arrivals    ${describeGroup("arrivals")}
+  sitting     ${describeGroup("sitting")}
   votes       ${describeGroup("votes")}
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}

@@ -14,6 +14,8 @@ interface Plan {
   readonly queries: { readonly Room: number; readonly Conferences: number };
   /** The number of ballots. All delegations of the round table vote once in each. */
   readonly ballots: number;
+  /** Votes before the measured ones. With fewer, the compiler is still at work. */
+  readonly warmUpVotes: number;
 }
 
 /** The results of one server for one operation in one round. */
@@ -29,8 +31,8 @@ interface Sample {
   readonly p99: number;
 }
 
-const FULL: Plan = { rounds: 5, queries: { Room: 400, Conferences: 800 }, ballots: 6 };
-const SHORT: Plan = { rounds: 1, queries: { Room: 16, Conferences: 16 }, ballots: 1 };
+const FULL: Plan = { rounds: 5, queries: { Room: 400, Conferences: 800 }, ballots: 6, warmUpVotes: 2_000 };
+const SHORT: Plan = { rounds: 1, queries: { Room: 16, Conferences: 16 }, ballots: 1, warmUpVotes: 1 };
 const CONCURRENCY = 16;
 const SERVERS = [
   { key: "rotunda", name: "Rotunda", file: "servers/requests/rotunda.js" },
@@ -77,14 +79,14 @@ class RequestBenchmark {
     this.client = new DemoClient(server.port);
   }
 
-  async measure({ queries, ballots }: Plan): Promise<Measurement[]> {
+  async measure({ queries, ballots, warmUpVotes }: Plan): Promise<Measurement[]> {
     const roundTable = await this.client.roundTable(QUERIED_REGION);
     const token = await this.client.token(headCodesOf(roundTable)[0]!);
     const roomRequest = contractRequest("Room", { roundTableId: roundTable.id }, token);
     return [
       await this.measureQuery(roomRequest, queries.Room, '"liveCursor":'),
       await this.measureQuery(contractRequest("Conferences", {}, token), queries.Conferences, '"roundTables":'),
-      await this.measureVotes(ballots),
+      await this.measureVotes(ballots, warmUpVotes),
     ];
   }
 
@@ -96,20 +98,20 @@ class RequestBenchmark {
   }
 
   /** All delegations vote once in each ballot. Opening and cancelling the ballots is not measured. */
-  private async measureVotes(ballots: number): Promise<Measurement> {
+  private async measureVotes(ballots: number, warmUpVotes: number): Promise<Measurement> {
     const { headCodes, chairCode, recommendationId } = await this.client.votingSetup();
     const tokens = new Map<string, string>();
     for (const code of headCodes) tokens.set(code, await this.client.token(code));
     const results: LoadResult[] = [];
     let cpu = 0;
-    for (let ballot = 0; ballot <= ballots; ballot += 1) {
+    for (let ballot = -Math.ceil(warmUpVotes / headCodes.length); ballot < ballots; ballot += 1) {
       const input = { ballotId: await this.client.openBallot(chairCode, recommendationId), choice: "FOR" };
       const requests = headCodes.map((code) => contractRequest("CastVote", { input }, tokens.get(code)));
       const before = await this.usage();
       const result = await this.send(requests, 1, '"CastVoteSuccess"');
       const ballotCpu = cpuBetween(before, await this.usage());
       await this.client.cancelBallot(chairCode, input.ballotId);
-      if (ballot === 0) continue; // The first ballot is only for warming up.
+      if (ballot < 0) continue; // These only warm up.
       results.push(result);
       cpu += ballotCpu;
     }

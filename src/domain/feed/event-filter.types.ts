@@ -43,7 +43,7 @@ export function declareEventKinds(events: ReadonlyMap<string, EventDeclaration>)
   const { objectTypes, interfaceTypes } = getMetadataStorage();
   const declare = (
     prefix: string,
-    { name, target }: { name: string; target: { prototype: unknown } },
+    { name, target }: Pick<(typeof objectTypes)[number], "name" | "target">,
     description: string,
   ): void => {
     if (!(target.prototype instanceof RoundTableEvent)) return;

@@ -1,0 +1,79 @@
+import { once } from "node:events";
+import { Agent, type IncomingMessage, request } from "node:http";
+import { buffer } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { WebSocket } from "ws";
+import { webRequest } from "./operations.js";
+
+/** As in the web app. */
+const PING_MS = 5_000;
+
+/** A phone or screen with the web app: its own HTTP connections and one WebSocket. It sends the web app's documents. */
+export class Device {
+  /** Receives each message of the first subscription as text. Parsing all of them would take the server's CPU. */
+  onEvent: (message: string) => void = () => undefined;
+  /** Why a subscription has failed; null if none has. */
+  failure: string | null = null;
+  private readonly agent = new Agent({ keepAlive: true, maxSockets: 6 });
+  private socket: WebSocket | undefined;
+  private pingTimer: NodeJS.Timeout | undefined;
+  private lastId = 0;
+
+  constructor(
+    private readonly port: number,
+    private readonly token: string,
+    readonly locale = "EN",
+  ) {}
+
+  /** Sends an operation and returns its only root field. Throws after errors, and if a mutation is refused. */
+  async send<Result>(name: string, variables: object): Promise<Result> {
+    const { query, operationName } = webRequest(name, variables);
+    const headers = {
+      accept: "application/graphql-response+json, application/json",
+      "accept-encoding": "gzip, deflate, br",
+      "content-type": "application/json",
+      authorization: `Bearer ${this.token}`,
+    };
+    const sent = request(`http://127.0.0.1:${this.port}/graphql`, { method: "POST", agent: this.agent, headers });
+    const [response] = (await once(sent.end(JSON.stringify({ query, operationName, variables })), "response")) as [
+      IncomingMessage,
+    ];
+    const bytes = await buffer(response);
+    const text = String(response.headers["content-encoding"] ? gunzipSync(bytes) : bytes);
+    const { data, errors } = JSON.parse(text) as { data?: Record<string, { __typename: string }>; errors?: unknown };
+    const [result] = Object.values(data ?? {});
+    if (errors || !result || ("input" in variables && !result.__typename.endsWith("Success")))
+      throw new Error(`${name}: ${text.slice(0, 300)}`);
+    return result as Result;
+  }
+
+  async connect(): Promise<void> {
+    const socket = (this.socket = new WebSocket(`ws://127.0.0.1:${this.port}/graphql`, "graphql-transport-ws"));
+    await once(socket, "open");
+    socket.send(JSON.stringify({ type: "connection_init", payload: { authorization: `Bearer ${this.token}` } }));
+    await once(socket, "message");
+    socket.on("close", (code) => (this.failure ??= `The socket was closed with ${code}.`));
+    socket.on("message", (data: Buffer) => {
+      const message = String(data);
+      if (message.includes('"errors":') || message.includes('"type":"error"')) this.failure ??= message;
+      else if (message.startsWith('{"id":"1"')) this.onEvent(message);
+    });
+    const ping = (): void => {
+      socket.send('{"type":"ping"}');
+      this.pingTimer = setTimeout(ping, PING_MS);
+    };
+    this.pingTimer = setTimeout(ping, Math.random() * PING_MS);
+  }
+
+  subscribe(name: string, variables: object): void {
+    const { query, operationName } = webRequest(name, variables);
+    const id = String((this.lastId += 1));
+    this.socket!.send(JSON.stringify({ id, type: "subscribe", payload: { query, operationName, variables } }));
+  }
+
+  close(): void {
+    clearTimeout(this.pingTimer);
+    this.socket?.terminate();
+    this.agent.destroy();
+  }
+}

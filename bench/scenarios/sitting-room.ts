@@ -1,0 +1,180 @@
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { DemoClient, headCodesOf } from "../demo-client.js";
+import { Device } from "../device.js";
+
+const LOCALES = ["EN", "FR", "ES", "AR"];
+const COMMENT =
+  "Our bureau supports this paragraph, but asks for more time to connect the smaller border posts, as discussed last year.";
+
+/** The web app waits this long before it repeats a query after an event, in milliseconds. */
+const REFETCH_DELAY = 300;
+
+/** Devices that write to a server and count the events that they receive. */
+export class Crowd {
+  /** The newest event of the counted type that the first device has received. */
+  lastMessage = "";
+  private readonly counts = new Map<Device, number>();
+
+  constructor(
+    readonly phones: readonly Device[],
+    readonly screens: readonly Device[],
+  ) {}
+
+  get devices(): Device[] {
+    return [...this.phones, ...this.screens];
+  }
+
+  /** Each phone votes at a random moment. Resolves when every device has received every vote. */
+  vote(ballotId: string, milliseconds: number): Promise<void> {
+    return this.write("VoteCastEvent", this.phones.length, async (index) => {
+      await sleep(Math.random() * milliseconds);
+      const input = {
+        ballotId,
+        choice: index % 5 ? "FOR" : "AGAINST",
+        expectedMode: "RECORDED",
+        idempotencyKey: randomUUID(),
+      };
+      await this.phones[index]!.send("DelegateCastVote", { input });
+    });
+  }
+
+  /** The phones comment in turn, at even intervals. */
+  comment(recommendationId: string, count: number, milliseconds: number): Promise<void> {
+    return this.write("CommentPostedEvent", count, async (index) => {
+      await sleep((index * milliseconds) / count);
+      const input = { recommendationId, parentId: null, body: COMMENT, idempotencyKey: randomUUID() };
+      await this.phones[index % this.phones.length]!.send("CommentsPost", { input });
+    });
+  }
+
+  close(): void {
+    for (const device of this.devices) device.close();
+  }
+
+  /** Called with each counted event. */
+  protected received(device: Device, message: string): void {
+    this.counts.set(device, this.counts.get(device)! + 1);
+    if (device === this.phones[0]) this.lastMessage = message;
+  }
+
+  private async write(type: string, count: number, send: (index: number) => Promise<void>): Promise<void> {
+    for (const device of this.devices) {
+      this.counts.set(device, 0);
+      device.onEvent = (message) => message.includes(`"${type}"`) && this.received(device, message);
+    }
+    await Promise.all(Array.from({ length: count }, (_, index) => send(index)));
+    const isComplete = (): boolean => [...this.counts.values()].every((received) => received === count);
+    for (let waited = 0; !isComplete() && waited < 10_000; waited += 20) await sleep(20);
+    const failure = this.devices.find((device) => device.failure)?.failure;
+    if (failure || !isComplete()) throw new Error(failure ?? `Not every device has received ${count} of ${type}.`);
+  }
+}
+
+/**
+ * An open round table with phones, the facilitator's page and a hall screen. They send what the web app sends;
+ * test/web/no-asking-again.test.ts checks that a real phone sends no more.
+ */
+export class Room extends Crowd {
+  /** When the facilitator received each vote of the last ballot, in milliseconds since 1970. */
+  voteArrivals: number[] = [];
+
+  private constructor(
+    phones: readonly Device[],
+    private readonly chair: Device,
+    private readonly hall: Device,
+    readonly id: string,
+    private readonly agendaItemId: string,
+  ) {
+    super(phones, [chair, hall]);
+  }
+
+  static async open(port: number, region: string, size: number): Promise<Room> {
+    const client = new DemoClient(port);
+    const roundTable = await client.roundTable(region);
+    const { id } = roundTable;
+    const item = roundTable.agendaItems.find(({ recommendations }) => recommendations.length > 0)!;
+    const chair = new Device(port, await client.token(`demo-facilitator-${region}`));
+    await chair.send("FacilitatorOpenRoundTable", { input: { roundTableId: id } });
+    await chair.send("FacilitatorTakeUpAgendaItem", { input: { agendaItemId: item.id } });
+    const phones: Device[] = [];
+    for (const [index, code] of headCodesOf(roundTable).entries()) {
+      // All are present, because a ballot needs a quorum.
+      const phone = new Device(port, await client.token(code), LOCALES[index % LOCALES.length]);
+      await phone.send("DelegateCheckIn", { input: { roundTableId: id } });
+      if (index < size) phones.push(phone);
+      else phone.close();
+    }
+    const { accessCode } = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", {
+      input: { roundTableId: id },
+    });
+    const room = new Room(phones, chair, new Device(port, await client.token(accessCode), "FR"), id, item.id);
+    await room.follow(chair, "FacilitatorRoundTable", { withOutlook: true, withVoters: true });
+    await room.follow(room.hall, "HallRoundTable", { withOutlook: false, withVoters: true });
+    for (const phone of phones) {
+      const after = await room.follow(phone, "DelegateRoundTable", { withOutlook: false, withVoters: false });
+      phone.subscribe("DelegateOwnEvents", { roundTableId: id, after });
+    }
+    return room;
+  }
+
+  /** Returns the id of a new text. */
+  async propose(): Promise<string> {
+    const input = {
+      agendaItemId: this.agendaItemId,
+      title: "A text",
+      locale: "EN",
+      text: Array(8).fill(COMMENT).join("\n\n"),
+      idempotencyKey: randomUUID(),
+    };
+    return (await this.phones[0]!.send<{ recommendation: { id: string } }>("DelegateProposeText", { input }))
+      .recommendation.id;
+  }
+
+  /** Everybody opens a text with its comments. */
+  async read(id: string): Promise<void> {
+    for (const device of [...this.phones, this.chair]) {
+      await device.send(device === this.chair ? "FacilitatorText" : "DelegateText", { id, locale: device.locale });
+      await device.send("CommentsOfText", { id, after: null });
+    }
+  }
+
+  /** A whole ballot, from its opening to the announcement of the result. */
+  async holdBallot(recommendationId: string, milliseconds: number): Promise<void> {
+    const { chair, hall, phones } = this;
+    const input = { recommendationId, mode: "RECORDED", idempotencyKey: randomUUID() };
+    const { ballot } = await chair.send<{ ballot: { id: string } }>("FacilitatorOpenBallot", { input });
+    const loadBallot = (device: Device, name: string): Promise<unknown> =>
+      device.send(name, { id: ballot.id, locale: device.locale });
+    const loadText = (): Promise<unknown> =>
+      chair.send("FacilitatorText", { id: recommendationId, locale: chair.locale });
+    await Promise.all([
+      ...phones.map((phone) => loadBallot(phone, "DelegateBallot")),
+      loadBallot(chair, "FacilitatorBallot"),
+      loadBallot(hall, "HallBallot"),
+      loadText(),
+      sleep(REFETCH_DELAY).then(loadText),
+    ]);
+    this.voteArrivals = [];
+    await this.vote(ballot.id, milliseconds);
+    await chair.send("FacilitatorCloseBallot", { input: { ballotId: ballot.id } });
+    await sleep(REFETCH_DELAY);
+    await Promise.all([loadBallot(chair, "FacilitatorBallot"), loadText()]);
+    await chair.send("FacilitatorDeclareDecision", { input: { ballotId: ballot.id } });
+    await sleep(REFETCH_DELAY);
+    await Promise.all([loadBallot(hall, "HallBallot"), loadText()]);
+  }
+
+  protected override received(device: Device, message: string): void {
+    super.received(device, message);
+    if (device === this.chair) this.voteArrivals.push(Date.now());
+  }
+
+  /** Loads a page and subscribes from its cursor, which it returns. */
+  private async follow(device: Device, query: string, selection: object): Promise<string> {
+    const { liveCursor } = await device.send<{ liveCursor: string }>(query, { id: this.id, locale: device.locale });
+    await device.connect();
+    device.subscribe("RoundTableEvents", { roundTableId: this.id, after: liveCursor, ...selection });
+    return liveCursor;
+  }
+}

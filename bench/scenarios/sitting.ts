@@ -1,0 +1,211 @@
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import pg from "pg";
+import { withDemoDatabase } from "../demo-database.js";
+import { Device } from "../device.js";
+import { Failures } from "../failures.js";
+import type { Usage } from "../messages.js";
+import { PostgresCpu } from "../postgres-cpu.js";
+import { type Child, withChild } from "../processes.js";
+import type { DataLocation } from "../rotunda-app.js";
+import { logProgress, type Outcome, type Scenario } from "../scenario.js";
+import type { FloorOptions } from "../servers/requests/floor.js";
+import type { Settings } from "../settings.js";
+import { alternateOrder, medianRows, percentile, ratio, roundTo } from "../statistics.js";
+import { Crowd, Room } from "./sitting-room.js";
+
+interface Plan {
+  readonly rounds: number;
+  readonly voters: number;
+  readonly voteMilliseconds: number;
+  readonly readers: number;
+  readonly comments: number;
+  readonly commentMilliseconds: number;
+}
+
+const FULL: Plan = {
+  rounds: 3,
+  voters: 190,
+  voteMilliseconds: 10_000,
+  readers: 49,
+  comments: 60,
+  commentMilliseconds: 60_000,
+};
+const SHORT: Plan = {
+  rounds: 1,
+  voters: 20,
+  voteMilliseconds: 300,
+  readers: 10,
+  comments: 10,
+  commentMilliseconds: 300,
+};
+
+/** What a room does, on Rotunda and on the floor. */
+interface Job {
+  readonly name: string;
+  readonly region: string;
+  readonly phones: number;
+  /** Prepares a round, and returns the work that is measured. */
+  prepare(room: Room): Promise<() => Promise<void>>;
+  onFloor(crowd: Crowd): Promise<void>;
+}
+
+/** In milliseconds. */
+interface Cpu {
+  readonly server: number;
+  readonly postgres: number;
+}
+
+interface Sample {
+  readonly job: string;
+  /** The first round runs on servers that have just started. */
+  readonly isFirst: boolean;
+  readonly rotunda: Cpu;
+  readonly floor: Cpu;
+  /** Of each vote, in milliseconds. */
+  readonly delays: readonly number[];
+}
+
+function jobsOf(plan: Plan): Job[] {
+  const { voters, voteMilliseconds, readers, comments, commentMilliseconds } = plan;
+  const vote: Job = {
+    name: `a plenary vote, ${voters} phones`,
+    region: "plenary",
+    phones: voters,
+    prepare: async (room) => {
+      const textId = await room.propose();
+      return () => room.holdBallot(textId, voteMilliseconds);
+    },
+    onFloor: (crowd) => crowd.vote(randomUUID(), voteMilliseconds),
+  };
+  const comment: Job = {
+    name: `${comments} comments, ${readers} readers`,
+    region: "africa",
+    phones: readers,
+    prepare: async (room) => {
+      const textId = await room.propose();
+      await room.read(textId);
+      return () => room.comment(textId, comments, commentMilliseconds);
+    },
+    onFloor: (crowd) => crowd.comment(randomUUID(), comments, commentMilliseconds),
+  };
+  return [vote, comment];
+}
+
+async function run(settings: Settings): Promise<Outcome> {
+  const plan = settings.short ? SHORT : FULL;
+  const failures = new Failures();
+  const samples: Sample[] = [];
+  await withDemoDatabase(async (location) => {
+    const postgres = await PostgresCpu.connect(location.databaseUrl!);
+    for (const job of jobsOf(plan))
+      await failures.run(job.name, () =>
+        withChild("servers/requests/rotunda.js", { ...location, metrics: true }, async (server) => {
+          const rounds = settings.rounds ?? plan.rounds;
+          samples.push(...(await measureJob(job, rounds, { server, postgres, location })));
+        }),
+      );
+    await postgres.close();
+  });
+  return { plan, tables: tablesOf(samples), failures: failures.errors };
+}
+
+interface Environment {
+  readonly server: Child;
+  readonly postgres: PostgresCpu;
+  readonly location: DataLocation;
+}
+
+async function measureJob(job: Job, rounds: number, { server, postgres, location }: Environment): Promise<Sample[]> {
+  const databaseUrl = location.databaseUrl!;
+  const room = await Room.open(server.port, job.region, job.phones);
+  const samples: Sample[] = [];
+  const onRotunda = async (): Promise<Cpu> => cpuOf(server, postgres, "rotunda", await job.prepare(room));
+  try {
+    // The floor sends Rotunda's message, so Rotunda goes first.
+    const first = await onRotunda();
+    await withFloor({ databaseUrl, message: room.lastMessage }, room.phones.length, async (floorServer, crowd) => {
+      const onFloor = (): Promise<Cpu> => cpuOf(floorServer, postgres, "floor", () => job.onFloor(crowd));
+      for (let round = 0; round <= rounds; round += 1) {
+        const cpu = { rotunda: first, floor: first };
+        for (const side of alternateOrder(["floor", "rotunda"] as const, round))
+          if (side === "floor") cpu.floor = await onFloor();
+          else if (round > 0) cpu.rotunda = await onRotunda();
+        samples.push({ job: job.name, isFirst: round === 0, ...cpu, delays: await delaysOf(room, databaseUrl) });
+        logProgress(`${job.name}, CPU in ms: ${JSON.stringify(cpu)}`);
+      }
+    });
+  } finally {
+    room.close();
+  }
+  return samples;
+}
+
+function withFloor(
+  options: FloorOptions,
+  phones: number,
+  work: (server: Child, crowd: Crowd) => Promise<void>,
+): Promise<void> {
+  return withChild("servers/requests/floor.js", options, async (server) => {
+    const devices = (count: number): Device[] => Array.from({ length: count }, () => new Device(server.port, ""));
+    const crowd = new Crowd(devices(phones), devices(2));
+    try {
+      for (const device of crowd.devices) await device.connect();
+      await work(server, crowd);
+    } finally {
+      crowd.close();
+    }
+  });
+}
+
+/** Measures a server and its connections to PostgreSQL, with the background work that follows, such as the audit trail. */
+async function cpuOf(
+  server: Child,
+  postgres: PostgresCpu,
+  application: string,
+  work: () => Promise<void>,
+): Promise<Cpu> {
+  const usage = async (): Promise<number> => {
+    const { user, system } = await server.send<Usage>({ do: "usage", gc: false });
+    return user + system;
+  };
+  await sleep(500);
+  const before = await usage();
+  const microseconds = await postgres.during(application, () => work().then(() => sleep(500)));
+  return { server: roundTo(((await usage()) - before) / 1_000, 0), postgres: roundTo(microseconds / 1_000, 0) };
+}
+
+/** The time of an event is taken before its commit, so each delay is a little too long. */
+async function delaysOf({ id, voteArrivals }: Room, databaseUrl: string): Promise<number[]> {
+  const client = new pg.Client({ connectionString: databaseUrl });
+  await client.connect();
+  const { rows } = await client
+    .query<{ at: Date }>(
+      "SELECT at FROM live_event WHERE topic_id = $1 AND kind = 'VOTE_CAST' ORDER BY seq DESC LIMIT $2",
+      [id, voteArrivals.length],
+    )
+    .finally(() => client.end());
+  return rows.reverse().map(({ at }, index) => voteArrivals[index]! - at.getTime());
+}
+
+function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
+  const rows = medianRows(
+    samples,
+    ({ job, isFirst }) => ({ job, round: isFirst ? "first after the start" : "later" }),
+    ({ rotunda, floor, delays }) => ({
+      ...rotunda,
+      floorServer: floor.server,
+      floorPostgres: floor.postgres,
+      ratio: ratio(rotunda.server + rotunda.postgres, floor.server + floor.postgres),
+      delayP95: percentile(delays, 95),
+    }),
+  );
+  return { "CPU time, and the delay from a vote's commit to the facilitator, in ms": rows };
+}
+
+export const sitting: Scenario = {
+  name: "sitting",
+  group: "sitting",
+  description: "CPU time of a plenary vote and of comments as the web app sends them, beside bare ws with one INSERT",
+  run,
+};
