@@ -83,6 +83,7 @@ export class Room extends Crowd {
     phones: readonly Device[],
     private readonly chair: Device,
     private readonly hall: Device,
+    private readonly secretariat: Device,
     readonly id: string,
     private readonly agendaItemId: string,
   ) {
@@ -108,9 +109,10 @@ export class Room extends Crowd {
     const { accessCode } = await chair.send<{ accessCode: string }>("FacilitatorOpenHallScreen", {
       input: { roundTableId: id },
     });
-    const room = new Room(phones, chair, new Device(port, await client.token(accessCode), "FR"), id, item.id);
+    const hall = new Device(port, await client.token(accessCode), "FR");
+    const room = new Room(phones, chair, hall, new Device(port, await client.token("demo-secretariat")), id, item.id);
     await room.follow(chair, "FacilitatorRoundTable", { withOutlook: true, withVoters: true });
-    await room.follow(room.hall, "HallRoundTable", { withOutlook: false, withVoters: true });
+    await room.follow(hall, "HallRoundTable", { withOutlook: false, withVoters: true });
     for (const phone of phones) {
       const after = await room.follow(phone, "DelegateRoundTable", { withOutlook: false, withVoters: false });
       phone.subscribe("DelegateOwnEvents", { roundTableId: id, after });
@@ -129,6 +131,16 @@ export class Room extends Crowd {
     };
     return (await this.phones[0]!.send<{ recommendation: { id: string } }>("DelegateProposeText", { input }))
       .recommendation.id;
+  }
+
+  /** Files a text in the other languages, which the plenary requires before a ballot. */
+  async translate(recommendationId: string): Promise<void> {
+    const { currentVersion } = await this.chair.send<{ currentVersion: { paragraphs: { paragraphId: string }[] } }>("FacilitatorText", { id: recommendationId, locale: "EN" });
+    const paragraphs = currentVersion.paragraphs.map(({ paragraphId }) => ({ paragraphId, text: COMMENT }));
+    for (const locale of LOCALES.slice(1)) {
+      const input = { recommendationId, expectedVersion: 1, locale, title: "A text", paragraphs, isConformed: true };
+      await this.secretariat.send("TextsFileTranslation", { input });
+    }
   }
 
   /** Everybody opens a text with its comments. */
@@ -163,6 +175,11 @@ export class Room extends Crowd {
     await chair.send("FacilitatorDeclareDecision", { input: { ballotId: ballot.id } });
     await sleep(REFETCH_DELAY);
     await Promise.all([loadBallot(hall, "HallBallot"), loadText()]);
+  }
+
+  override close(): void {
+    super.close();
+    this.secretariat.close();
   }
 
   protected override received(device: Device, message: string): void {

@@ -74,6 +74,7 @@ function jobsOf(plan: Plan): Job[] {
     phones: voters,
     prepare: async (room) => {
       const textId = await room.propose();
+      await room.translate(textId);
       return () => room.holdBallot(textId, voteMilliseconds);
     },
     onFloor: (crowd) => crowd.vote(randomUUID(), voteMilliseconds),
