@@ -25,6 +25,7 @@ const BATCH = 1_000;
 const SIGN_SECONDS = 60;
 /** Delay after the first new event, so that events that follow shortly after are added in the same batch. */
 const WAKE_DELAY_MS = 250;
+/** Runs follow each other at this interval, also under load: a run costs nearly the same for one event as for twenty. */
 const POLL_INTERVAL_MS = 1_000;
 
 interface ChainedBatch {
@@ -59,6 +60,8 @@ export class Sequencer {
   private readonly currentOn = new Map<string, number | null>();
   private running: Promise<void> | null = null;
   private mustRunAgain = false;
+  /** When a run last added events, by `performance.now()`. */
+  private busyAt = -Infinity;
   private wakeTimer: NodeJS.Timeout | undefined;
   private polling: { stop(): Promise<void> } | undefined;
 
@@ -68,10 +71,13 @@ export class Sequencer {
     private readonly onError: (message: string, error: unknown) => void = () => undefined,
   ) {}
 
-  /** Starts to run shortly after each commit of this node and once per second. */
+  /** Starts to run once per second. After a pause, and for events that are signed, it also runs shortly after their commit. */
   start(transport: Pick<Transport, "onEvents">): void {
     this.polling = repeat(POLL_INTERVAL_MS, () => this.run(), this.onError);
-    transport.onEvents(() => this.wake());
+    transport.onEvents((events) => {
+      const isSigned = events.some(({ kind }) => this.terms.events.get(kind)?.isSigned);
+      if (isSigned || performance.now() - this.busyAt > 2 * POLL_INTERVAL_MS) this.wake();
+    });
   }
 
   /** Adds and signs all remaining events, so that the audit trails are complete when the server has stopped. */
@@ -132,6 +138,7 @@ export class Sequencer {
       await this.checkTimeline();
       const waiting = await this.database.read((tx) => store.scopesBehind(tx));
       this.lag = Math.max(0, ...waiting.map(({ seconds }) => seconds));
+      if (waiting.length > 0) this.busyAt = performance.now();
       const chainScope = async (scopeId: string): Promise<void> => {
         while ((await this.chain(scopeId)) === BATCH);
       };

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { KEEP_PLANS, queryPrepared } from "../platform/database/prepared-statements.js";
 import { TIMESTAMP_FORMAT } from "../event-log/audit-rows.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { ChainedEntry, Head } from "./trail-entry.js";
@@ -26,8 +27,10 @@ const moment = (of: string): string => `to_char(${of} AT TIME ZONE 'UTC', ${TIME
 
 /** Locks the audit trail of a scope until the commit. Returns false if another sequencer has locked it. */
 export async function tryLockTrail(tx: EntityManager, scopeId: string): Promise<boolean> {
-  const [row]: { locked: boolean }[] = await tx.query(
-    "SELECT pg_try_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0)) AS locked",
+  const [row]: { locked: boolean }[] = await queryPrepared(
+    tx,
+    "try_lock_trail",
+    `SELECT pg_try_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0)) AS locked, ${KEEP_PLANS}`,
     [scopeId],
   );
   return row!.locked;
@@ -39,15 +42,19 @@ export async function lockTrail(tx: EntityManager, scopeId: string): Promise<voi
 }
 
 export async function hashAt(tx: EntityManager, scopeId: string, number: number): Promise<Buffer | null> {
-  const [row]: { hash: Buffer }[] = await tx.query("SELECT hash FROM trail_entry WHERE scope_id = $1 AND number = $2", [
-    scopeId,
-    number,
-  ]);
+  const [row]: { hash: Buffer }[] = await queryPrepared(
+    tx,
+    "trail_hash",
+    "SELECT hash FROM trail_entry WHERE scope_id = $1 AND number = $2",
+    [scopeId, number],
+  );
   return row?.hash ?? null;
 }
 
 export async function headOf(tx: EntityManager, scopeId: string): Promise<(Head & { readonly kind: string }) | null> {
-  const [row]: { number: string; hash: Buffer; kind: string }[] = await tx.query(
+  const [row]: { number: string; hash: Buffer; kind: string }[] = await queryPrepared(
+    tx,
+    "trail_head",
     "SELECT number, hash, kind FROM trail_entry WHERE scope_id = $1 ORDER BY number DESC LIMIT 1",
     [scopeId],
   );
@@ -86,7 +93,9 @@ export async function allScopes(tx: EntityManager): Promise<string[]> {
  * these.
  */
 export async function pendingEvents(tx: EntityManager, scopeId: string, limit: number): Promise<PendingEvent[]> {
-  return tx.query(
+  return queryPrepared(
+    tx,
+    "pending_events",
     `SELECT e.topic_id, e.seq, e.kind, ${moment("e.at")} AS at, e.by, e.body, e.record, coalesce(k.omitted, 0) AS omitted
      FROM live_topic t LEFT JOIN live_taken k USING (topic_id)
      CROSS JOIN LATERAL (
@@ -101,22 +110,29 @@ export async function pendingEvents(tx: EntityManager, scopeId: string, limit: n
   );
 }
 
-/** Returns the scopes with waiting events, and how long the oldest one has waited in seconds. */
-export async function scopesBehind(tx: Pick<EntityManager, "query">): Promise<{ scopeId: string; seconds: number }[]> {
-  return tx.query(
-    `SELECT t.scope_id AS "scopeId", coalesce(max(extract(epoch FROM clock_timestamp() - e.at)), 0)::float8 AS seconds
+/** SQL for the scopes with waiting events, and how long the oldest one has waited in seconds. */
+export const SCOPES_BEHIND = `SELECT t.scope_id AS "scopeId", coalesce(max(extract(epoch FROM clock_timestamp() - e.at)), 0)::float8 AS seconds
      FROM live_topic t LEFT JOIN live_taken k USING (topic_id)
      LEFT JOIN live_event e ON e.topic_id = t.topic_id AND e.seq = coalesce(k.seq, 0) + 1
      WHERE t.parent_id IS NULL AND (t.last_seq > coalesce(k.seq, 0)
        OR (t.topic_id = t.scope_id AND NOT EXISTS (SELECT FROM trail_entry n WHERE n.scope_id = t.scope_id AND n.number = 0)))
-     GROUP BY t.scope_id`,
-  );
+     GROUP BY t.scope_id`;
+
+export interface ScopeBehind {
+  readonly scopeId: string;
+  readonly seconds: number;
+}
+
+export function scopesBehind(tx: EntityManager): Promise<ScopeBehind[]> {
+  return queryPrepared(tx, "scopes_behind", SCOPES_BEHIND, []);
 }
 
 export async function insertEntries(tx: EntityManager, entries: readonly ChainedEntry[]): Promise<void> {
   if (entries.length === 0) return;
   const column = <T>(valueOf: (entry: ChainedEntry) => T): T[] => entries.map(valueOf);
-  await tx.query(
+  await queryPrepared(
+    tx,
+    "insert_trail_entries",
     `INSERT INTO trail_entry (scope_id, number, topic_id, topic_seq, kind, at, by, content, previous, hash)
      SELECT $1, * FROM unnest($2::bigint[], $3::uuid[], $4::bigint[], $5::text[], $6::timestamptz[], $7::uuid[], $8::text[], $9::bytea[], $10::bytea[])`,
     [
@@ -137,7 +153,9 @@ export async function insertEntries(tx: EntityManager, entries: readonly Chained
 /** Stores the last processed event of each topic. The log may then delete the events up to it. */
 export async function saveProgress(tx: EntityManager, progress: ReadonlyMap<string, TopicProgress>): Promise<void> {
   const values = [...progress.values()];
-  await tx.query(
+  await queryPrepared(
+    tx,
+    "save_trail_progress",
     `INSERT INTO live_taken (topic_id, seq, omitted) SELECT * FROM unnest($1::uuid[], $2::bigint[], $3::integer[])
      ON CONFLICT (topic_id) DO UPDATE SET seq = EXCLUDED.seq, omitted = EXCLUDED.omitted`,
     [[...progress.keys()], values.map(({ seq }) => seq), values.map(({ omitted }) => omitted)],
@@ -166,7 +184,9 @@ export async function databaseTime(tx: EntityManager): Promise<string> {
  * head. A head from the future counts as old, because the clock was set back.
  */
 export async function scopesToSign(tx: EntityManager, seconds: number): Promise<string[]> {
-  const rows: { scope_id: string }[] = await tx.query(
+  const rows: { scope_id: string }[] = await queryPrepared(
+    tx,
+    "scopes_to_sign",
     `SELECT t.scope_id FROM live_topic t
      CROSS JOIN LATERAL (SELECT number FROM trail_entry WHERE scope_id = t.scope_id ORDER BY number DESC LIMIT 1) e
      LEFT JOIN LATERAL (SELECT number, at FROM trail_head WHERE scope_id = t.scope_id ORDER BY number DESC LIMIT 1) h ON true

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Database } from "../platform/database/database.js";
 import { sqlState } from "../platform/database/errors.js";
 
@@ -28,20 +29,28 @@ const LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('live_incarnation', 
 /** Reads as much of the identity as the host shows. Cheap enough to run every second. */
 export class IdentityReader {
   /** A query that the host has refused is not sent again, because PostgreSQL would log each attempt. */
-  private queries = [identityWith(WAL_FILE), identityWith("NULL")];
+  private readonly queries = new Map([
+    ["identity", identityWith(WAL_FILE)],
+    ["identity_without_timeline", identityWith("NULL")],
+  ]);
 
   /** Returns null if the host shows nothing. Call it outside of a transaction first, because a refused query ends one. */
   async read(tx: EntityManager): Promise<DatabaseIdentity | null> {
-    for (const sql of this.queries) {
+    for (const [name, sql] of this.queries) {
       try {
-        const [row]: { cluster: string; walFile: string | null; database: string }[] = await tx.query(sql);
+        const [row]: { cluster: string; walFile: string | null; database: string }[] = await queryPrepared(
+          tx,
+          name,
+          sql,
+          [],
+        );
         if (!row) return null;
         // The name of a WAL file begins with the timeline, as eight hexadecimal digits.
         const timeline = row.walFile === null ? null : Number.parseInt(row.walFile.slice(0, 8), 16);
         return { cluster: row.cluster, timeline, database: row.database };
       } catch (error) {
         if (!NOT_OFFERED.test(sqlState(error) ?? "")) throw error;
-        this.queries = this.queries.filter((other) => other !== sql);
+        this.queries.delete(name);
       }
     }
     return null;
@@ -68,7 +77,12 @@ export async function checkIdentity(database: Database, reader: IdentityReader):
 
 /** Returns the stored identity of the database; null if the role may not read it. */
 export async function storedIdentity(tx: EntityManager): Promise<string | null> {
-  const [row]: { identity: string }[] = await tx.query("SELECT identity FROM live_incarnation");
+  const [row]: { identity: string }[] = await queryPrepared(
+    tx,
+    "stored_identity",
+    "SELECT identity FROM live_incarnation",
+    [],
+  );
   return row?.identity ?? null;
 }
 

@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { Database } from "../platform/database/database.js";
-import { queryPrepared } from "../platform/database/prepared-statements.js";
+import { anyOf, queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
 import type { AuditRows } from "./audit-rows.js";
 import { checkIdentity, IdentityReader, raiseEpochs } from "./database-identity.js";
@@ -108,7 +108,12 @@ async function eventsForChildTopics(tx: EntityManager, event: NewEvent): Promise
 /** Returns the heads of the topics, without those that do not exist. */
 export async function readHeads(tx: EntityManager, topicIds: readonly string[]): Promise<TopicHead[]> {
   const readAt = performance.now();
-  const rows: HeadRow[] = await tx.query(`SELECT ${HEAD} FROM live_topic l WHERE topic_id = ANY($1)`, [topicIds]);
+  const rows: HeadRow[] = await queryPrepared(
+    tx,
+    "live_heads",
+    `SELECT ${HEAD} FROM live_topic l WHERE topic_id = ${anyOf("$1")}`,
+    [topicIds],
+  );
   return rows.map((row) => toHead(row, readAt));
 }
 

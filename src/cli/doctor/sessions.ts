@@ -1,10 +1,9 @@
 /** The checks that need a connection like those of the server. */
 import pg from "pg";
-import { scopesBehind } from "../../audit-trail/store.js";
+import { type ScopeBehind, SCOPES_BEHIND } from "../../audit-trail/store.js";
 import { poolOptions, TIMEOUTS } from "../../platform/database/pool-options.js";
 import { commandLine } from "../../platform/package-root.js";
 import { type AsyncFindings, error, ok, warning } from "./finding.js";
-import { queriesOf } from "./keys.js";
 
 const SUBJECT = "DATABASE_URL";
 /** A server adds an event to the audit trail within about a second. */
@@ -48,7 +47,7 @@ async function* checkTimeouts(client: pg.ClientBase): AsyncFindings {
 /** `own`: the process ids of this command's connections, which have the same name as those of servers. */
 async function* checkTrails(client: pg.ClientBase, own: readonly number[]): AsyncFindings {
   if (!(await client.query("SELECT WHERE to_regclass('trail_entry') IS NOT NULL")).rowCount) return;
-  const stuck = (await scopesBehind(queriesOf(client))).filter(({ seconds }) => seconds > STUCK_SECONDS);
+  const stuck = (await client.query<ScopeBehind>(SCOPES_BEHIND)).rows.filter(({ seconds }) => seconds > STUCK_SECONDS);
   if (stuck.length === 0) return yield ok("audit trail", "No change has been waiting to enter it.");
   const { rowCount: isServed } = await client.query(
     `SELECT FROM pg_stat_activity

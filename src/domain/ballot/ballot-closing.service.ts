@@ -1,3 +1,4 @@
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Transactions } from "../../event-log/transactions.js";
 import { requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
@@ -189,10 +190,13 @@ export class BallotClosingService {
   /** Closes all ballots whose scheduled close has passed. Returns their number. Several servers may do this at once. */
   async closeDue(): Promise<number> {
     const due: { id: string }[] = await this.transactions.read((tx) =>
-      tx.query(
+      queryPrepared(
+        tx,
+        "due_ballots",
         `SELECT id FROM ballot b WHERE closed_at IS NULL AND closes_at <= clock_timestamp()
            AND NOT EXISTS (SELECT FROM ballot_seal s WHERE s.ballot_id = b.id AND s.fault <> 'KEY_MISSING')
          ORDER BY closes_at LIMIT 200`,
+        [],
       ),
     );
     let closed = 0;

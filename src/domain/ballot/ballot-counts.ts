@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { ACCREDITED_DELEGATION } from "../conference/delegations/delegation.policy.js";
-import { PRESENT_SEAT } from "../round-table/quorum-status.js";
+import { presentDelegationIds } from "../round-table/quorum-status.js";
 import type { Tally } from "./majority.rules.js";
 import { coarseTurnout } from "./turnout.rules.js";
 
@@ -31,12 +31,15 @@ interface Row {
   closed: boolean;
 }
 
-/** SQL condition: the delegation belongs to the quorum base. Expects `d` (delegation) and `r` (rule_set). */
+/**
+ * SQL condition: the delegation belongs to the quorum base. Expects `d` (delegation) and `r` (rule_set). The rules come last,
+ * because PostgreSQL decompresses them for each row.
+ */
 export const OF_QUORUM_BASE = `(d.kind = 'MEMBER' AND
-  (coalesce(r.rules->'quorum'->>'basis', 'MEMBERS') = 'MEMBERS' OR ${ACCREDITED_DELEGATION}))`;
+  (${ACCREDITED_DELEGATION} OR coalesce(r.rules->'quorum'->>'basis', 'MEMBERS') = 'MEMBERS'))`;
 
-// Every number is counted from the rows. There are no stored counters that could become wrong. A subquery reads the delegation
-// of a seat. With a join and no statistics, as after an import, PostgreSQL reads all seats for each delegation.
+// Every number is counted from the rows. There are no stored counters that could become wrong. Arrays take the place of
+// joins. With a join and no statistics, as after an import, PostgreSQL reads all seats for each delegation.
 const COUNTS = `
   SELECT b.id, v.for, v.against, v.abstain,
          (SELECT count(*)::int FROM consensus_objection o WHERE o.ballot_id = b.id) AS objections,
@@ -44,8 +47,7 @@ const COUNTS = `
          CASE b.mode WHEN 'SECRET' THEN (SELECT count(*) FILTER (WHERE has_voted)::int FROM ballot_eligibility e WHERE e.ballot_id = b.id) END AS marked,
          b.closed_at IS NOT NULL AS closed,
          CASE WHEN b.closed_at IS NULL THEN
-           (SELECT count(*)::int FROM seat s WHERE s.round_table_id = b.round_table_id AND ${PRESENT_SEAT}
-              AND (SELECT ${OF_QUORUM_BASE} FROM delegation d WHERE d.id = s.delegation_id))
+           (SELECT count(*)::int FROM delegation d WHERE d.id = ANY(${presentDelegationIds("b.round_table_id")}) AND ${OF_QUORUM_BASE})
          ELSE coalesce((SELECT present_at_close FROM decision WHERE ballot_id = b.id), b.present_at_open) END AS present
   FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
   CROSS JOIN LATERAL (
@@ -53,7 +55,7 @@ const COUNTS = `
            count(*) FILTER (WHERE choice = 'ABSTAIN')::int AS abstain
     FROM vote WHERE ballot_id = b.id
   ) v
-  WHERE b.id = ANY($1)`;
+  WHERE b.id = ${anyOf("$1")}`;
 
 /** Counts the votes, objections and delegations of ballots, in the order of the ids. Returns null for an unknown id. */
 export async function countBallots(tx: EntityManager, ballotIds: readonly string[]): Promise<(BallotCounts | null)[]> {

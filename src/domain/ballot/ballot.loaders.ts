@@ -2,6 +2,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
+import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { type BallotCounts, countBallots } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
 import { Decision } from "./decision.entity.js";
@@ -52,8 +53,7 @@ export const decisionOf = rowBy(Decision, "ballotId");
 
 /** Recorded votes by ballot, in the order of the delegations. This order does not reveal who voted first. */
 export const votesOf = rowsBy(Vote, "ballotId", {
-  join: "JOIN delegation ON delegation.id = vote.delegation_id",
-  orderBy: "delegation.position",
+  orderBy: byDelegation("vote"),
 });
 
 /** Recorded votes of single delegations. The caller must check whether the viewer may see them. */

@@ -2,6 +2,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
+import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import type { Ballot } from "./ballot.entity.js";
 import { rollsOf } from "./proof.js";
 import type { RollLine } from "./proof.rules.js";
@@ -9,8 +10,7 @@ import { BallotEligibility } from "./vote.entity.js";
 
 /** The eligible delegations of each ballot. The order does not reveal who voted first. */
 export const eligibleDelegationsOf = rowsBy(BallotEligibility, "ballotId", {
-  join: "JOIN delegation ON delegation.id = ballot_eligibility.delegation_id",
-  orderBy: "ballot_eligibility.call_order, delegation.position",
+  orderBy: `ballot_eligibility.call_order, ${byDelegation("ballot_eligibility")}`,
 });
 
 /** Single delegations in the list of a ballot; null if a delegation is not on the list. */

@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationQuestion, type ConsultationState } from "./consultation.entity.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
@@ -33,9 +34,8 @@ export const answerById = rowBy(BureauAnswer, "id");
 export const answerOf = rowBy(BureauAnswer, ["consultationId", "delegationId"]);
 /** The submitted answers to each consultation, in the order of the delegations. Only for the secretariat, after the close. */
 export const submittedAnswersOf = rowsBy(BureauAnswer, "consultationId", {
-  join: "JOIN delegation ON delegation.id = bureau_answer.delegation_id",
   where: "submitted_at IS NOT NULL",
-  orderBy: "delegation.position",
+  orderBy: byDelegation("bureau_answer"),
 });
 export const partById = rowBy(AnswerPart, "id");
 export const partsOf = rowsBy(AnswerPart, "answerId", { orderBy: "question_number" });
@@ -71,8 +71,7 @@ export async function firstChoicesOf(reader: Reader, ids: readonly string[]): Pr
 export const themeById = rowBy(Theme, "id");
 export const themesOf = rowsBy(Theme, "consultationId", { orderBy: "position" });
 export const mentionsOf = rowsBy(ThemeMention, "themeId", {
-  join: "JOIN delegation ON delegation.id = theme_mention.delegation_id",
-  orderBy: "delegation.position",
+  orderBy: byDelegation("theme_mention"),
 });
 
 /** The themes from which each agenda item originates, in the order of the themes. */

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { IdempotencyConflict } from "../../platform/graphql/domain-errors.js";
 import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -21,7 +22,9 @@ export async function claimIdempotencyKey(
 ): Promise<string | null> {
   if (key === null) return null;
   const hash = createHash("sha256").update(canonicalJson(input)).digest();
-  const inserted: unknown[] = await tx.query(
+  const inserted: unknown[] = await queryPrepared(
+    tx,
+    "claim_idempotency_key",
     `INSERT INTO client_mutation (account_id, key, deed, input_hash, result_id) VALUES ($1, $2, $3, $4, $5)
      ON CONFLICT (account_id, key) DO NOTHING RETURNING key`,
     [viewer.accountId, key, mutation, hash, resultId],

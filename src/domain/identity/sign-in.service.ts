@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { readApiToken, type SentApiToken } from "../../platform/auth/api-tokens.js";
 import { FailedAttempts } from "../../platform/auth/failed-attempts.js";
@@ -191,8 +192,13 @@ export class SignInService {
   /** Returns null for sessions that have ended. */
   private async checkSessions(sessionIds: readonly string[], snapshot?: Reader): Promise<(CheckedSession | null)[]> {
     const select = (tx: EntityManager): Promise<(AccountRow & { id: string; account_id: string; now: Date })[]> =>
-      tx.query(
-        `SELECT s.id, s.account_id, a.display_name, a.is_admin, ${CHECKED_AT} FROM ${SESSION} WHERE s.id = ANY($1::uuid[]) AND ${ACTIVE_SESSION}`,
+      queryPrepared(
+        tx,
+        "check_sessions",
+        forEachKey(
+          ["id"],
+          `SELECT s.id, s.account_id, a.display_name, a.is_admin, ${CHECKED_AT} FROM ${SESSION} WHERE s.id = k.id AND ${ACTIVE_SESSION}`,
+        ),
         [sessionIds],
       );
     const rows = await (snapshot ? snapshot.read(select) : this.database.readUrgently(select));

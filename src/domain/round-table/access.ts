@@ -5,11 +5,12 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
-import { type Admission, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
+import { type Admission, type AdmissionRow, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
 import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
+import { roundTableById } from "./round-table.loaders.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
 export interface RoundTableAccess {
@@ -55,7 +56,7 @@ export async function lockRoundTable(
   const before = await findAdmission(tx, viewer, roundTableId);
   if (!before) return refuse(new NotFound());
   await acquireRoundTableLock(tx, before.roundTableId, mode);
-  const roundTable = await tx.findOneBy(RoundTable, { id: roundTableId });
+  const [roundTable] = await roundTableById({ read: (work) => work(tx) }, [before.roundTableId]);
   const admission = await findAdmission(tx, viewer, roundTableId);
   if (!roundTable || !admission) return refuse(new NotFound());
   return { roundTable, admission };
@@ -101,7 +102,10 @@ export async function findAdmission(
   viewer: Viewer,
   roundTableId: string,
 ): Promise<Admission | null> {
-  const [row] = await tx.query(`${ADMISSIONS} AND t.id = $2`, [viewer.accountId, roundTableId]);
+  const [row] = await queryPrepared<AdmissionRow>(tx, "find_admission", `${ADMISSIONS} AND t.id = $2`, [
+    viewer.accountId,
+    roundTableId,
+  ]);
   return row ? toAdmission(row) : null;
 }
 

@@ -1,3 +1,4 @@
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
@@ -78,10 +79,15 @@ export function toAdmission(row: AdmissionRow): Admission {
   };
 }
 
+const ADMISSIONS_BY_ACCOUNT = forEachKey(
+  ["account_id", "round_table_id"],
+  admissionsOf("p.account_id = k.account_id AND t.id = k.round_table_id"),
+);
+
 /** The admission of each account to each round table; null where it is not admitted. A key contains both ids. */
 async function admissionByAccount(reader: Reader, keys: readonly string[]): Promise<(Admission | null)[]> {
   const rows: (AdmissionRow & { account_id: string })[] = await reader.read((tx) =>
-    tx.query(admissionsOf("p.account_id = ANY($1) AND t.id = ANY($2)"), splitKeys(keys)),
+    queryPrepared(tx, "admissions", ADMISSIONS_BY_ACCOUNT, splitKeys(keys)),
   );
   const found = orderByKey(keys, rows, (row) => joinKey(row.account_id, row.round_table_id));
   return found.map((row) => row && toAdmission(row));

@@ -1,4 +1,5 @@
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { AttendanceCall, AttendanceEntry } from "./attendance-call.entity.js";
 
 const MAXIMUM_CALLS = 20;
@@ -13,6 +14,5 @@ export const attendanceCallsOf = rowsBy(AttendanceCall, "roundTableId", {
 
 /** The entries of each attendance call, in the order of the delegations. */
 export const entriesOf = rowsBy(AttendanceEntry, "attendanceCallId", {
-  join: "JOIN delegation ON delegation.id = roll_call_answer.delegation_id",
-  orderBy: "delegation.position",
+  orderBy: byDelegation("roll_call_answer"),
 });

@@ -3,6 +3,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { admissionsOf } from "./admission.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
 import { Appointment } from "./appointment.entity.js";
@@ -41,8 +42,7 @@ export async function admittedRoundTables(context: Context, conferenceId: string
 
 /** The seats of each round table, in the order of the delegations. */
 export const seatsOf = rowsBy(Seat, "roundTableId", {
-  join: "JOIN delegation ON delegation.id = seat.delegation_id",
-  orderBy: "delegation.position",
+  orderBy: byDelegation("seat"),
 });
 
 export const seatById = rowBy(Seat, "id");

@@ -28,16 +28,32 @@ const selectedColumns = (tx: EntityManager, type: new () => object): readonly Co
 /**
  * SQL for the SELECT of the first prepared statement of a transaction. By default, PostgreSQL plans a prepared statement again
  * for each of its first five executions on a connection, which takes longer than recording a small batch of votes. The plan must
- * use indexes even if the tables are still empty, because the connection keeps it. The settings apply until the end of the
- * transaction.
+ * use indexes even if the tables are still empty, because the connection keeps it. A scan that cannot use one then looks so
+ * costly that PostgreSQL would compile it (JIT). The settings apply until the end of the transaction.
  */
 export const KEEP_PLANS =
-  "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true)";
+  "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 
 /**
- * Runs a frequent statement as a prepared statement, which PostgreSQL plans only once per connection. When votes are
- * cast, planning took ten times as long as the execution. Outside of a transaction the statement is not prepared.
- * Returns the rows, also those of RETURNING.
+ * Returns SQL for `= ANY(…)` with an array parameter of a prepared statement. PostgreSQL plans a statement again each time
+ * that it sees a short array, because it hopes for a better plan. It cannot look into a subquery.
+ */
+export function anyOf(parameter: string, type = "uuid"): string {
+  return `ANY((SELECT ${parameter}::${type}[])::${type}[])`;
+}
+
+/**
+ * Returns SQL that runs a query with joins once for each key. The keys are in arrays of UUIDs, and the query finds them in `k`
+ * under these names. With `anyOf`, the plan would be made for ten keys, and would read all rows of small tables for one.
+ */
+export function forEachKey(names: readonly string[], query: string): string {
+  const arrays = names.map((_name, index) => `(SELECT $${index + 1}::uuid[])`);
+  return `SELECT found.* FROM unnest(${arrays.join(", ")}) AS k(${names.join(", ")}) CROSS JOIN LATERAL (${query} OFFSET 0) found`;
+}
+
+/**
+ * Runs a frequent statement as a prepared statement, because planning often takes ten times as long as the execution. After five
+ * executions, a connection keeps the plan until the statistics of its tables change. Returns the rows, also those of RETURNING.
  */
 export async function queryPrepared<Row>(
   tx: EntityManager,
@@ -45,7 +61,12 @@ export async function queryPrepared<Row>(
   text: string,
   values: unknown[],
 ): Promise<Row[]> {
-  if (!tx.queryRunner) return tx.query(text, values);
-  const client = (await tx.queryRunner.connect()) as pg.ClientBase;
-  return (await client.query({ name, text, values })).rows as Row[];
+  const runner = tx.queryRunner ?? tx.connection.createQueryRunner();
+  try {
+    const client = (await runner.connect()) as pg.ClientBase;
+    // A plan from here must not replace the one that a transaction has made with KEEP_PLANS.
+    return (await client.query({ name: tx.queryRunner ? name : `${name} alone`, text, values })).rows as Row[];
+  } finally {
+    if (!tx.queryRunner) await runner.release();
+  }
 }

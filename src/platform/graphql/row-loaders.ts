@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Reader } from "../database/database.js";
-import { columnsOf, queryPrepared, toEntity } from "../database/prepared-statements.js";
+import { anyOf, columnsOf, queryPrepared, toEntity } from "../database/prepared-statements.js";
 import { groupByKey, joinKey, orderByKey, splitKeys } from "./context.js";
 
 type Column<Row> = keyof Row & string;
@@ -59,9 +59,10 @@ function statementOf<Row extends object>(
 ): string {
   const metadata = tx.connection.getMetadata(type);
   const table = metadata.tableName;
-  const conditions = properties.map(
-    (property, index) => `${table}.${metadata.findColumnWithPropertyName(property)!.databaseName} = ANY($${index + 1})`,
-  );
+  const conditions = properties.map((property, index) => {
+    const column = metadata.findColumnWithPropertyName(property)!;
+    return `${table}.${column.databaseName} = ${anyOf(`$${index + 1}`, tx.connection.driver.normalizeType(column))}`;
+  });
   if (where) conditions.push(where);
   return `SELECT ${columnsOf(tx, type, table)} FROM ${table} ${join} WHERE ${conditions.join(" AND ")}
     ${orderBy ? `ORDER BY ${orderBy}` : ""}`;

@@ -21,3 +21,8 @@ export const delegatesOf = rowsBy(Delegate, "delegationId", { where: "withdrawn_
 
 /** All delegations of each conference in their order. */
 export const delegationsOfConference = rowsBy(Delegation, "conferenceId", { orderBy: "position" });
+
+/** SQL that orders the rows of a table by their delegation. With a join, the plan would read the delegations of all conferences. */
+export function byDelegation(table: string): string {
+  return `(SELECT position FROM delegation WHERE id = ${table}.delegation_id)`;
+}

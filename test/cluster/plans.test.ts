@@ -1,0 +1,90 @@
+import { expect, it } from "@jest/globals";
+import pg from "pg";
+import { buildConference } from "../support/conference.js";
+import { LOG_STATEMENTS } from "../support/log-statements.mjs";
+import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
+import { useServer } from "../support/server.js";
+import { waitForCompleteTrail } from "../support/verified-trail.js";
+
+/** 4,000 delegations with their votes are twenty times a real conference. */
+const DELEGATIONS = 40;
+const COPIES = 100;
+/** A table with more rows must not be read as a whole. */
+const LARGE = 3_000;
+const EVENT = `... on VoteEvent { ballot { outlook myVote { choice } } eligibleDelegation { vote { choice } } }
+  ... on CommentEvent { comment { author { delegation { id } } recommendation { id } } }`;
+
+const server = useServer({ NODE_OPTIONS: LOG_STATEMENTS, DEMO: "off" });
+
+it("no prepared statement of a sitting reads a whole table when the database has grown", async () => {
+  const conference = await buildConference(server, { africanDelegations: DELEGATIONS });
+  const roundTable = await openRoundTable(conference);
+  const { chair, heads, recommendationId, id } = roundTable;
+  const watch = await followRoundTable(chair, id, EVENT);
+  const ballotId = await openBallot(roundTable);
+  for (const [ref, head] of heads) {
+    await head.execute("PostComment", { recommendationId, body: "Agreed.", clientMutationId: ref });
+    await head.execute("CastVote", { ballotId, choice: "FOR" });
+  }
+  await chair.mutate("closeBallot", { ballotId });
+  await chair.run("Room", { roundTableId: id });
+  await watch.until(2 * heads.size);
+  await waitForCompleteTrail(server, conference.id);
+  const logged = server.logged.filter((line) => line.includes('"statement"')).map((line) => JSON.parse(line));
+  const statements = new Set<string>(logged.filter(({ name }) => name).map(({ statement }) => statement));
+  expect(statements.size).toBeGreaterThan(40);
+
+  const client = new pg.Client({ connectionString: server.databaseUrl });
+  await client.connect();
+  try {
+    // The server never sees the copies.
+    await client.query("BEGIN");
+    const large = await multiplyRows(client);
+    expect(large).toEqual(expect.arrayContaining(["vote", "comment", "live_event", "sign_in_session", "trail_entry"]));
+    const problems: string[] = [];
+    for (const statement of statements)
+      for (const table of wholeTablesIn(await genericPlanOf(client, statement)))
+        if (large.includes(table)) problems.push(`${table}: ${statement.replaceAll(/\s+/g, " ")}`);
+    expect(problems).toEqual([]);
+  } finally {
+    await client.end();
+  }
+});
+
+/** Copies all rows, with other ids and hashes. Returns the tables that are large then. */
+async function multiplyRows(client: pg.Client): Promise<string[]> {
+  await client.query("SET LOCAL session_replication_role = replica");
+  const { rows } = await client.query(
+    `SELECT table_name AS name, string_agg(quote_ident(column_name), ', ') AS columns, string_agg(CASE data_type
+       WHEN 'uuid' THEN format('md5(%I || '' '' || copy)::uuid', column_name)
+       WHEN 'bytea' THEN format('CASE WHEN length(%1$I) = 32 THEN sha256(%1$I || int4send(copy)) ELSE %1$I END', column_name)
+       ELSE quote_ident(column_name) END, ', ') AS copies,
+       EXISTS (SELECT FROM pg_index WHERE indrelid = quote_ident(table_name)::regclass AND NOT indimmediate) AS deferred
+     FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
+     WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND is_generated = 'NEVER'
+     GROUP BY table_name HAVING bool_or(data_type = 'uuid')`,
+  );
+  const large: string[] = [];
+  for (const { name, columns, copies, deferred } of rows) {
+    const { rowCount } = await client.query(
+      `INSERT INTO "${name}" (${columns}) SELECT ${copies} FROM generate_series(1, ${COPIES}) copy, "${name}"
+       ${deferred ? "" : "ON CONFLICT DO NOTHING"}`,
+    );
+    if (rowCount! > LARGE) large.push(name);
+  }
+  await client.query("ANALYZE");
+  return large;
+}
+
+/** Returns the plan that a connection keeps. */
+async function genericPlanOf(client: pg.Client, statement: string): Promise<any> {
+  const parameters = new Set(statement.match(/\$\d+/g)).size;
+  const values = parameters > 0 ? `(${Array(parameters).fill("NULL")})` : "";
+  await client.query(`DEALLOCATE ALL; SET LOCAL plan_cache_mode = force_generic_plan; PREPARE tested AS ${statement}`);
+  return (await client.query(`EXPLAIN (FORMAT JSON) EXECUTE tested${values}`)).rows[0]["QUERY PLAN"][0].Plan;
+}
+
+function wholeTablesIn(plan: any): string[] {
+  const isWhole = /^(Seq|Index|Index Only) Scan$/.test(plan["Node Type"]) && !plan["Index Cond"];
+  return [...(isWhole ? [plan["Relation Name"]] : []), ...(plan.Plans ?? []).flatMap(wholeTablesIn)];
+}
