@@ -73,7 +73,7 @@ export class Crowd {
 
 /**
  * An open round table with phones, the facilitator's page and a hall screen. They send what the web app sends;
- * test/web/no-asking-again.test.ts checks that a real phone sends no more.
+ * test/web/watching.test.ts checks that a real phone sends no more.
  */
 export class Room extends Crowd {
   /** When the facilitator received each vote of the last ballot, in milliseconds since 1970. */
@@ -135,7 +135,10 @@ export class Room extends Crowd {
 
   /** Files a text in the other languages, which the plenary requires before a ballot. */
   async translate(recommendationId: string): Promise<void> {
-    const { currentVersion } = await this.chair.send<{ currentVersion: { paragraphs: { paragraphId: string }[] } }>("FacilitatorText", { id: recommendationId, locale: "EN" });
+    const { currentVersion } = await this.chair.send<{ currentVersion: { paragraphs: { paragraphId: string }[] } }>(
+      "FacilitatorText",
+      { id: recommendationId, locale: "EN" },
+    );
     const paragraphs = currentVersion.paragraphs.map(({ paragraphId }) => ({ paragraphId, text: COMMENT }));
     for (const locale of LOCALES.slice(1)) {
       const input = { recommendationId, expectedVersion: 1, locale, title: "A text", paragraphs, isConformed: true };
@@ -164,14 +167,16 @@ export class Room extends Crowd {
       ...phones.map((phone) => loadBallot(phone, "DelegateBallot")),
       loadBallot(chair, "FacilitatorBallot"),
       loadBallot(hall, "HallBallot"),
-      loadText(),
+      loadText().then(loadText),
       sleep(REFETCH_DELAY).then(loadText),
     ]);
     this.voteArrivals = [];
     await this.vote(ballot.id, milliseconds);
     await chair.send("FacilitatorCloseBallot", { input: { ballotId: ballot.id } });
-    await sleep(REFETCH_DELAY);
-    await Promise.all([loadBallot(chair, "FacilitatorBallot"), loadText()]);
+    for (const delay of [0, REFETCH_DELAY]) {
+      await sleep(delay);
+      await Promise.all([loadBallot(chair, "FacilitatorBallot"), loadText()]);
+    }
     await chair.send("FacilitatorDeclareDecision", { input: { ballotId: ballot.id } });
     await sleep(REFETCH_DELAY);
     await Promise.all([loadBallot(hall, "HallBallot"), loadText()]);

@@ -28,11 +28,18 @@ export class KnownHeads {
 
   /**
    * Returns null if the audit trail still contains the known head, and this head if a failover has lost it. Otherwise throws, so
-   * that a rewritten audit trail is neither extended nor signed. `now` must have been read in `tx`.
+   * that a rewritten audit trail is neither extended nor signed. `now` must have been read in `tx`, like `head`.
    */
-  async check(tx: EntityManager, scopeId: string, now: DatabaseIdentity | null): Promise<LostHead | null> {
+  async check(
+    tx: EntityManager,
+    scopeId: string,
+    now: DatabaseIdentity | null,
+    head?: Head | null,
+  ): Promise<LostHead | null> {
     const known = this.heads.get(scopeId);
-    if (!known || (await store.hashAt(tx, scopeId, known.number))?.equals(known.hash)) return null;
+    if (!known) return null;
+    const hash = head?.number === known.number ? head.hash : await store.hashAt(tx, scopeId, known.number);
+    if (hash?.equals(known.hash)) return null;
     const timeline = earlierTimeline(known.seenIn, now);
     const lost = timeline === null ? null : { number: known.number, hash: known.hash, timeline };
     if (lost && (await endedBefore(tx, scopeId, lost))) return lost;

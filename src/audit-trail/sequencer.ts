@@ -188,7 +188,7 @@ export class Sequencer {
   private async chainIn(tx: EntityManager, scopeId: string): Promise<ChainedBatch> {
     const head = await store.headOf(tx, scopeId);
     const identity = await this.identity.read(tx);
-    const lost = await this.knownHeads.check(tx, scopeId, identity);
+    const lost = await this.knownHeads.check(tx, scopeId, identity, head);
     if (head?.kind === CLOSED) return { processed: await skipUnchained(tx, scopeId), added: 0, head, identity, lost };
     const newEntries = await this.ownEntries(tx, { scopeId, head, timeline: identity?.timeline ?? null, lost });
     const events = await store.pendingEvents(tx, scopeId, BATCH);

@@ -1,5 +1,7 @@
+import { hash } from "node:crypto";
 import { EntityManager } from "typeorm";
 import type { Database, Reader } from "../platform/database/database.js";
+import { queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
 import { type AuditedTable, type AuditRow, toAuditRow } from "./audit-rows.js";
 import { type EventClass, kindOf, type Payload } from "./declared-event.js";
@@ -50,10 +52,9 @@ export class Transaction extends EntityManager {
    */
   async audit({ table, columns, hidden }: AuditedTable, values: { readonly [column: string]: string }): Promise<void> {
     const where = Object.keys(values).map((column, index) => `${column} = $${index + 1}`);
-    const rows: { row: { [column: string]: Json } }[] = await this.query(
-      `SELECT to_jsonb(r) AS row FROM (SELECT ${columns.join(", ")} FROM ${table} WHERE ${where.join(" AND ")}) r`,
-      Object.values(values),
-    );
+    const sql = `SELECT to_jsonb(r) AS row FROM (SELECT ${columns.join(", ")} FROM ${table} WHERE ${where.join(" AND ")}) r`;
+    const name = `audit ${hash("sha1", sql)}`;
+    const rows = await queryPrepared<{ row: { [column: string]: Json } }>(this, name, sql, Object.values(values));
     if (rows.length === 0) return;
     const { auditRows } = this.collected;
     auditRows[table] = [...(auditRows[table] ?? []), ...rows.map(({ row }) => toAuditRow(row, hidden))];

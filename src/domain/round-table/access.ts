@@ -10,6 +10,7 @@ import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import { roundTableById } from "./round-table.loaders.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
@@ -56,7 +57,7 @@ export async function lockRoundTable(
   const before = await findAdmission(tx, viewer, roundTableId);
   if (!before) return refuse(new NotFound());
   await acquireRoundTableLock(tx, before.roundTableId, mode);
-  const [roundTable] = await roundTableById({ read: (work) => work(tx) }, [before.roundTableId]);
+  const roundTable = await findIn(tx, roundTableById, before.roundTableId);
   const admission = await findAdmission(tx, viewer, roundTableId);
   if (!roundTable || !admission) return refuse(new NotFound());
   return { roundTable, admission };

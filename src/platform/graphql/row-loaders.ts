@@ -35,6 +35,16 @@ export function rowsBy<Row extends object>(
     groupByKey(keys, await select(reader, keys), keyOf);
 }
 
+/** Finds one row in a transaction, with the prepared statement of a function from `rowBy`. */
+export async function findIn<Row>(
+  tx: EntityManager,
+  rowsByKey: (reader: Reader, keys: readonly string[]) => Promise<(Row | null)[]>,
+  key: string,
+): Promise<Row | null> {
+  const [row] = await rowsByKey({ read: (work) => work(tx) }, [key]);
+  return row ?? null;
+}
+
 let statements = 0;
 
 function selectionBy<Row extends object>(type: new () => Row, columns: KeyColumns<Row>, clauses: Clauses) {

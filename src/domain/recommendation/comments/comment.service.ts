@@ -1,12 +1,15 @@
 import type { Transactions } from "../../../event-log/transactions.js";
+import { columnsOf, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import { findIn } from "../../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseViewer } from "../../refusals.js";
 import { Recommendation } from "../recommendation.entity.js";
+import { shownRecommendationById } from "../recommendation.loaders.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
 import { lockRoundTable, lockRow, requireNotOver } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
@@ -37,10 +40,10 @@ export class CommentService {
     const body = requireText("body", input.body, MAX_BODY_LENGTH);
     const audience = input.audience ?? CommentAudience.BODY;
     return this.transactions.run(viewer, async (tx) => {
-      const recommendation = await tx.findOneBy(Recommendation, { id: recommendationId });
+      const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
-      if (!(await tx.existsBy(Recommendation, { id: recommendationId }))) return refuse(new NotFound()); // removed meanwhile
+      if (!(await findIn(tx, shownRecommendationById, recommendationId))) return refuse(new NotFound()); // removed meanwhile
 
       const id = uuidv7();
       const values = { recommendationId, parentId, body, audience };
@@ -52,17 +55,24 @@ export class CommentService {
       if (parentId && (!parent || !mayReadComment(viewerRoleOf(admission), parent))) return refuse(new NotFound());
       await limitRate(tx, admission, "comments", this.rate);
 
-      await tx.insert(Comment, {
-        ...values,
-        id,
-        roundTableId: roundTable.id,
-        authorId: admission.participationId,
-        withdrawnAt: null,
-        parentId: parent && (parent.parentId ?? parent.id),
-      });
+      const [row] = await queryPrepared<object>(
+        tx,
+        "insert_comment",
+        `INSERT INTO comment (id, round_table_id, recommendation_id, parent_id, author_id, body, audience)
+         VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING ${columnsOf(tx, Comment, "comment")}`,
+        [
+          id,
+          roundTable.id,
+          recommendationId,
+          parent && (parent.parentId ?? parent.id),
+          admission.participationId,
+          body,
+          audience,
+        ],
+      );
       await tx.audit(COMMENT_ROWS, { id });
       tx.publish(CommentPostedEvent, roundTable.id, { commentId: id, recommendationId, audience });
-      return tx.findOneByOrFail(Comment, { id });
+      return toEntity(tx, Comment, row!);
     });
   }
 
