@@ -290,6 +290,9 @@ describe("a round table that does not admit the viewer", () => {
     expect(queries.filter(takesId).map(({ name }) => name)).toEqual(Object.keys(QUERY_IDS));
     expect(subscriptions.flatMap((root) => Object.keys(minimalOperation(root).variables))).toEqual([
       "ballotId",
+      "conferenceId",
+      "roundTableId",
+      "presentationId",
       "roundTableId",
     ]);
     const known: readonly string[] = [
