@@ -89,20 +89,6 @@ describe("the own delegation in a ballot", () => {
     }
   });
 
-  it("is named to observers when it votes with the visibility TURNOUT, but not when it changes its vote", async () => {
-    ballotId = await openBallot(roundTable, { tallyVisibility: "TURNOUT" });
-    const voter = "... on VoteEvent { eligibleDelegation { hasVoted vote { choice } } }";
-    const watch = await followRoundTable(viewers.as.observer, roundTable.id, voter);
-    await vote("zm", "FOR");
-    await vote("zm", "AGAINST", "changeVote");
-    await watch.until(2);
-    expect(watch.messages.map(({ data }) => data.roundTableEvents.eligibleDelegation)).toEqual([
-      { hasVoted: true, vote: null },
-      null,
-    ]);
-    watch.stop();
-  });
-
   it("has no more events for a person who has left it and stays vice-chair", async () => {
     const { secretariat, adviser } = viewers.as;
     const own = `{ viewer { participations { id delegation { delegates { id participation { id } } } } } }`;

@@ -258,10 +258,10 @@ describe("a recorded ballot", () => {
         person,
         isLive ? tallyAfterEachVote : [null, null, null],
       ]);
-      const showsTurnout = visibility === "TURNOUT";
-      const voters = VOTES.map(([country]) => voterFor(country, person, showsVotes, showsTurnout));
-      const expected = showsVoters || showsTurnout ? voters : [null, null, null];
-      expect([person, votes.map(({ eligibleDelegation }) => eligibleDelegation)]).toEqual([person, expected]);
+      expect([person, votes.map(({ eligibleDelegation }) => eligibleDelegation)]).toEqual([
+        person,
+        VOTES.map(([country]) => (showsVoters ? voterFor(country, person, showsVotes) : null)),
+      ]);
       expect([person, votes.map(({ actor }) => actor !== null)]).toEqual([person, VOTES.map(() => showsVoters)]);
       expect(votes.map(({ ballot }) => ballot.decision)).toEqual([null, null, null]);
       expect([person, ofThis(eventsOf(person), "BallotClosedEvent")]).toMatchObject([

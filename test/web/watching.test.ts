@@ -105,7 +105,9 @@ describeInBrowser("pages that only watch", () => {
     await waitForRecordedVote(phone.page, "FOR");
     for (const country of ["ng", "gh"]) await roundTable.castVote(country, ballotId, "FOR");
     await shows(phone.page, /\b3 of \d+/);
-    expect(await requestsOf(phone, laptop, chair, hall)).toEqual([[], [], [], []]);
+    expect(await requestsOf(phone, laptop, chair)).toEqual([[], [], []]);
+    // Only the query shows the hall who has voted.
+    expect(new Set((await requestsOf(hall))[0])).toEqual(new Set(["HallBallot"]));
     await roundTable.closeBallot(ballotId);
     await phone.page.locator(".ballot[data-state=CLOSED]").waitFor();
     await roundTable.chair.mutate("declareDecision", { ballotId });

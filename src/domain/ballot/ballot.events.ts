@@ -7,7 +7,6 @@ import type { Turnout } from "./ballot-counts.js";
 import { Ballot } from "./ballot.entity.js";
 import type { Outcome, VoteChoice, VoteSource } from "./ballot.enums.js";
 import { ballotById } from "./ballot.loaders.js";
-import { maySeeHasVoted, maySeeWhoVoted } from "./ballot.policy.js";
 import { TallyObject, TurnoutObject } from "./ballot.types.js";
 import { EligibleDelegation } from "./eligible-delegation.types.js";
 import type { Tally } from "./majority.rules.js";
@@ -53,11 +52,10 @@ abstract class VoteEvent extends TurnoutEvent<{
 
   @Field(() => EligibleDelegation, {
     nullable: true,
-    description:
-      "The delegation that voted, in its current state; null if the viewer may not know who voted. With the visibility TURNOUT, everybody may know who cast a vote, but not who changed one.",
+    description: "The delegation that voted, in its current state; null if the viewer may not know who voted.",
   })
   eligibleDelegation(@Ctx() context: Context): Promise<EligibleDelegation | null> {
-    return visibleVoter(context, this.payload, this instanceof VoteCastEvent ? maySeeHasVoted : maySeeWhoVoted);
+    return visibleVoter(context, this.payload.ballotId, this.payload.delegationId);
   }
 }
 

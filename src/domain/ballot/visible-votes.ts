@@ -20,16 +20,16 @@ export async function visibleTally(
 /** Returns the delegation that voted, or null if the viewer may not know who voted. */
 export async function visibleVoter(
   context: Context,
-  { ballotId, delegationId }: { readonly ballotId: string; readonly delegationId: string },
-  maySee: typeof maySeeWhoVoted,
+  ballotId: string,
+  delegationId: string,
 ): Promise<EligibleDelegation | null> {
-  return (await maySeeVoters(context, ballotId, maySee)) ? eligibleDelegation(context, ballotId, delegationId) : null;
+  return (await maySeeVoters(context, ballotId)) ? eligibleDelegation(context, ballotId, delegationId) : null;
 }
 
 /** Returns whether the viewer may see who has voted. */
-async function maySeeVoters(context: Context, ballotId: string, maySee: typeof maySeeWhoVoted): Promise<boolean> {
+async function maySeeVoters(context: Context, ballotId: string): Promise<boolean> {
   const ballot = await context.load(ballotById, ballotId);
-  return ballot !== null && maySee(await viewerRoleIn(context, ballot.roundTableId), ballot);
+  return ballot !== null && maySeeWhoVoted(await viewerRoleIn(context, ballot.roundTableId), ballot);
 }
 
 /** Returns an eligible delegation of a ballot. Everyone who is admitted may see the list of them. */
@@ -44,4 +44,4 @@ export async function eligibleDelegation(
 
 /** For events about votes. Nobody may see who voted in a secret ballot. */
 export const actorForViewersOfVotes: ActorPolicy<{ ballotId: string }> = (context, { payload }) =>
-  maySeeVoters(context, payload.ballotId, maySeeWhoVoted);
+  maySeeVoters(context, payload.ballotId);

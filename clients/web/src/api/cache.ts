@@ -2,7 +2,7 @@ import { cacheExchange, type Data, type UpdateResolver } from "@urql/exchange-gr
 import type { Exchange } from "urql";
 import { addComment, applyEvent } from "../live/apply-event.js";
 import { keepingNewerResults, writeNewerResults } from "../live/late-responses.js";
-import type { RoundTableEvent } from "../live/round-table-feed.js";
+import type { RoundTableEvent } from "../live/event-subjects.js";
 import { KEYLESS, POSSIBLE_TYPES } from "./generated/types.js";
 
 /**

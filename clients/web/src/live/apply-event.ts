@@ -1,6 +1,6 @@
 import type { Cache, Data } from "@urql/exchange-graphcache";
 import { gql } from "urql";
-import type { RoundTableEvent } from "./round-table-feed.js";
+import type { RoundTableEvent } from "./event-subjects.js";
 
 type EventWith<Field extends string> = Extract<RoundTableEvent, Record<Field, unknown>>;
 

@@ -1,4 +1,6 @@
-import type { RoundTableEvent } from "./round-table-feed.js";
+import type { RoundTableEventsSubscription } from "../api/generated/types.js";
+
+export type RoundTableEvent = RoundTableEventsSubscription["roundTableEvents"];
 
 /** Returns the id of the text that an event is about: of the text itself, an amendment, or the state of a ballot on either. */
 export function textIdOf(event: RoundTableEvent): string | undefined {

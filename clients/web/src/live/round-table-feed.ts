@@ -7,9 +7,8 @@ import { RoundTableEventsDocument } from "../api/generated/events.js";
 import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from "../api/generated/types.js";
 import { locale } from "../messages/messages.js";
 import { type Connection, type Phase, watchConnection } from "./connection.js";
+import type { RoundTableEvent } from "./event-subjects.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
-
-export type RoundTableEvent = RoundTableEventsSubscription["roundTableEvents"];
 
 export type RoundTableVariables = { id: string; locale: Locale; texts?: RecommendationFilter };
 

@@ -1,6 +1,7 @@
 import type { Api } from "../api/client.js";
 import { TextTitlesDocument } from "../api/generated/events.js";
-import type { RoundTableEvent, RoundTableFeed } from "../live/round-table-feed.js";
+import type { RoundTableEvent } from "../live/event-subjects.js";
+import type { RoundTableFeed } from "../live/round-table-feed.js";
 import { locale } from "../messages/messages.js";
 import { LONG_SPREAD, refetchDelay } from "./use-round-table-query.js";
 

@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { type AnyVariables, type CombinedError, createRequest, type TypedDocumentNode } from "urql";
 import { useFeed, useFeedState } from "./app-context.js";
 import { useQuery } from "./use-query.js";
-import type { RoundTableEvent } from "../live/round-table-feed.js";
+import type { RoundTableEvent } from "../live/event-subjects.js";
 
 /**
  * Minimum delay before a query is repeated after an event, in milliseconds. It combines several events into one

@@ -3,7 +3,7 @@ import { announce } from "../../parts/announcer.js";
 import { useFeed, useFeedState } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { enumLabel } from "../../parts/action.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
+import type { RoundTableEvent } from "../../live/event-subjects.js";
 import { t } from "../../messages/messages.js";
 
 /** Announces important events to users of screen readers. */

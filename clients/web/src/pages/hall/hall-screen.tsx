@@ -73,12 +73,19 @@ function useHallContent(roundTable: HallRoundTable | null): {
   const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now);
   const ballotId = scene?.kind === "ballot" ? scene.ballotId : null;
   const textId = scene?.kind === "text" ? scene.textId : null;
+  // With the visibility TURNOUT, the hall may see who has voted, but the event of a vote does not say it.
+  const showsTurnout = useRef(false);
   const ballotQuery = useRoundTableQuery(
     HallBallotDocument,
     { id: ballotId ?? "", locale: locale() },
-    { pause: ballotId === null, changedBy: ofBallot(ballotId, CHANGES_BALLOT) },
+    {
+      pause: ballotId === null,
+      changedBy: (event) =>
+        ofBallot(ballotId, CHANGES_BALLOT)(event) || (showsTurnout.current && ofBallot(ballotId, /^VoteCast/)(event)),
+    },
   );
   const ballot = ballotQuery.data?.ballot;
+  showsTurnout.current = ballot?.tallyVisibility === "TURNOUT";
   const textQuery = useRoundTableQuery(
     HallTextDocument,
     { id: textId ?? "", locale: locale() },

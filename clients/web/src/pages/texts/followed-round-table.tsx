@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { TextsRoundTableDocument } from "../../api/generated/texts.js";
 import type { TextsRoundTableQuery } from "../../api/generated/types.js";
-import type { RoundTableEvent } from "../../live/round-table-feed.js";
+import type { RoundTableEvent } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { FeedProvider, useFeedState } from "../../parts/app-context.js";
 import { useQuery } from "../../parts/use-query.js";
