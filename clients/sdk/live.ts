@@ -14,7 +14,7 @@ export function resume<Data, Query = string>(options: ResumeOptions<Data, Query>
 
 /**
  * Like `resume`, for `conferenceEvents`. `load` returns `Conference.liveCursors`, and `after` and `cursor` are such lists. The
- * events of each round table come exactly once and in order. If another round table admits the person, `load` is called again.
+ * events of each round table come exactly once and in order. If another round table admits the person, `load` is called at its first event.
  */
 export function resumeConference<Data, Query = string>(
   options: ResumeOptions<Data, Query, readonly string[]>,

@@ -51,7 +51,12 @@ export async function sendWithRetries(
 ): Promise<Response> {
   const delay = new CancellableDelay();
   let running = new AbortController();
+  let isStreaming = false;
+  const stopListening = (): void => {
+    for (const signal of signals) signal.removeEventListener("abort", abort);
+  };
   const abort = (): void => {
+    stopListening();
     running.abort(signals.find(({ aborted }) => aborted)?.reason);
     delay.cancel();
   };
@@ -64,6 +69,9 @@ export async function sendWithRetries(
       let wait: number | null = 0;
       try {
         const response = await send(running.signal);
+        // A stream of events has no end to wait for, and the caller's signal must still be able to abort it.
+        isStreaming = response.headers.get("content-type")?.startsWith("text/event-stream") ?? false;
+        if (isStreaming) return response;
         wait = waitAfter(response.status, await response.clone().text());
         if (wait === null || attempt >= attempts || !mayRepeat()) return response;
       } catch (error) {
@@ -74,7 +82,7 @@ export async function sendWithRetries(
       await delay.wait((wait ?? 0) + jitter(backoff, attempt));
     }
   } finally {
-    for (const signal of signals) signal.removeEventListener("abort", abort);
+    if (!isStreaming) stopListening();
   }
 }
 

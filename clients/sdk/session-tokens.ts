@@ -42,7 +42,7 @@ export class SessionTokens {
     this.otherTabs = settings.storage ? openChannel(settings.key) : null;
     this.otherTabs?.addEventListener("message", (event) => {
       const { spent, tokens } = (event as unknown as { data: { spent: string; tokens: Tokens } }).data;
-      if (this.current?.refreshToken === spent) this.store(tokens);
+      if (this.current?.refreshToken === spent) this.store(tokens, this.ownsStorage());
     });
   }
 
@@ -66,10 +66,11 @@ export class SessionTokens {
     return token === null ? response : send(token);
   };
 
-  store({ accessToken, refreshToken }: Tokens): void {
+  /** Without `isSaved`, the tokens are kept only in memory. */
+  store({ accessToken, refreshToken }: Tokens, isSaved = true): void {
     this.current = { accessToken, ...(refreshToken && { refreshToken }) };
     try {
-      this.settings.storage?.setItem(this.settings.key, JSON.stringify(this.current));
+      if (isSaved) this.settings.storage?.setItem(this.settings.key, JSON.stringify(this.current));
     } catch {
       // The storage is full. The session goes on in memory.
     }
@@ -77,8 +78,8 @@ export class SessionTokens {
 
   /** Forgets the tokens; does not tell the server. */
   clear(): void {
+    if (this.ownsStorage()) this.settings.storage?.removeItem(this.settings.key);
     this.current = null;
-    this.settings.storage?.removeItem(this.settings.key);
   }
 
   /** Stops listening to other tabs. */
@@ -113,7 +114,7 @@ export class SessionTokens {
     // If the person has signed out or changed during the request, the response must not bring the old session back.
     if (isReplaced()) return this.token(false);
     if (!("accessToken" in data.refreshSession)) return this.end();
-    this.store(data.refreshSession);
+    this.store(data.refreshSession, this.ownsStorage());
     try {
       this.otherTabs?.postMessage({ spent, tokens: this.current });
     } catch {
@@ -126,6 +127,12 @@ export class SessionTokens {
     this.clear();
     this.settings.onSignedOut?.();
     return null;
+  }
+
+  /** False if somebody else has signed in with the same storage since. They must not return to this session after a reload. */
+  private ownsStorage(): boolean {
+    const stored = this.stored();
+    return stored === null || stored.accessToken === this.current?.accessToken;
   }
 
   /** Returns null if nothing is stored or if it cannot be read. */

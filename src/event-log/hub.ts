@@ -10,14 +10,7 @@ import { Tail } from "./tail.js";
 import type { Transport } from "./transport.js";
 import { Cohort } from "./cohort.js";
 import { WatchedTopic } from "./watched-topic.js";
-import type {
-  Attributes,
-  CohortSelector,
-  EventFilter,
-  Sink,
-  SubscriptionControl,
-  SubscriptionGrant,
-} from "./subscription.types.js";
+import type { Attributes, CohortSelector, Sink, SubscriptionControl, SubscriptionGrant } from "./subscription.types.js";
 
 /** How often a page is read again after an error, with growing pauses of 100, 200, 300 … ms. */
 const ATTEMPTS = 8;
@@ -147,20 +140,22 @@ export class Hub implements SubscriberHost {
   }
 
   /** Reads a page of events that are no longer in memory. Retries after database errors. */
-  async readPage(
-    { topicId, head }: Pick<TopicHead, "topicId" | "head">,
-    after: number,
-    filter?: EventFilter,
-  ): Promise<LiveEvent[]> {
+  async readPage(subscriber: Subscriber): Promise<LiveEvent[]> {
+    const { topicId, position: after, grant, cohort } = subscriber;
     const { pageSize } = this.options;
+    const read = async (): Promise<LiveEvent[]> => {
+      if (!this.subscribers.has(subscriber)) return []; // it has left while it waited for its turn
+      if (!grant.filter) return this.journal.eventsAfter(new Map([[topicId, after]]), pageSize);
+      return this.journal.eventsWhere(
+        grant.filter.condition,
+        { topicId, after, until: cohort.options.topic.head },
+        pageSize,
+      );
+    };
     for (let attempt = 1; ; attempt += 1) {
       try {
         this.counters.pages += 1;
-        return await this.pageReads.run(() =>
-          filter
-            ? this.journal.eventsWhere(filter.condition, { topicId, after, until: head }, pageSize)
-            : this.journal.eventsAfter(new Map([[topicId, after]]), pageSize),
-        );
+        return await this.pageReads.run(read);
       } catch (error) {
         if (attempt === ATTEMPTS || this.closed) throw error;
         this.options.onError(error);

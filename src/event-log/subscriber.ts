@@ -5,14 +5,7 @@ import { cursorExpired, epochChanged } from "./cursor.js";
 import { type EventPosition, follows, type LiveEvent, type TopicHead } from "./live-event.js";
 import type { Cohort } from "./cohort.js";
 import type { Batch, SubscriberLike } from "./watched-topic.js";
-import type {
-  Attributes,
-  CohortSelector,
-  EventFilter,
-  Sink,
-  SubscriptionControl,
-  SubscriptionGrant,
-} from "./subscription.types.js";
+import type { Attributes, CohortSelector, Sink, SubscriptionControl, SubscriptionGrant } from "./subscription.types.js";
 
 /**
  * Events that are rendered together while catching up. Those that the client cannot receive yet are rendered again
@@ -24,8 +17,8 @@ const NO_EVENTS: readonly LiveEvent[] = [];
 
 /** The methods of the hub that a subscriber uses. */
 export interface SubscriberHost {
-  /** Reads a page of events after the given `seq` from the database. With a filter, it can leave out some after the first. */
-  readPage(topic: Pick<TopicHead, "topicId" | "head">, after: number, filter?: EventFilter): Promise<LiveEvent[]>;
+  /** Reads a page of events after the subscriber's position from the database. A filter can leave out some after the first. */
+  readPage(subscriber: Subscriber): Promise<LiveEvent[]>;
   /** Moves the subscriber into the cohort for these attributes. `alone`: into a cohort of its own. */
   joinCohort(subscriber: Subscriber, attributes: Attributes, alone: boolean): Cohort;
   /** Applies events that were committed after the permission check and before the subscriber joined. */
@@ -218,7 +211,7 @@ export class Subscriber implements SubscriberLike {
     if (recent) return this.requireNext(recent);
     this.page = this.page.filter((event) => event.seq > this.position);
     if (this.page.length === 0) {
-      const page = this.requireNext(await this.host.readPage(topic, this.position, this.grant.filter));
+      const page = this.requireNext(await this.host.readPage(this));
       // The database may be ahead of this node, which then has not applied the revocations in the newest events yet.
       this.page = page.filter((event) => event.seq <= topic.head);
     }

@@ -8,7 +8,7 @@ export interface Batch {
   /** Those that pass the cohort's filter. */
   readonly selected: readonly LiveEvent[];
   /** Returns a message for each selected event. `previous`: the last event that the subscriber was sent. */
-  messagesAfter(previous: EventPosition | null): readonly Buffer[];
+  readonly messagesAfter: (previous: EventPosition | null) => readonly Buffer[];
 }
 
 /** Events that may wait are written together after this time, in milliseconds. A write costs the same for one as for ten. */

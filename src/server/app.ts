@@ -78,15 +78,14 @@ export async function createApp(
   log: Logger,
   intervals: Intervals = INTERVALS,
 ): Promise<App> {
-  const report = (message: string, error?: unknown): void => log.error({ err: error }, message);
-  const isDemo = await hasDemo(infrastructure.database);
+  const { database, keys } = infrastructure;
+  const isDemo = await hasDemo(database);
   const simulation = isDemo ? new RehearsalProcess(() => server) : null;
-  const services = createServices(infrastructure, report, simulation, intervals);
+  const services = createServices(infrastructure, (message, err) => log.error({ err }, message), simulation, intervals);
   await services.prepare();
   const hub = makeHub(infrastructure, services, log, intervals);
   const monitoring = await startMonitoring(config, infrastructure, log);
   const common = commonOptions(config, infrastructure, services, log, monitoring.observers);
-  const { database, keys } = infrastructure;
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);
   const apollo = await startApollo({ ...common, sharedReads: config.sharedReads ? sharedReads : null });
@@ -96,29 +95,23 @@ export async function createApp(
   const connections = new HttpConnections(server, config.maxSockets);
   const http = new GracefulStop(server, connections);
   const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));
-  const { sockets, eventStreams, liveConnections } = liveTransports(config, infrastructure, hub, {
-    ...common,
-    intervals,
-    connections,
-    allowsOrigin,
-  });
+  const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, allowsOrigin });
   const drain = (): void => {
     isDraining = true;
     http.endKeepAlive();
   };
-  const handle = requestHandler({
+  const options: RequestHandlerOptions = {
     ...common,
     apollo,
     ...pagesAndFiles(config, infrastructure, services, common),
     connections,
-    eventStreams,
+    eventStreams: live.streams,
     allowsOrigin,
     maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
-    metrics: monitoring.metricsOf({ live: hub.counters, sockets: liveConnections, sharedReads, trail: sequencer }),
+    metrics: monitoring.metricsOf({ live: hub.counters, sockets: live.connections, sharedReads, trail: sequencer }),
     readiness: async () => (isDraining ? "unavailable" : readiness()),
-  });
-  server.on("request", handle);
-  server.on("upgrade", (request, connection, head) => sockets.upgrade(request, connection, head));
+  };
+  server.on("request", requestHandler(options)).on("upgrade", live.sockets.upgrade.bind(live.sockets));
   sequencer.start(infrastructure.transport);
   const jobs = startJobs(config, infrastructure, services, intervals, common.log);
   return {
@@ -131,7 +124,7 @@ export async function createApp(
       await simulation?.stop();
       await Promise.all(jobs.map((job) => job.stop()));
       const closed = http.stop(intervals);
-      await liveConnections.close(intervals.closeSockets);
+      await live.connections.close(intervals.closeSockets);
       await hub.close();
       await closed;
       await apollo.stop(); // not earlier, because it fails all requests from then on

@@ -15,12 +15,12 @@ export function liveTransports(
   { signIns }: Infrastructure,
   hub: Hub,
   common: Omit<SocketsOptions & EventStreamsOptions, "liveConnections" | "endedSessions" | "subscribe">,
-): { sockets: Sockets; eventStreams: EventStreams; liveConnections: LiveConnections } {
+): { sockets: Sockets; streams: EventStreams; connections: LiveConnections } {
   const endedSessions = (ids: readonly string[]): Promise<string[]> => signIns.endedSessions(ids);
   const liveConnections = new LiveConnections({ ...common, maximum: maxSockets, endedSessions });
   signIns.onSessionsEnded((ids) => liveConnections.endSessions(ids));
   const subscribe = (args: ExecutionArgs, sink: Sink): ReturnType<typeof subscribeToEvents> =>
     subscribeToEvents(args, sink, { hub, maskErrors: (errors) => maskAll(errors, common.mask) });
   const options = { ...common, liveConnections, endedSessions, subscribe };
-  return { sockets: new Sockets(options), eventStreams: new EventStreams(options), liveConnections };
+  return { sockets: new Sockets(options), streams: new EventStreams(options), connections: liveConnections };
 }

@@ -119,6 +119,33 @@ describe("the events of a conference", () => {
     await untilActive(0);
   });
 
+  it("keep a round table when one of two admissions to it ends, without a gap", async () => {
+    const appointmentId = await appoint(secretariat, africa);
+    const after = await cursorsOf(secretariat);
+    const watch = follow(secretariat, after);
+    await comment(africa, "in two roles");
+    await watch.until(1);
+    await secretariat.mutate("endAppointment", { appointmentId });
+    await comment(africa, "in one role");
+    await watch.until(3);
+    watch.stop();
+    expect(bodiesFrom(watch, africa)).toEqual(["in two roles", "AdmissionEndedEvent", "in one role"]);
+    const [first, second] = watch.messages.map(({ extensions }) => extensions.live);
+    expect(second.previous).toBe(first.cursor);
+  });
+
+  it("include a round table that has admitted the viewer while the client was away", async () => {
+    const guest = viewers.as["delegate of another region"];
+    const after = await cursorsOf(guest);
+    await comment(africa, "not for the guest");
+    await appoint(guest, africa);
+    await comment(africa, "while away");
+    const watch = follow(guest, after);
+    await watch.until(2);
+    watch.stop();
+    expect(bodiesFrom(watch, africa)).toEqual(["AdmissionGrantedEvent", "while away"]);
+  });
+
   it("end with REVOKED when the last admission ends", async () => {
     const { observer } = viewers.as;
     const watch = follow(observer, await cursorsOf(observer));

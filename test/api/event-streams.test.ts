@@ -81,10 +81,10 @@ describe("a subscription over server-sent events", () => {
 
   it("can be started with GET, and sends comments while nothing happens", async () => {
     const variables = JSON.stringify({ id: roundTable.id });
-    const url = `${server.url}?${new URLSearchParams({ query: EVENTS, variables })}`;
+    const url = `${server.url}?${new URLSearchParams({ query: EVENTS, variables }).toString()}`;
     const response = await fetch(url, { headers: { ...STREAM, ...bearer(roundTable.chair.token) } });
     let text = "";
-    for await (const chunk of response.body!) if ((text += Buffer.from(chunk)).length >= 9) break;
+    for await (const chunk of response.body!) if ((text += Buffer.from(chunk).toString()).length >= 9) break;
     expect(text).toMatch(/^(:\n\n){3}/);
   });
 

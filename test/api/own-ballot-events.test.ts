@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client, Watch } from "../support/client.js";
-import { followRoundTable, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { useServer } from "../support/server.js";
 import { signInViewers, type Viewers } from "../support/viewers.js";

@@ -6,7 +6,6 @@ import { eventually } from "../support/eventually.js";
 import { followRoundTable, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { ask, expectSuccess, openPoll, openPresentation } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
-import { waitForCompleteTrail } from "../support/verified-trail.js";
 
 describe("the counts of a presentation", () => {
   const server = useServer();
@@ -50,7 +49,7 @@ describe("the counts of a presentation", () => {
     );
   const newest = ({ messages }: Watch): any => (messages.at(-1) as any)?.data.presentationPolls;
 
-  it("come in one event for all support of a pause, which names nobody and stays out of the audit trail", async () => {
+  it("come in one event for all support of a pause, which names nobody", async () => {
     const [first, hidden] = [await ask(heads[0]!, presentationId, "1?"), await ask(heads[1]!, presentationId, "2?")];
     const events = await followRoundTable(heads[2]!, roundTable.id, SUPPORT);
     await inOnePause(async () => {
@@ -69,8 +68,6 @@ describe("the counts of a presentation", () => {
     const pause = `SELECT xmin = (SELECT xmin FROM live_event WHERE ${where}) AS "hasBegun"
       FROM presentation_feed WHERE presentation_id = $2`;
     expect(await server.sql(pause, [conference.id, presentationId])).toEqual([{ hasBegun: true }]);
-    await waitForCompleteTrail(server, conference.id);
-    expect(await server.sql(`SELECT FROM trail_entry WHERE ${where}`, [conference.id])).toEqual([]);
   });
 
   it("are published when support is taken back or a merger is undone, and after a node has stopped", async () => {

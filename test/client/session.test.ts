@@ -88,6 +88,27 @@ describe("a session of the SDK", () => {
     expect(first.tokens).toBeNull();
   });
 
+  it("neither replaces nor deletes the tokens of somebody who has signed in later with the same storage", async () => {
+    const kept = storage();
+    const earlier = await open({ tokens: await expired(), storage: kept });
+    const later = await open({ accessCode: conference.codes.get("head-ke")!, storage: kept });
+    await earlier.request(VIEWER);
+    expect((await open({ storage: kept })).tokens).toEqual(later.tokens);
+    await earlier.signOut();
+    expect((await open({ storage: kept })).tokens).toEqual(later.tokens);
+  });
+
+  it("returns a stream of events at once, which its signal can end", async () => {
+    const session = await open();
+    const query = `subscription { roundTableEvents(roundTableId: "${roundTable.id}") { seq } }`;
+    const headers = { accept: "text/event-stream", "content-type": "application/json" };
+    const [body, control] = [JSON.stringify({ query }), new AbortController()];
+    const response = await session.fetch(server.url, { method: "POST", headers, body, signal: control.signal });
+    const text = response.text();
+    control.abort();
+    await expect(text).rejects.toThrow();
+  });
+
   it("reports once that the server refuses an API token", async () => {
     let reports = 0;
     const session = await open({ apiToken: "wrong", onSignedOut: () => (reports += 1) });

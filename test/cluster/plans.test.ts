@@ -79,7 +79,7 @@ async function multiplyRows(client: pg.Client): Promise<string[]> {
 /** Returns the plan that a connection keeps. */
 async function genericPlanOf(client: pg.Client, statement: string): Promise<any> {
   const parameters = new Set(statement.match(/\$\d+/g)).size;
-  const values = parameters > 0 ? `(${Array(parameters).fill("NULL")})` : "";
+  const values = parameters > 0 ? `(${Array(parameters).fill("NULL").join()})` : "";
   await client.query(`DEALLOCATE ALL; SET LOCAL plan_cache_mode = force_generic_plan; PREPARE tested AS ${statement}`);
   return (await client.query(`EXPLAIN (FORMAT JSON) EXECUTE tested${values}`)).rows[0]["QUERY PLAN"][0].Plan;
 }

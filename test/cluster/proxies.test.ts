@@ -84,7 +84,7 @@ describe.each([
     const request = get(`${proxy.origin}/graphql?query=${encodeURIComponent(query)}`, { ca: proxy.ca, headers });
     let text = "";
     const [response] = await once(request, "response");
-    response.on("data", (chunk: Buffer) => (text += chunk)).on("error", () => undefined);
+    response.on("data", (chunk: Buffer) => (text += String(chunk))).on("error", () => undefined);
     // The second comment line follows the start of the subscription.
     await eventually(() => text.startsWith(":\n\n:\n\n"), 60_000, "a comment line");
     for (const body of ["first", "second"]) {

@@ -29,6 +29,9 @@ const HEADS = `
   SELECT t.id, l.last_seq::float8 AS head FROM round_table t JOIN live_topic l ON l.topic_id = t.id
   WHERE t.conference_id = $1 AND EXISTS (SELECT FROM participation WHERE conference_id = $1 AND account_id = $2)`;
 
+const LAST_ADMISSION =
+  "SELECT max(seq)::float8 AS seq FROM live_event WHERE topic_id = $1 AND seq > $3 AND $2::uuid = ANY(renews)";
+
 const ACCESS_CHANGES = `
   SELECT l.topic_id AS "topicId", l.last_seq::float8 AS head,
          (SELECT json_agg(json_build_object('seq', seq, 'revokes', cuts, 'rechecks', renews) ORDER BY seq) FROM live_event
@@ -57,9 +60,7 @@ export class ConferenceFeedService {
     const heads: { id: string; head: number }[] = await this.database.read((tx) =>
       tx.query(HEADS, [conferenceId, viewer.accountId]),
     );
-    const found = await Promise.all(
-      heads.map(({ id }) => this.feed.grantAfter(viewer, id, cursors.get(tagOf(id)) ?? null)),
-    );
+    const found = await Promise.all(heads.map(({ id }) => this.grantFor(viewer, id, cursors)));
     const grants = found.flatMap((grant) => (grant ? [{ ...grant, filter }] : []));
     if (grants.length === 0) throw nothingToSubscribeTo();
     const outside = new Map(heads.filter((_head, index) => !found[index]).map(({ id, head }) => [id, head]));
@@ -90,16 +91,43 @@ export class ConferenceFeedService {
     );
   }
 
+  /** A client that resumes has no cursor of a round table that has admitted it meanwhile, but must not miss its events. */
+  private async grantFor(
+    viewer: Viewer,
+    id: string,
+    cursors: ReadonlyMap<string, string>,
+  ): Promise<SubscriptionGrant | null> {
+    const cursor = cursors.get(tagOf(id)) ?? null;
+    const grant = await this.feed.grantAfter(viewer, id, cursor);
+    if (!grant || cursor !== null || cursors.size === 0) return grant;
+    return this.sinceLastAdmission(viewer, grant, 0);
+  }
+
+  /** Moves the start of a grant to the last event that has admitted the viewer, if there is one after the event `after`. */
+  private async sinceLastAdmission(
+    viewer: Viewer,
+    grant: SubscriptionGrant,
+    after: number,
+  ): Promise<SubscriptionGrant | null> {
+    const { topicId } = grant.topic;
+    const [{ seq }]: [{ seq: number | null }] = await this.database.read((tx) =>
+      tx.query(LAST_ADMISSION, [topicId, viewer.accountId, after]),
+    );
+    return seq === null ? grant : this.feed.grantFrom(viewer, topicId, seq);
+  }
+
   private async followIfAdmitted(follower: Follower, after: number, changes?: AccessChanges): Promise<void> {
     if (!changes) return;
     const { viewer, filter, outside, join } = follower;
-    let admittedAt: number | null = null;
-    for (const { seq, revokes, rechecks } of changes.events ?? []) {
-      if (seq <= after) continue;
-      if (revokes?.includes(viewer.accountId)) admittedAt = null;
-      else if (rechecks?.includes(viewer.accountId)) admittedAt ??= seq;
-    }
-    const grant = admittedAt === null ? null : await this.feed.grantFrom(viewer, changes.topicId, admittedAt);
+    const own = (changes.events ?? []).filter(
+      ({ seq, revokes, rechecks }) => seq > after && (revokes ?? rechecks)?.includes(viewer.accountId),
+    );
+    // The first admission after the last revocation. Without one, the viewer may still be admitted in another role.
+    const revoked = own.findLastIndex(({ revokes }) => revokes);
+    const event = own[revoked + 1] ?? own[revoked];
+    let grant = event && (await this.feed.grantFrom(viewer, changes.topicId, event.seq));
+    // Or the viewer was admitted again just now.
+    if (grant && event?.revokes) grant = await this.sinceLastAdmission(viewer, grant, event.seq);
     if (!grant) return void outside.set(changes.topicId, changes.head);
     outside.delete(changes.topicId);
     join({ ...grant, filter });

@@ -90,7 +90,7 @@ class ConferenceEventsArgs {
 
   @Field(() => [String], {
     nullable: true,
-    description: `One cursor for each round table, in any order and at most ${MAX_CURSORS}: \`liveCursors\` of the conference, or the last \`cursor\` that you received from it. A round table without a cursor starts with its next event. Cursors of other round tables are ignored.`,
+    description: `One cursor for each round table, in any order and at most ${MAX_CURSORS}: \`liveCursors\` of the conference, or the last \`cursor\` that you received from it. If omitted, each starts with its next event. So does one that is missing in the list, unless an event has admitted the viewer there: then it starts with that event. Cursors of other round tables are ignored.`,
   })
   after?: string[] | null;
 

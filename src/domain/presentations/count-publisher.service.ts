@@ -1,4 +1,5 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { Presentation } from "./presentation.entity.js";
 import { PollsChangedEvent, QuestionSupportChangedEvent } from "./presentation.events.js";
 import { presenterTopicOf } from "./presenter-topic.js";
@@ -38,7 +39,9 @@ export class CountPublisher {
   async publishDue(): Promise<void> {
     if (!this.mayHaveWork) return;
     this.mayHaveWork = false;
-    const changed: { id: string; isDue: boolean }[] = await this.transactions.read((tx) => tx.query(CHANGED));
+    const changed: { id: string; isDue: boolean }[] = await this.transactions.read((tx) =>
+      queryPrepared(tx, "changed_counts", CHANGED, []),
+    );
     if (changed.length > 0) this.wake();
     for (const { id, isDue } of changed) if (isDue) await this.transactions.run(null, (tx) => publishCounts(tx, id));
   }

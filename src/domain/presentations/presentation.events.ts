@@ -67,7 +67,6 @@ export class AudienceQuestionChangedEvent extends AudienceQuestionEvent {}
   "QUESTION_SUPPORT_CHANGED",
   actorForNobody,
   "The support of questions from the floor changed. One event stands for all changes since the last one, and a presentation has at most three in a second.",
-  { isOmitted: true },
 )
 export class QuestionSupportChangedEvent extends PresentationEvent<{ questionIds: readonly string[] }> {
   @Field(() => [AudienceQuestion], {

@@ -7,7 +7,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { type Admission, type AdmissionRow, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
 import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
-import { RoundTable, RoundTableState } from "./round-table.entity.js";
+import { type RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
