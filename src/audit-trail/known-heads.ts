@@ -26,6 +26,10 @@ export class KnownHeads {
     this.heads.set(scopeId, { number, hash, seenIn });
   }
 
+  has(scopeId: string): boolean {
+    return this.heads.has(scopeId);
+  }
+
   /**
    * Returns null if the audit trail still contains the known head, and this head if a failover has lost it. Otherwise throws, so
    * that a rewritten audit trail is neither extended nor signed. `now` must have been read in `tx`, like `head`.

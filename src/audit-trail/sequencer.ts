@@ -27,6 +27,8 @@ const SIGN_SECONDS = 60;
 const WAKE_DELAY_MS = 250;
 /** Runs follow each other at this interval, also under load: a run costs nearly the same for one event as for twenty. */
 const POLL_INTERVAL_MS = 1_000;
+/** How often the sequencer looks for heads that are due to be signed, unless an audit trail is new to it. */
+const SIGN_CHECK_MS = 4_000;
 
 interface ChainedBatch {
   /** The number of events, including those that the audit trail omits. */
@@ -62,6 +64,7 @@ export class Sequencer {
   private mustRunAgain = false;
   /** When a run last added events, by `performance.now()`. */
   private busyAt = -Infinity;
+  private nextSignCheckAt = 0;
   private wakeTimer: NodeJS.Timeout | undefined;
   private polling: { stop(): Promise<void> } | undefined;
 
@@ -73,7 +76,7 @@ export class Sequencer {
 
   /** Starts to run once per second. After a pause, and for events that are signed, it also runs shortly after their commit. */
   start(transport: Pick<Transport, "onEvents">): void {
-    this.polling = repeat(POLL_INTERVAL_MS, () => this.run(), this.onError);
+    this.polling = repeat(POLL_INTERVAL_MS, () => this.addWaiting(), this.onError);
     transport.onEvents((events) => {
       const isSigned = events.some(({ kind }) => this.terms.events.get(kind)?.isSigned);
       if (isSigned || performance.now() - this.busyAt > 2 * POLL_INTERVAL_MS) this.wake();
@@ -96,6 +99,12 @@ export class Sequencer {
 
   /** Adds all waiting events. If a run is in progress, another one follows, and the promise resolves after it. */
   run(): Promise<void> {
+    this.nextSignCheckAt = 0;
+    return this.addWaiting();
+  }
+
+  /** Like `run`, but looks for heads to sign only from time to time. */
+  private addWaiting(): Promise<void> {
     if (this.running) {
       this.mustRunAgain = true;
       return this.running;
@@ -143,13 +152,19 @@ export class Sequencer {
         while ((await this.chain(scopeId)) === BATCH);
       };
       const scopeIds = new Set([...waiting.map(({ scopeId }) => scopeId), ...this.unchecked]);
+      const isNew = [...scopeIds].some((scopeId) => !this.knownHeads.has(scopeId));
       await this.forEach([...scopeIds], chainScope, failures);
-      const unsigned = await this.database.read((tx) => store.scopesToSign(tx, this.signSeconds));
-      await this.forEach(unsigned, (scopeId) => this.sign(scopeId), failures);
+      if (isNew || performance.now() >= this.nextSignCheckAt) await this.signDueHeads(failures);
     } while (this.mustRunAgain && failures.length === 0);
     if (failures.length === 1) throw failures[0];
     if (failures.length > 1)
       throw new AggregateError(failures, `${failures.length} audit trails could not be extended`);
+  }
+
+  private async signDueHeads(failures: unknown[]): Promise<void> {
+    this.nextSignCheckAt = performance.now() + SIGN_CHECK_MS;
+    const unsigned = await this.database.read((tx) => store.scopesToSign(tx, this.signSeconds));
+    await this.forEach(unsigned, (scopeId) => this.sign(scopeId), failures);
   }
 
   /**

@@ -43,9 +43,17 @@ export class Cohort implements CohortLike {
   }
 
   /** Filters and renders events. Calls within half a second share the execution of an event. */
-  async prepare(events: readonly LiveEvent[], before: number): Promise<Batch> {
-    const { filter, attributes, renderedEvents } = this.options;
-    const selected = filter ? await filter.select(events, attributes) : events;
+  prepare(events: readonly LiveEvent[], before: number): Batch | Promise<Batch> {
+    const { filter, attributes } = this.options;
+    const selected = filter ? filter.select(events, attributes) : events;
+    if (selected instanceof Promise) return selected.then((some) => this.render(events, some, before));
+    // In a plenary, hundreds of cohorts leave out each vote.
+    if (selected.length === 0) return { before, events, selected, messagesAfter: () => [] };
+    return this.render(events, selected, before);
+  }
+
+  private async render(events: readonly LiveEvent[], selected: readonly LiveEvent[], before: number): Promise<Batch> {
+    const { renderedEvents } = this.options;
     const rendered = await Promise.all(
       selected.map((event) => renderedEvents.get(this, event, () => this.execute(event))),
     );

@@ -14,11 +14,15 @@ export interface DatabaseIdentity {
   readonly timeline: number | null;
   /** The OID of the database. */
   readonly database: string;
+  /** The identity that the database has stored, as text; null before the first check. */
+  readonly stored: string | null;
 }
 
-// Every name has its schema. Otherwise the owner of the database could feign a failover with a function in `search_path`.
+const STORED = "SELECT identity FROM live_incarnation";
+// Every name of the identity has its schema. Otherwise the owner of the database could feign a failover with a function in `search_path`.
 const identityWith = (walFile: string): string => `
-  SELECT s.system_identifier::pg_catalog.text AS cluster, ${walFile} AS "walFile", d.oid::pg_catalog.text AS database
+  SELECT s.system_identifier::pg_catalog.text AS cluster, ${walFile} AS "walFile", d.oid::pg_catalog.text AS database,
+         (${STORED}) AS stored
   FROM pg_catalog.pg_control_system() s, pg_catalog.pg_database d
   WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database() AND NOT pg_catalog.pg_is_in_recovery()`;
 const WAL_FILE = "pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn())";
@@ -38,7 +42,7 @@ export class IdentityReader {
   async read(tx: EntityManager): Promise<DatabaseIdentity | null> {
     for (const [name, sql] of this.queries) {
       try {
-        const [row]: { cluster: string; walFile: string | null; database: string }[] = await queryPrepared(
+        const [row]: (Omit<DatabaseIdentity, "timeline"> & { walFile: string | null })[] = await queryPrepared(
           tx,
           name,
           sql,
@@ -47,7 +51,7 @@ export class IdentityReader {
         if (!row) return null;
         // The name of a WAL file begins with the timeline, as eight hexadecimal digits.
         const timeline = row.walFile === null ? null : Number.parseInt(row.walFile.slice(0, 8), 16);
-        return { cluster: row.cluster, timeline, database: row.database };
+        return { cluster: row.cluster, timeline, database: row.database, stored: row.stored };
       } catch (error) {
         if (!NOT_OFFERED.test(sqlState(error) ?? "")) throw error;
         this.queries.delete(name);
@@ -77,12 +81,7 @@ export async function checkIdentity(database: Database, reader: IdentityReader):
 
 /** Returns the stored identity of the database; null if the role may not read it. */
 export async function storedIdentity(tx: EntityManager): Promise<string | null> {
-  const [row]: { identity: string }[] = await queryPrepared(
-    tx,
-    "stored_identity",
-    "SELECT identity FROM live_incarnation",
-    [],
-  );
+  const [row]: { identity: string }[] = await queryPrepared(tx, "stored_identity", STORED, []);
   return row?.identity ?? null;
 }
 
@@ -99,7 +98,7 @@ export async function raiseEpochs(tx: EntityManager): Promise<void> {
 async function newIdentity(tx: EntityManager, reader: IdentityReader): Promise<string | null> {
   const now = await reader.read(tx);
   if (!now) return null;
-  const stored = await storedIdentity(tx);
+  const { stored } = now;
   // A node that cannot read the timeline accepts the stored one. Otherwise two nodes could raise the epochs in turn.
   const timeline = now.timeline?.toString(16).toUpperCase().padStart(8, "0") ?? stored?.split(":")[1] ?? "";
   const identity = `${now.cluster}:${timeline}:${now.database}`;

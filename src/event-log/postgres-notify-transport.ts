@@ -225,7 +225,7 @@ class ListenSession {
   /** Returns false if it failed. The session has then ended. */
   async notify(payload: string): Promise<boolean> {
     try {
-      const { rowCount } = await this.client.query(NOTIFY, [CHANNEL, payload]);
+      const { rowCount } = await this.client.query({ name: "notify", text: NOTIFY, values: [CHANNEL, payload] });
       if (rowCount === 0) throw new Error("the database is read-only");
       return true;
     } catch (error) {

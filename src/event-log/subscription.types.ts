@@ -28,7 +28,7 @@ export interface EventFilter {
   /** Subscribers share a cohort only if their filters have the same key. */
   readonly key: string;
   /** Returns the events to send, in order. It must not reveal more than the events show to viewers with these attributes. */
-  select(events: readonly LiveEvent[], attributes: Attributes): Promise<readonly LiveEvent[]>;
+  select(events: readonly LiveEvent[], attributes: Attributes): readonly LiveEvent[] | Promise<readonly LiveEvent[]>;
   /**
    * An SQL condition on `live_event e` that holds at least for those events, so that a subscriber that is behind does not load
    * the others. `$1` is the topic, and the values begin with `$5`.

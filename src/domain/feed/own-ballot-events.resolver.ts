@@ -71,7 +71,7 @@ function filterFor(delegationId: string): EventFilter {
       sql: "e.kind = ANY($5::text[]) AND e.body->>'delegationId' = $6",
       values: [[...CLASSES.keys()], delegationId],
     },
-    select: async (events) =>
+    select: (events) =>
       events.filter(({ kind, payload }) => payload["delegationId"] === delegationId && CLASSES.has(kind)),
   };
 }

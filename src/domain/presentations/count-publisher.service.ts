@@ -6,25 +6,48 @@ import { presenterTopicOf } from "./presenter-topic.js";
 
 /** The shortest time between two publications of the counts of a presentation, by all nodes together. */
 const PAUSE_MS = 400;
+/** How long a node waits before it looks for changes, or looks again for those that were not due. */
+const DELAY_MS = 100;
 
 /**
  * Publishes the counts of support and of answers, which hundreds of people change at the same moment. A change only
  * leaves a row in `changed_count`. The transaction that publishes it deletes the row, so a crash loses nothing.
  */
 export class CountPublisher {
-  /** While this is false, `publishDue` does not query the database. */
-  private mayHaveWork = true;
+  private timer: NodeJS.Timeout | undefined;
+  /** Runs follow each other, and never reject. */
+  private running: Promise<void> = Promise.resolve();
+  private isStopped = false;
 
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly log: (message: string, error: unknown) => void,
+  ) {}
 
   /** Call it in each transaction that adds rows to `changed_count`. */
   wakeAfter(tx: Transaction): void {
     tx.afterCommit(() => this.wake());
   }
 
-  /** Makes the next `publishDue` look for changes, also for those that a stopped node has left. */
+  /** Looks for changes in a moment. */
   wake(): void {
-    this.mayHaveWork = true;
+    if (this.isStopped) return;
+    this.timer ??= setTimeout(() => {
+      this.look().catch((error: unknown) => this.log("counts could not be published; retrying", error));
+    }, DELAY_MS).unref();
+  }
+
+  /** Looks for changes now, also for those that a stopped node has left. */
+  look(): Promise<void> {
+    const run = this.running.then(() => this.publishDue());
+    this.running = run.catch(() => undefined);
+    return run;
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    clearTimeout(this.timer);
+    await this.running;
   }
 
   /** Notes that the support of a question has changed by a step other than supporting it. */
@@ -36,9 +59,9 @@ export class CountPublisher {
     this.wakeAfter(tx);
   }
 
-  async publishDue(): Promise<void> {
-    if (!this.mayHaveWork) return;
-    this.mayHaveWork = false;
+  private async publishDue(): Promise<void> {
+    clearTimeout(this.timer);
+    this.timer = undefined;
     const changed: { id: string; isDue: boolean }[] = await this.transactions.read((tx) =>
       queryPrepared(tx, "changed_counts", CHANGED, []),
     );

@@ -44,8 +44,8 @@ export const presentationsModule: DomainModule = {
       if (state !== RoundTableState.SUSPENDED) await closePollsOf(tx, roundTableId);
     },
   },
-  create({ transactions }) {
-    const counts = new CountPublisher(transactions);
+  create({ transactions, log }) {
+    const counts = new CountPublisher(transactions, log);
     const presenterFeed = new PresenterFeedResolver(transactions);
     return {
       resolvers: [
@@ -65,10 +65,7 @@ export const presentationsModule: DomainModule = {
       ],
       services: [presenterFeed],
       routes: () => new SlidesService(transactions).routes,
-      jobs: [
-        { name: "publishCounts", interval: 100, run: () => counts.publishDue() },
-        { name: "findUnpublishedCounts", interval: 2_000, run: async () => counts.wake() },
-      ],
+      jobs: [{ name: "publishCounts", interval: 2_000, run: () => counts.look(), stop: () => counts.stop() }],
     };
   },
 };

@@ -1,5 +1,5 @@
 import { type EntityManager, type FindOptionsWhere, IsNull } from "typeorm";
-import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
@@ -7,11 +7,9 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { type Admission, type AdmissionRow, ADMISSIONS, mayPreside, toAdmission } from "./admission.policy.js";
 import { type AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
-import { type RoundTable, RoundTableState } from "./round-table.entity.js";
+import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { RoundTableNotOpen } from "./round-table.errors.js";
 import { Seat } from "./seat.entity.js";
-import { findIn } from "../../platform/graphql/row-loaders.js";
-import { roundTableById } from "./round-table.loaders.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
 export interface RoundTableAccess {
@@ -22,10 +20,7 @@ export interface RoundTableAccess {
 /** "share" allows other shared locks at the same time. "write" is exclusive. */
 export type LockMode = "share" | "write";
 
-const LOCK: Record<LockMode, string> = {
-  share: "SELECT pg_advisory_xact_lock_shared(hashtextextended($1, 0))",
-  write: "SELECT pg_advisory_xact_lock(hashtextextended($1, 0))",
-};
+const LOCK: Record<LockMode, string> = { share: "pg_advisory_xact_lock_shared", write: "pg_advisory_xact_lock" };
 
 /**
  * Locks a round table until the end of the transaction. Every mutation takes this lock first. It is an advisory lock
@@ -33,7 +28,7 @@ const LOCK: Record<LockMode, string> = {
  * the chair's mutations would never get the lock.
  */
 export async function acquireRoundTableLock(tx: EntityManager, roundTableId: string, mode: LockMode): Promise<void> {
-  await queryPrepared(tx, `lock_round_table_${mode}`, LOCK[mode], [roundTableId]);
+  await queryPrepared(tx, `lock_round_table_${mode}`, `SELECT ${LOCK[mode]}(hashtextextended($1, 0))`, [roundTableId]);
 }
 
 /** Takes the write lock of every round table where the delegation has a seat, in ascending order to avoid deadlocks. */
@@ -54,13 +49,14 @@ export async function lockRoundTable(
   roundTableId: string,
   mode: LockMode = "share",
 ): Promise<RoundTableAccess> {
-  const before = await findAdmission(tx, viewer, roundTableId);
-  if (!before) return refuse(new NotFound());
-  await acquireRoundTableLock(tx, before.roundTableId, mode);
-  const roundTable = await findIn(tx, roundTableById, before.roundTableId);
-  const admission = await findAdmission(tx, viewer, roundTableId);
-  if (!roundTable || !admission) return refuse(new NotFound());
-  return { roundTable, admission };
+  const values = [viewer.accountId, roundTableId];
+  const admitted = `(${ADMISSIONS} AND t.id = $2 OFFSET 0) a`;
+  const lock = `SELECT ${LOCK[mode]}(hashtextextended(a.round_table_id::text, 0)) FROM ${admitted}`;
+  if ((await queryPrepared(tx, `lock_if_admitted_${mode}`, lock, values)).length === 0) return refuse(new NotFound());
+  // Only a new statement sees what was committed during the wait for the lock.
+  const read = `SELECT a.*, ${columnsOf(tx, RoundTable, "r")} FROM ${admitted} JOIN round_table r ON r.id = $2`;
+  const [row] = await queryPrepared<AdmissionRow>(tx, "round_table_with_admission", read, values);
+  return row ? { roundTable: toEntity(tx, RoundTable, row), admission: toAdmission(row) } : refuse(new NotFound());
 }
 
 /**

@@ -1,5 +1,6 @@
 import type pg from "pg";
 import type { EntityManager } from "typeorm";
+import type { PostgresDriver } from "typeorm/driver/postgres/PostgresDriver.js";
 import type { ColumnMetadata } from "typeorm/metadata/ColumnMetadata.js";
 
 /**
@@ -61,12 +62,15 @@ export async function queryPrepared<Row>(
   text: string,
   values: unknown[],
 ): Promise<Row[]> {
-  const runner = tx.queryRunner ?? tx.connection.createQueryRunner();
+  if (tx.queryRunner) {
+    const client = (await tx.queryRunner.connect()) as pg.ClientBase;
+    return (await client.query({ name, text, values })).rows as Row[];
+  }
+  const client = await ((tx.connection.driver as PostgresDriver).master as pg.Pool).connect();
   try {
-    const client = (await runner.connect()) as pg.ClientBase;
     // A plan from here must not replace the one that a transaction has made with KEEP_PLANS.
-    return (await client.query({ name: tx.queryRunner ? name : `${name} alone`, text, values })).rows as Row[];
+    return (await client.query({ name: `${name} alone`, text, values })).rows as Row[];
   } finally {
-    if (!tx.queryRunner) await runner.release();
+    client.release();
   }
 }

@@ -12,6 +12,9 @@ const LAST_BLOCK = Buffer.from([3, 0]);
 /** Ends a piece at a byte boundary and forgets the text before it, so that pieces can be put together in any order. */
 const PIECE = { finishFlush: constants.Z_FULL_FLUSH, level: constants.Z_BEST_COMPRESSION };
 
+/** A smaller personal part is sent as it is. Starting zlib for it would cost more than the rest of the response. */
+const MIN_COMPRESSED_BYTES = 1_024;
+
 /** With more gaps, compressing each part takes longer than sending the text. */
 const MAX_COMPRESSED_GAPS = 50;
 
@@ -54,7 +57,8 @@ export class ResponseTemplate {
       checksum = crc32(own, crc32(text, checksum));
       length += text.length + own.length;
       pieces.push(compressedText);
-      if (own.length > 0) pieces.push(deflateRawSync(own, PIECE));
+      if (own.length > 0)
+        pieces.push(own.length < MIN_COMPRESSED_BYTES ? storedBlock(own) : deflateRawSync(own, PIECE));
     }
     const trailer = Buffer.alloc(8);
     trailer.writeUInt32LE(checksum, 0);
@@ -70,6 +74,14 @@ export class ResponseTemplate {
     if (value === undefined) throw new Error(`The personal part has no ${path.join(".")}`);
     return Buffer.from(`${JSON.stringify(path.at(-1))}:${JSON.stringify(value)}`);
   }
+}
+
+/** Returns a block that is not compressed (RFC 1951, 3.2.4): its length, the complement of the length, and the bytes. */
+function storedBlock(bytes: Buffer): Buffer {
+  const header = Buffer.alloc(5);
+  header.writeUInt16LE(bytes.length, 1);
+  header.writeUInt16LE(bytes.length ^ 0xffff, 3);
+  return Buffer.concat([header, bytes]);
 }
 
 /** Adds the paths of all gaps in the order of the JSON text. */
