@@ -7,6 +7,7 @@ import {
   type Receiver,
   requestStream,
 } from "./channel.js";
+import { tabTurns } from "./tab-turns.js";
 import { jitter } from "./timers.js";
 import type { Message } from "./types.js";
 
@@ -25,11 +26,15 @@ export class EventStreams implements Channel {
   private readonly streams = new Map<string, AbortController>();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private webSocket: Channel | undefined;
+  private readonly leaveTurns: () => void;
 
   constructor(
     private readonly settings: ChannelSettings,
     private readonly receiver: Receiver,
   ) {
+    this.leaveTurns = tabTurns.enter(() =>
+      receiver.closed({ code: 1001, reason: "Another tab needs the connections." }),
+    );
     if (settings.transport !== "sse") this.tryWebSocketLater(1);
   }
 
@@ -39,10 +44,12 @@ export class EventStreams implements Channel {
     else if (type === "subscribe") void this.subscribe(id, payload);
     else if (type === "complete") this.streams.get(id)?.abort();
     // While there are streams, their heartbeats answer.
-    else if (type === "ping" && this.streams.size === 0) queueMicrotask(() => this.emit({ type: "pong" }));
+    else if (type === "ping" && (this.streams.size === 0 || tabTurns.isWaiting))
+      queueMicrotask(() => this.emit({ type: "pong" }));
   }
 
   close(): void {
+    this.leaveTurns();
     clearTimeout(this.timer);
     this.webSocket?.close(1000, "");
     for (const stream of this.streams.values()) stream.abort();
@@ -60,6 +67,8 @@ export class EventStreams implements Channel {
       timer = setTimeout(() => lose("The stream is silent."), SILENCE);
     };
     try {
+      await tabTurns.turn();
+      if (stream.signal.aborted) return;
       expectMore();
       const response = await requestStream(this.settings, payload, stream.signal);
       if (response.status === 401) return lose("Unauthorized", 4401);

@@ -1,3 +1,5 @@
+import { openChannel } from "./broadcast.js";
+
 export interface Tokens {
   readonly accessToken: string;
   /** An API token has none. */
@@ -39,6 +41,7 @@ export class SessionTokens {
 
   constructor(private readonly settings: TokenSettings) {
     this.current = this.stored();
+    // Without a channel, a second tab has to sign in again.
     this.otherTabs = settings.storage ? openChannel(settings.key) : null;
     this.otherTabs?.addEventListener("message", (event) => {
       const { spent, tokens } = (event as unknown as { data: { spent: string; tokens: Tokens } }).data;
@@ -143,15 +146,6 @@ export class SessionTokens {
     } catch {
       return null;
     }
-  }
-}
-
-/** Returns null if the browser has no BroadcastChannel or blocks it. Then a second tab has to sign in again. */
-function openChannel(name: string): InstanceType<typeof BroadcastChannel> | null {
-  try {
-    return new BroadcastChannel(name);
-  } catch {
-    return null;
   }
 }
 

@@ -125,7 +125,13 @@ describe("the counts of a presentation", () => {
   });
 
   it("of answers are refused to listeners, and to a speaker who was replaced", async () => {
-    const refused = [followPolls(heads[0]!), followPolls(chair, "no id"), followPolls(chair, roundTable.id)];
+    await followPolls(chair).until(1);
+    const [{ id }] = await server.sql(
+      "SELECT presenter_topic_id AS id FROM presentation_feed WHERE presentation_id = $1",
+      [presentationId],
+    );
+    const asBallot = heads[0]!.subscribe(`subscription { ballotTally(ballotId: "${id}") { seq } }`);
+    const refused = [followPolls(heads[0]!), followPolls(chair, "no id"), followPolls(chair, roundTable.id), asBallot];
     for (const { ended, messages } of refused) {
       await ended;
       expect(messages).toMatchObject([{ errors: [{ extensions: { code: "NOT_FOUND" } }] }]);

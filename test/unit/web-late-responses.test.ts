@@ -4,6 +4,7 @@ import { Client, type ExecutionResult, gql, subscriptionExchange, type TypedDocu
 import { createCache } from "../../clients/web/src/api/cache.js";
 import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
+import { responseOf } from "../../clients/web/src/live/late-responses.js";
 
 const SEAT = gql("query Seat { node(id: 1) { ... on Seat { id isPresent } } }");
 const SEAT_ELSEWHERE = gql("query Elsewhere { anyField { id isPresent } }");
@@ -92,6 +93,15 @@ describe("a late response", () => {
     receive(checkedOut);
     expect((await answer({ anyField: seat(true) })).data.anyField.isPresent).toBe(false);
     expect(read(SEAT_ELSEWHERE).anyField.isPresent).toBe(false);
+  });
+
+  it("keeps its own cursor, although a later query has put a newer one into the cache", async () => {
+    const { send, load } = createTestClient();
+    const roundTable = (liveCursor: string) => ({ __typename: "RoundTable", id: "t1", liveCursor });
+    const answer = await send(gql("query Main { main { id liveCursor } }"));
+    await load(gql("query Other { other { id liveCursor } }"), { other: roundTable("101") });
+    const result = await answer({ main: roundTable("100") });
+    expect([result.data.main.liveCursor, responseOf(result).main.liveCursor]).toEqual(["101", "100"]);
   });
 
   it("to a mutation does not overwrite an event, even if an event without values follows", async () => {

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
 import { choose, openDelegateRoundTable, send, voteOf, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -30,5 +31,32 @@ describeInBrowser("the delegate page in a network that blocks WebSockets", () =>
     await page.getByText("Voting is closed. The chair announces the result.").waitFor();
     await page.locator(".connection[data-phase=live]").waitFor();
     expect([frames, environment.errors]).toEqual([[], []]);
+  });
+
+  it("votes in a fourth tab, and brings a hidden tab up to date when it is shown again", async () => {
+    const roundTable = await openDelegateRoundTable(environment, "EUR", "demo-facilitator-europe");
+    environment.network.blockWebSockets("strip");
+    const { page: first, context } = await environment.visit("demo-delegate-fr", roundTable.path, { width: 360 });
+    // A headless browser shows all its pages.
+    const setHidden = (page: Page, value: boolean) =>
+      page.evaluate((hidden) => {
+        Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
+        document.dispatchEvent(new Event("visibilitychange"));
+      }, value);
+    let page = first;
+    for (let tabs = 1; tabs < 4; tabs += 1) {
+      await page.locator(".connection[data-phase=live]").waitFor();
+      await setHidden(page, true);
+      page = await context.newPage();
+      await page.goto(`${environment.origin}/en${roundTable.path}#code=demo-delegate-fr`);
+    }
+    await page.locator(".connection[data-phase=live]").waitFor();
+    await roundTable.openBallot();
+    await choose(page, "AGAINST");
+    await send(page);
+    await waitForRecordedVote(page, "AGAINST");
+    await setHidden(page, true);
+    await setHidden(first, false);
+    await waitForRecordedVote(first, "AGAINST");
   });
 });

@@ -56,7 +56,7 @@ interface StartRow extends AdmissionRow, HeadRow {
 const STARTS = `
   SELECT i.position, a.*, ${HEAD}, (SELECT prior FROM live_event WHERE topic_id = l.topic_id AND seq = i.cursor_seq + 1) AS stored_mark
   FROM unnest($1::uuid[], $2::uuid[], $3::boolean[], $4::bigint[]) WITH ORDINALITY AS i(account_id, topic_id, is_ballot, cursor_seq, position)
-  JOIN live_topic l ON l.topic_id = i.topic_id
+  JOIN live_topic l ON l.topic_id = i.topic_id AND (NOT i.is_ballot OR EXISTS (SELECT FROM ballot WHERE id = i.topic_id))
   CROSS JOIN LATERAL (
     ${admissionsOf("p.account_id = i.account_id AND t.id = CASE WHEN i.is_ballot THEN l.parent_id ELSE l.topic_id END")}
   ) a`;

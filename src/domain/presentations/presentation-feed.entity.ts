@@ -8,7 +8,7 @@ export class PresentationFeed {
 
   /**
    * The topic for the people who may run the polls. Its id is random and must stay unknown to clients, because
-   * `ballotTally` opens any topic below a round table to all who are admitted.
+   * on a node of 0.2.0, `ballotTally` opens any topic below a round table to all who are admitted.
    */
   @Column({ type: "uuid" })
   presenterTopicId!: string;

@@ -31,6 +31,11 @@ export const writeNewerResults: UpdateResolver = (response, _arguments, cache) =
     cache.updateQuery({ query: operation.query, variables: operation.variables }, () => data as Data);
 };
 
+/** Returns the data as the server has sent it. Take cursors from here: the cache may have that of another query. */
+export function responseOf<Result>({ data, extensions }: OperationResult<Result>): Result {
+  return (extensions?.["response"] ?? data) as Result;
+}
+
 const collectNewerResults: Exchange = (input) => {
   const running = new Set<RunningRequest>();
   // Nobody knows whether such a query was read before or after the mutation, so the server has the last word.
@@ -53,7 +58,8 @@ const collectNewerResults: Exchange = (input) => {
       const request = operation.context["request"] as RunningRequest | undefined;
       if (!request || !running.delete(request) || !data) return result;
       const { newerResults, overtaken } = request;
-      const whole = newerResults.length > 0 ? { ...result, data: { ...data, newerResults } } : result;
+      const kept = { ...result, extensions: { ...result.extensions, response: data } };
+      const whole = newerResults.length > 0 ? { ...kept, data: { ...data, newerResults } } : kept;
       // Graphcache puts the response to a mutation above those of all queries that were sent before it arrived.
       for (const mutation of overtaken)
         if (running.has(mutation)) mutation.newerResults.push(whole);

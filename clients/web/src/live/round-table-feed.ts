@@ -8,6 +8,7 @@ import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from 
 import { locale } from "../messages/messages.js";
 import { type Connection, type Phase, watchConnection } from "./connection.js";
 import type { RoundTableEvent } from "./event-subjects.js";
+import { responseOf } from "./late-responses.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
 
 export type RoundTableVariables = { id: string; locale: Locale; texts?: RecommendationFilter };
@@ -43,6 +44,9 @@ export interface FeedState {
 
 /** Events that change the round table but do not contain the new values. After them, the page loads it again. */
 const EVENTS_THAT_NEED_A_RELOAD = ["AgendaChangedEvent", "AgendaItemSuspendedEvent", "RoundTableOpeningUndoneEvent"];
+
+/** When a further subscription of a page is refused, for example by a node that is not upgraded yet, in milliseconds. */
+export const RETRY_AFTER_REFUSAL = 10_000;
 
 const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
 
@@ -123,6 +127,9 @@ export class RoundTableFeed {
       },
       onEvent: () => undefined,
     });
+    void live.ended.then(({ reason }) => {
+      if (reason === "REFUSED") this.reloadTimer ??= setTimeout(() => this.restart(), RETRY_AFTER_REFUSAL);
+    });
     return () => live.stop();
   }
 
@@ -167,16 +174,15 @@ export class RoundTableFeed {
   private async load(attempt = TEXT_FILTERS.indexOf(this.state.texts)): Promise<string | null> {
     const texts = TEXT_FILTERS[attempt];
     const variables = { id: this.roundTableId, locale: locale(), ...(texts && { texts }) };
-    const { data, error } = await this.api.urql
-      .query(this.document, variables, { requestPolicy: "network-only" })
-      .toPromise();
+    const result = await this.api.urql.query(this.document, variables, { requestPolicy: "network-only" }).toPromise();
+    const { data, error } = result;
     const isTooLarge = error?.graphQLErrors.some(({ extensions }) => extensions["code"] === "LIMIT_EXCEEDED");
     if (isTooLarge && attempt + 1 < TEXT_FILTERS.length) return this.load(attempt + 1);
     if (!data || (error && !data.roundTable)) {
       this.set({ error });
       throw error ?? new Error("The round table could not be loaded.");
     }
-    this.loadedAt = data.roundTable?.liveCursor ?? null;
+    this.loadedAt = responseOf(result).roundTable?.liveCursor ?? null;
     if (data.roundTable) this.set({ isLoaded: true, loadCount: this.state.loadCount + 1, texts, error: undefined });
     return this.loadedAt;
   }

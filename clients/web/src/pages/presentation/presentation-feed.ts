@@ -4,6 +4,8 @@ import { overUrql } from "../../../../sdk/urql.js";
 import type { Api } from "../../api/client.js";
 import { PresentationDocument, PresentationEventsDocument } from "../../api/generated/presentations.js";
 import type { PresentationEventsSubscription } from "../../api/generated/types.js";
+import { responseOf } from "../../live/late-responses.js";
+import { RETRY_AFTER_REFUSAL } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { refetchDelay } from "../../parts/use-round-table-query.js";
 import {
@@ -66,13 +68,17 @@ export class PresentationFeed {
   }
 
   private follow(): Live {
-    return resume<PresentationEventsSubscription, typeof PresentationEventsDocument>({
+    const live = resume<PresentationEventsSubscription, typeof PresentationEventsDocument>({
       subscribe: overUrql(this.api.urql, this.api.sockets),
       query: PresentationEventsDocument,
       variables: { roundTableId: this.subject.roundTableId },
       load: () => this.load(),
       onEvent: ({ data }) => data && this.apply(data.roundTableEvents as PresentationEvent),
     });
+    void live.ended.then(({ reason }) => {
+      if (reason === "REFUSED") this.reloadTimer ??= setTimeout(() => this.reload(), RETRY_AFTER_REFUSAL);
+    });
+    return live;
   }
 
   private async load(): Promise<string | null> {
@@ -82,9 +88,10 @@ export class PresentationFeed {
     this.isLoading = true;
     this.mustLoadAgain = false;
     this.ownChanges = [];
-    const { data, error } = await this.api.urql
+    const result = await this.api.urql
       .query(PresentationDocument, variables, { requestPolicy: "network-only" })
       .toPromise();
+    const { data, error } = result;
     this.isLoading = false;
     if (this.live.state === "ended") return null;
     if (this.mustLoadAgain) return this.load();
@@ -94,7 +101,7 @@ export class PresentationFeed {
     }
     if (!data.presentation) return null;
     this.show(this.ownChanges.reduce((presentation, change) => change(presentation), data.presentation));
-    return data.presentation.agendaItem.roundTable.liveCursor;
+    return responseOf(result).presentation!.agendaItem.roundTable.liveCursor;
   }
 
   private apply(event: PresentationEvent): void {
