@@ -125,7 +125,7 @@ export class Sequencer {
         trailEntry(scopeId, head.number + 1, CLOSED, await store.databaseTime(tx), {}, by),
         head.hash,
       );
-      await store.insertEntries(tx, [entry]);
+      await store.save(tx, [entry]);
       await this.signIn(tx, scopeId, headOf(entry));
       return true;
     });
@@ -217,8 +217,7 @@ export class Sequencer {
       const before = last();
       newEntries.push(chainEntry(this.contentOf(scopeId, before.number + 1, event, omitted), before.hash));
     }
-    await store.insertEntries(tx, newEntries);
-    await store.saveProgress(tx, progress);
+    await store.save(tx, newEntries, progress);
     if (newEntries.some(({ content: { kind } }) => kind === TIMELINE_CHANGED || this.terms.events.get(kind)?.isSigned))
       await this.signIn(tx, scopeId, last());
     return { processed: events.length, added: newEntries.length, head: last(), identity, lost };
@@ -269,7 +268,7 @@ export class Sequencer {
 async function skipUnchained(tx: EntityManager, scopeId: string): Promise<number> {
   const events = await store.pendingEvents(tx, scopeId, BATCH);
   const progress = new Map(events.map((event) => [event.topic_id, { seq: Number(event.seq), omitted: 0 }]));
-  await store.saveProgress(tx, progress);
+  await store.save(tx, [], progress);
   return events.length;
 }
 

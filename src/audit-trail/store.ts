@@ -127,39 +127,37 @@ export function scopesBehind(tx: EntityManager): Promise<ScopeBehind[]> {
   return queryPrepared(tx, "scopes_behind", SCOPES_BEHIND, []);
 }
 
-export async function insertEntries(tx: EntityManager, entries: readonly ChainedEntry[]): Promise<void> {
-  if (entries.length === 0) return;
-  const column = <T>(valueOf: (entry: ChainedEntry) => T): T[] => entries.map(valueOf);
-  await queryPrepared(
-    tx,
-    "insert_trail_entries",
-    `INSERT INTO trail_entry (scope_id, number, topic_id, topic_seq, kind, at, by, content, previous, hash)
-     SELECT $1, * FROM unnest($2::bigint[], $3::uuid[], $4::bigint[], $5::text[], $6::timestamptz[], $7::uuid[], $8::text[], $9::bytea[], $10::bytea[])`,
-    [
-      entries[0]!.content.scope,
-      column(({ content }) => content.number),
-      column(({ content }) => content.topic),
-      column(({ content }) => content.topicNumber),
-      column(({ content }) => content.kind),
-      column(({ content }) => content.at),
-      column(({ content }) => content.by),
-      column(({ text }) => text),
-      column(({ previous }) => previous),
-      column(({ hash }) => hash),
-    ],
-  );
-}
+const SAVE = `
+  WITH entries AS (
+    INSERT INTO trail_entry (scope_id, number, topic_id, topic_seq, kind, at, by, content, previous, hash)
+    SELECT * FROM unnest($1::uuid[], $2::bigint[], $3::uuid[], $4::bigint[], $5::text[], $6::timestamptz[], $7::uuid[], $8::text[], $9::bytea[], $10::bytea[])
+  )
+  INSERT INTO live_taken (topic_id, seq, omitted) SELECT * FROM unnest($11::uuid[], $12::bigint[], $13::integer[])
+  ON CONFLICT (topic_id) DO UPDATE SET seq = EXCLUDED.seq, omitted = EXCLUDED.omitted`;
 
-/** Stores the last processed event of each topic. The log may then delete the events up to it. */
-export async function saveProgress(tx: EntityManager, progress: ReadonlyMap<string, TopicProgress>): Promise<void> {
-  const values = [...progress.values()];
-  await queryPrepared(
-    tx,
-    "save_trail_progress",
-    `INSERT INTO live_taken (topic_id, seq, omitted) SELECT * FROM unnest($1::uuid[], $2::bigint[], $3::integer[])
-     ON CONFLICT (topic_id) DO UPDATE SET seq = EXCLUDED.seq, omitted = EXCLUDED.omitted`,
-    [[...progress.keys()], values.map(({ seq }) => seq), values.map(({ omitted }) => omitted)],
-  );
+/** Stores new entries, and the last processed event of each topic. The log may then delete the events up to it. */
+export async function save(
+  tx: EntityManager,
+  entries: readonly ChainedEntry[],
+  progress: ReadonlyMap<string, TopicProgress> = new Map(),
+): Promise<void> {
+  const column = <T>(valueOf: (entry: ChainedEntry) => T): T[] => entries.map(valueOf);
+  const topics = [...progress.values()];
+  await queryPrepared(tx, "save_trail", SAVE, [
+    column(({ content }) => content.scope),
+    column(({ content }) => content.number),
+    column(({ content }) => content.topic),
+    column(({ content }) => content.topicNumber),
+    column(({ content }) => content.kind),
+    column(({ content }) => content.at),
+    column(({ content }) => content.by),
+    column(({ text }) => text),
+    column(({ previous }) => previous),
+    column(({ hash }) => hash),
+    [...progress.keys()],
+    topics.map(({ seq }) => seq),
+    topics.map(({ omitted }) => omitted),
+  ]);
 }
 
 /**

@@ -65,7 +65,7 @@ export const presentationsModule: DomainModule = {
       ],
       services: [presenterFeed],
       routes: () => new SlidesService(transactions).routes,
-      jobs: [{ name: "publishCounts", interval: 2_000, run: () => counts.look(), stop: () => counts.stop() }],
+      jobs: [{ name: "publishCounts", interval: 5_000, run: () => counts.look(), stop: () => counts.stop() }],
     };
   },
 };

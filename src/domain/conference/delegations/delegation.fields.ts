@@ -117,9 +117,8 @@ export class ParticipationDelegationResolver {
     nullable: true,
     description: "The person's delegation; null for staff and for people who left their delegation.",
   })
-  async delegation(@Root() participation: Participation, @Ctx() context: Context): Promise<Delegation | null> {
-    const delegate = await context.load(load.delegateByParticipation, participation.id);
-    return delegate ? context.load(load.delegationById, delegate.delegationId) : null;
+  delegation(@Root() participation: Participation, @Ctx() context: Context): Promise<Delegation | null> {
+    return context.load(load.delegationByParticipation, participation.id);
   }
 }
 

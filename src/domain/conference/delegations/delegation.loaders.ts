@@ -1,3 +1,6 @@
+import type { Reader } from "../../../platform/database/database.js";
+import { columnsOf, forEachKey, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
+import { orderByKey } from "../../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../../platform/graphql/row-loaders.js";
 import { CredentialDecision } from "./credential-decision.entity.js";
 import { Delegate } from "./delegate.entity.js";
@@ -21,6 +24,24 @@ export const delegatesOf = rowsBy(Delegate, "delegationId", { where: "withdrawn_
 
 /** All delegations of each conference in their order. */
 export const delegationsOfConference = rowsBy(Delegation, "conferenceId", { orderBy: "position" });
+
+/** The delegation of each participant; null if the person belongs to none. Each comment shows that of its author. */
+export async function delegationByParticipation(
+  reader: Reader,
+  ids: readonly string[],
+): Promise<(Delegation | null)[]> {
+  return reader.read(async (tx) => {
+    const select = `SELECT k.id AS participation_id, ${columnsOf(tx, Delegation, "n")} FROM delegation n
+      WHERE n.id = (SELECT delegation_id FROM delegate WHERE participation_id = k.id AND withdrawn_at IS NULL)`;
+    const rows = await queryPrepared<{ participation_id: string }>(
+      tx,
+      "delegations_of_people",
+      forEachKey(["id"], select),
+      [ids],
+    );
+    return orderByKey(ids, rows, (row) => row.participation_id).map((row) => row && toEntity(tx, Delegation, row));
+  });
+}
 
 /** SQL that orders the rows of a table by their delegation. With a join, the plan would read the delegations of all conferences. */
 export function byDelegation(table: string): string {
