@@ -144,7 +144,7 @@ function explain(failure, onResult, lastCursor) {
   }
   if (failure instanceof Error) return readable(failure.message);
   if (failure?.code === undefined) return readable("The socket could not be opened.");
-  const message = `The server closed the socket: ${failure.code} ${failure.reason || "(no reason given)"}.`;
+  const message = `The server closed the socket: ${failure.code} ${failure.reason?.replace(/\.$/, "") || "(no reason given)"}.`;
   const isUnauthorized = failure.code === 4401 || failure.code === 4403;
   if (isUnauthorized) onResult({ errors: [{ message, extensions: { code: "UNAUTHENTICATED" } }] });
   return readable(

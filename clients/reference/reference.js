@@ -42,7 +42,12 @@ function showPage() {
 }
 
 function showResults() {
-  const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
+  // Articles are left out, so that "propose an amendment" finds the name.
+  const words = search.value
+    .toLowerCase()
+    .replaceAll(/\b(an?|the) +(?=\S)/g, "")
+    .split(/\s+/)
+    .filter(Boolean);
   const found = words.length > 0 ? find(words) : [];
   page.hidden = words.length > 0;
   results.hidden = !page.hidden;

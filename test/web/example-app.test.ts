@@ -103,6 +103,8 @@ describeInBrowser("the example app, on another origin and with the built package
 
     await stop();
     await expectText(page.locator("#state"), "connecting");
+    await page.getByRole("button", { name: "AGAINST" }).click();
+    await expectText(page.locator("#result"), "Error");
     network.disconnect(); // so that the next events happen before the page is back
     await start();
     await comment("meanwhile");

@@ -62,6 +62,13 @@ describeInBrowser("the API reference in a browser", () => {
     await expectTitle("castVote");
   });
 
+  it("finds an operation by a phrase", async () => {
+    await page.goto(at("/reference/"));
+    await page.getByRole("searchbox").fill("propose an amendment");
+    await page.keyboard.press("Enter");
+    await expectTitle("proposeAmendment");
+  });
+
   it("says so if a page or a word does not exist", async () => {
     await page.goto(at("/reference/#/constructor"));
     await expectTitle("Page not found");

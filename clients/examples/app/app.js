@@ -47,7 +47,7 @@ resume({
 element("choices").onclick = async ({ target }) => {
   if (!ballotId || !target.matches("button")) return;
   const input = { ballotId, choice: target.textContent, idempotencyKey: crypto.randomUUID() };
-  await apollo.mutate({ mutation: CHECK_IN, variables: { id } });
-  const { data } = await apollo.mutate({ mutation: VOTE, variables: { input } });
-  element("result").textContent = data.castVote.message ?? "Voted.";
+  const checkIn = apollo.mutate({ mutation: CHECK_IN, variables: { id } });
+  const vote = checkIn.then(() => apollo.mutate({ mutation: VOTE, variables: { input } }));
+  element("result").textContent = await vote.then(({ data }) => data.castVote.message ?? "Voted.", String);
 };
