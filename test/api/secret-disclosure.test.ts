@@ -219,6 +219,7 @@ describe("a secret ballot", () => {
       ["TURNOUT_CHANGED", 14],
     ]);
     expect(Object.keys(rows[1].body).sort()).toEqual(["ballotId", "turnout"]);
+    await watch.until(3); // an event that is sent after the close shows the closed ballot
     await close(ballotId);
     const updates = () => tallies.messages.map(({ data }) => data.ballotTally.ballot);
     await watch.until(4);

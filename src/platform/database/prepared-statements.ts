@@ -62,15 +62,16 @@ export async function queryPrepared<Row>(
   text: string,
   values: unknown[],
 ): Promise<Row[]> {
-  if (tx.queryRunner) {
-    const client = (await tx.queryRunner.connect()) as pg.ClientBase;
-    return (await client.query({ name, text, values })).rows as Row[];
-  }
-  const client = await ((tx.connection.driver as PostgresDriver).master as pg.Pool).connect();
+  const { queryRunner, connection } = tx;
+  const source = queryRunner ?? ((connection.driver as PostgresDriver).master as pg.Pool);
+  const client = (await source.connect()) as pg.PoolClient;
   try {
-    // A plan from here must not replace the one that a transaction has made with KEEP_PLANS.
-    return (await client.query({ name: `${name} alone`, text, values })).rows as Row[];
+    // A plan from outside must not replace the one that a transaction has made with KEEP_PLANS.
+    return (await client.query({ name: queryRunner ? name : `${name} alone`, text, values })).rows as Row[];
+  } catch (error) {
+    // The log shows the statement, as it does for those of TypeORM.
+    throw Object.assign(error as Error, { query: text });
   } finally {
-    client.release();
+    if (!queryRunner) client.release();
   }
 }
