@@ -49,8 +49,8 @@ export class SubscriberGroup {
   }
 
   private join(grant: SubscriptionGrant): void {
-    if (this.ended) return;
     const { topicId } = grant.topic;
+    if (this.ended || this.members.get(topicId)) return;
     this.members.set(topicId, null);
     const control = { complete: () => this.remove(grant, null), fail: (error: Error) => this.remove(grant, error) };
     try {
