@@ -35,7 +35,11 @@ export async function startTestServer(environment = {}, intervals = {}) {
     TEST_INTERVALS: JSON.stringify(intervals),
     ...environment,
   };
-  const child = fork(programFile("test/support/test-server.mjs"), [], {
+  // Code that NODE_OPTIONS loads into the server changes its modules, which a bundle hides.
+  const program = environment.NODE_OPTIONS?.includes("--import")
+    ? new URL("test-server.mjs", import.meta.url)
+    : programFile("test/support/test-server.mjs");
+  const child = fork(program, [], {
     env: { PATH: process.env.PATH, HOME: process.env.HOME, ...settings }, // nothing else from the developer's environment
     execArgv: ["--enable-source-maps"],
     stdio: ["ignore", output, output, "ipc"],
