@@ -19,6 +19,8 @@ export class SubscriberGroup {
   private readonly members = new Map<string, Subscriber | null>();
   private readonly admissions: AdmissionWatch;
   private readonly memberSink: Sink;
+  /** Undefined if the sink was closed from the start. */
+  private readonly releaseSink: (() => void) | undefined;
   private ended = false;
 
   constructor(
@@ -32,10 +34,10 @@ export class SubscriberGroup {
       isReady: () => sink.isReady(),
       write: (payloads) => sink.write(payloads),
       whenReady: (callback) => sink.whenReady(callback),
-      whenClosed: () => undefined, // the group ends its members
+      whenClosed: () => () => undefined, // the group ends its members
     };
     this.admissions = group.watch((grant) => this.join(grant));
-    sink.whenClosed(() => this.leave());
+    this.releaseSink = sink.whenClosed(() => this.leave());
     for (const { topic } of group.grants) this.members.set(topic.topicId, null);
     for (const grant of group.grants) this.join(grant);
   }
@@ -43,6 +45,7 @@ export class SubscriberGroup {
   /** Leaves the hub without a message to the client. */
   leave(): void {
     this.ended = true;
+    this.releaseSink?.();
     this.admissions.stop();
     for (const member of this.members.values()) member?.leave();
     this.members.clear();

@@ -43,6 +43,8 @@ export class Subscriber implements SubscriberLike {
   attributes: Attributes;
   /** The next message names this event as `previous`, so that the client sees no gap. */
   private lastSent: EventPosition | null;
+  /** Undefined if the sink was closed from the start. */
+  private readonly releaseSink: (() => void) | undefined;
   private isUpToDate = false;
   private isCatchingUp = false;
   private ended = false;
@@ -69,7 +71,7 @@ export class Subscriber implements SubscriberLike {
     this.attributes = attributes;
     this.cohort = host.joinCohort(this, attributes, false);
     if (newestOnly) this.initialState = stateAt(topic, after, mark);
-    sink.whenClosed(() => this.leave());
+    this.releaseSink = sink.whenClosed(() => this.leave());
     host.applyMissedAccessChanges(this);
     this.wake();
   }
@@ -123,6 +125,7 @@ export class Subscriber implements SubscriberLike {
     this.ended = true;
     this.isUpToDate = false;
     this.page = NO_EVENTS;
+    this.releaseSink?.();
     this.host.leave(this);
     return true;
   }

@@ -84,8 +84,8 @@ export interface Sink {
   write(payloads: readonly Buffer[]): boolean;
   /** Calls back once, when the client can receive more. */
   whenReady(callback: () => void): void;
-  /** Calls back once, when the socket is closed. */
-  whenClosed(callback: () => void): void;
+  /** Calls back once, when the connection is closed. Returns a function that cancels this, because a socket outlives many subscriptions. */
+  whenClosed(callback: () => void): () => void;
 }
 
 /** Ends the subscription in the protocol of its transport. */

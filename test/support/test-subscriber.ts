@@ -110,8 +110,9 @@ export class TestSubscriber implements Sink {
     this.ready.push(callback);
   }
 
-  whenClosed(callback: () => void): void {
+  whenClosed(callback: () => void): () => void {
     this.gone = callback;
+    return () => void (this.gone = () => undefined);
   }
 
   pause(): void {

@@ -71,9 +71,10 @@ export class EventStream implements LiveConnection {
     this.waiting.push(callback);
   }
 
-  whenClosed(callback: () => void): void {
+  whenClosed(callback: () => void): () => void {
     if (this.closeCallbacks) this.closeCallbacks.push(callback);
     else callback();
+    return () => undefined; // the stream ends with its only subscription
   }
 
   heartbeat({ stalledAfter }: typeof CONNECTION_INTERVALS): "fine" | "stalled" {

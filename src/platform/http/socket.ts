@@ -83,9 +83,10 @@ export class Socket implements LiveConnection {
     this.window.recordSent(bytes);
   }
 
-  whenClosed(callback: () => void): void {
+  whenClosed(callback: () => void): () => void {
     if (this.ws.readyState === WebSocket.CLOSED) callback();
     else this.closeCallbacks = [...this.closeCallbacks, callback];
+    return () => void (this.closeCallbacks = this.closeCallbacks.filter((other) => other !== callback));
   }
 
   close(code: number, reason: string): void {

@@ -29,7 +29,7 @@ export class SubscriptionSink {
     this.socket.window.whenReady(callback);
   }
 
-  whenClosed(callback: () => void): void {
-    this.socket.whenClosed(callback);
+  whenClosed(callback: () => void): () => void {
+    return this.socket.whenClosed(callback);
   }
 }
