@@ -105,6 +105,15 @@ describe("a subscription over server-sent events", () => {
     expect([status, JSON.parse(text).errors[0].extensions.code]).toEqual([401, "UNAUTHENTICATED"]);
   });
 
+  it("may not be larger than on a WebSocket, although the secretariat may send larger requests", async () => {
+    const { token } = await conference.as("secretariat");
+    const body = JSON.stringify({ query: EVENTS, variables: { id: "unknown", padding: "x".repeat(70_000) } });
+    const { status, text } = await post(server, body, { ...STREAM, ...bearer(token) });
+    expect([status, text]).toEqual([413, expect.stringContaining('"limit":65536')]);
+    const either = { accept: "application/json, text/event-stream" };
+    expect((await post(server, body, { ...either, ...bearer(token) })).status).toBe(400);
+  });
+
   it("ends with the admission, before the event that ends it", async () => {
     const [secretariat, rapporteur] = [await conference.as("secretariat"), await conference.as("rapporteur-africa")];
     const watch = rapporteur.stream(EVENTS, await fromNow(rapporteur));

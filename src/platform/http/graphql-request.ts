@@ -37,8 +37,12 @@ export async function handleGraphQL(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const body = await readBody(options, request, response);
+  const size = { bytes: 0 };
+  const body = await readBody(options, request, response, size);
   if (body === rejected) return;
+  // A subscription keeps its request in memory, so staff may send no more than on a WebSocket.
+  const maySubscribe = size.bytes <= LIMITS.payloadBytes;
+  if (!maySubscribe && acceptsOnlyEventStream(request)) return sendTooLarge(response, LIMITS.payloadBytes);
   const { headers, socket } = request;
   const token = bearerToken(headers.authorization) ?? headers["x-expired-token"];
   const accountId = typeof token === "string" ? await options.accountOf(token) : null;
@@ -53,7 +57,7 @@ export async function handleGraphQL(
   await options.queue.run(line, socket, (hasWaited) => {
     // The session may have ended while the request waited.
     const authenticate = (): Promise<Principal | null> => (hasWaited ? principalOf(options, request) : principal);
-    const subscription = options.eventStreams.subscriptionIn(request, body);
+    const subscription = maySubscribe && options.eventStreams.subscriptionIn(request, body);
     return subscription
       ? options.eventStreams.start(subscription, response, authenticate)
       : execute(options, request, response, body, authenticate);
@@ -117,30 +121,23 @@ async function principalOf(options: GraphQLRequestOptions, request: IncomingMess
 
 const rejected = Symbol("rejected");
 
-/** Returns the parsed JSON body. Responds with 413, 400 or 503 itself and then returns `rejected`. */
+/** Returns the parsed JSON body, and counts its bytes in `size`. Responds with 413, 400 or 503 itself and then returns `rejected`. */
 async function readBody(
   options: GraphQLRequestOptions,
   request: IncomingMessage,
   response: ServerResponse,
+  size: { bytes: number },
 ): Promise<unknown> {
   if (request.method !== "POST") return undefined;
   const chunks: Buffer[] = [];
-  let size = 0;
   let maximum: number | null = LIMITS.payloadBytes;
   for await (const chunk of request as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    if (maximum === LIMITS.payloadBytes && size > maximum) maximum = await maximumBytesOf(options, request);
+    size.bytes += chunk.length;
+    if (maximum === LIMITS.payloadBytes && size.bytes > maximum) maximum = await maximumBytesOf(options, request);
     if (maximum === null) continue; // browsers show the response only after they have sent everything
-    if (size > maximum) {
+    if (size.bytes > maximum) {
       response.setHeader("Connection", "close");
-      sendJson(response, 413, {
-        errors: [
-          {
-            message: `The request is larger than ${maximum} bytes.`,
-            extensions: { code: "LIMIT_EXCEEDED", limit: maximum },
-          },
-        ],
-      });
+      sendTooLarge(response, maximum);
       request.destroy();
       return rejected;
     }
@@ -160,6 +157,11 @@ async function readBody(
     });
     return rejected;
   }
+}
+
+function sendTooLarge(response: ServerResponse, limit: number): void {
+  const message = `The request is larger than ${limit} bytes.`;
+  sendJson(response, 413, { errors: [{ message, extensions: { code: "LIMIT_EXCEEDED", limit } }] });
 }
 
 /**
