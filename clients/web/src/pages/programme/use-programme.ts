@@ -7,7 +7,7 @@ import { PROGRAMME_KINDS, useReloadAfterChanges } from "./use-reload-after-chang
  * No event tells that the own admission has ended, or where a bilateral meeting takes place, which is confidential. So the
  * programme is also loaded at this interval, in milliseconds.
  */
-const INTERVAL = 300_000;
+const INTERVAL = 60_000;
 
 /**
  * Loads the programme of a conference, and keeps it up to date. Not for the secretariat: the page on which it changes the programme
