@@ -1,4 +1,5 @@
 import { getOperationAST, Kind, OperationTypeNode, parse, valueFromASTUntyped } from "graphql";
+import { isEventStream } from "./channel.js";
 import { isObject, problemOf } from "./error-handling.js";
 import { CancellableDelay, jitter } from "./timers.js";
 
@@ -70,7 +71,7 @@ export async function sendWithRetries(
       try {
         const response = await send(running.signal);
         // A stream of events has no end to wait for, and the caller's signal must still be able to abort it.
-        isStreaming = response.headers.get("content-type")?.startsWith("text/event-stream") ?? false;
+        isStreaming = isEventStream(response);
         if (isStreaming) return response;
         wait = waitAfter(response.status, await response.clone().text());
         if (wait === null || attempt >= attempts || !mayRepeat()) return response;
