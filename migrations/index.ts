@@ -50,6 +50,7 @@ import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
 import { PublishCounts1764000160000 } from "./1764000160000-PublishCounts.js";
+import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -105,4 +106,5 @@ export const MIGRATIONS = [
   LinkIdentities1764000140000,
   AddQuotas1764000150000,
   PublishCounts1764000160000,
+  ExtendComments1764000171000,
 ];

@@ -11,6 +11,7 @@ const GROUPS = {
   ballots: "Ballots in every mode",
   secret: "Secret ballots",
   texts: "Texts and amendments",
+  comments: "Comments",
   delegations: "Delegations and quorum",
   speaking: "Speakers",
   presentations: "Questions and polls",

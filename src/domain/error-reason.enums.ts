@@ -118,6 +118,12 @@ export const REASONS = {
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",
   TRANSLATION_CONFORMED: "A conformed translation cannot be replaced.",
 
+  // Comments
+  COMMENT_WITHDRAWN: "The comment was withdrawn.",
+  OWN_COMMENT: "A delegation cannot support its own comment.",
+  OWN_COMMENTS_ONLY: "Only the author may edit a comment.",
+  QUOTE_NOT_FOUND: "The paragraph does not have the quoted words.",
+
   // Speakers
   TOO_MANY_FLOOR_REQUESTS: "The delegation or the round table has the maximum number of open requests for the floor.",
   FLOOR_ALREADY_REQUESTED: "The delegation has already requested the floor for this.",

@@ -32,6 +32,8 @@ export const RATES = {
   /** Of a delegation: new texts, versions, amendments and sponsorships together. */
   drafting: 300,
   floorRequests: 100,
+  /** Of a delegation: supporting, resolving and reopening comments together. */
+  commentReactions: 300,
   /** Of a person, so that nobody can keep a colleague from voting. */
   checkIns: 100,
 } as const;

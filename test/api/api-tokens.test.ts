@@ -117,7 +117,7 @@ describe("an API token", () => {
         allowed.push(field.name);
     }
     expect(allowed.join(" ")).toBe(
-      "changeAgenda changeProgramme enrolDelegates fileAmendmentTranslation fileTranslation postComment setPresentation withdrawComment withdrawDelegate",
+      "changeAgenda changeProgramme editComment enrolDelegates fileAmendmentTranslation fileTranslation postComment reopenComment resolveComment setPresentation withdrawComment withdrawDelegate",
     );
   });
 

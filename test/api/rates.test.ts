@@ -53,6 +53,21 @@ describe("the rates", () => {
     await expectSuccess(post(head("ke")));
   });
 
+  it("count edits as comments, and support and resolving as reactions", async () => {
+    const input = { recommendationId: roundTable.recommendationId, body: "Yes." };
+    const commentId = (await expectSuccess(head("gh").mutate("postComment", input, "comment { id }"))).comment.id;
+    await setCount("comments", rateOf("comments") - 1);
+    await expectSuccess(head("gh").mutate("editComment", { commentId, body: "No." }));
+    expect(await head("gh").mutate("editComment", { commentId, body: "Perhaps." })).toMatchObject(TOO_FREQUENT);
+    await expectSuccess(head("gh").mutate("resolveComment", { commentId }));
+    await expectSuccess(head("ng").mutate("supportComment", { commentId, isSupported: true }));
+    await setCount("commentReactions", rateOf("reactions") - 1);
+    await expectSuccess(head("gh").mutate("reopenComment", { commentId }));
+    expect(await head("gh").mutate("resolveComment", { commentId })).toMatchObject(TOO_FREQUENT);
+    await expectSuccess(head("ng").mutate("supportComment", { commentId, isSupported: false }));
+    expect(await head("ng").mutate("supportComment", { commentId, isSupported: true })).toMatchObject(TOO_FREQUENT);
+  });
+
   it("count texts, versions, amendments and sponsorships together", async () => {
     const own = await proposeText(head("gh"), roundTable.agendaItemId);
     const withdrawn = await proposeText(head("ng"), roundTable.agendaItemId);

@@ -165,13 +165,17 @@ describe("free text and the audit trail", () => {
       ids.push(recommendationId);
     }
     const recommendationId = ids[0]!;
-    await send(kenya!, "postComment", { recommendationId, body: TEXT });
     const query = "query($id: ID!) { recommendation(id: $id) { currentVersion { paragraphs { paragraphId } } } }";
     const { data } = await chair.send(query, { id: recommendationId });
     const [{ paragraphId }] = data.recommendation.currentVersion.paragraphs;
     const translation = { expectedVersion: 2, locale: "FR", title: TEXT, isConformed: true };
     const paragraphs = [{ paragraphId, text: TEXT }];
+    const quote = mark("postComment.quote");
     await send(secretariat!, "fileTranslation", { recommendationId, ...translation, paragraphs });
+    const quoted = { ...translation, locale: "ES", paragraphs: [{ paragraphId, text: quote }] };
+    await send(secretariat!, "fileTranslation", { recommendationId, ...quoted });
+    const comment = { recommendationId, body: TEXT, paragraphId, quote };
+    await send(kenya!, "editComment", { commentId: await send(kenya!, "postComment", comment, "comment"), body: TEXT });
     await send(secretariat!, "fileTranslation", { recommendationId: ids[1], ...translation, text: TEXT });
     const change = { recommendationId, expectedVersion: 2, kind: "REPLACE", paragraphId, text: TEXT };
     const amendmentId = await send(kenya!, "proposeAmendment", change, "amendment");

@@ -6,7 +6,7 @@ import { AUDIENCE_QUESTION_ROWS } from "../presentations/audience-question.audit
 import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js";
 import { BALLOT_ROWS, DECISION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../recommendation/conclusions/conclusions.service.js";
-import { COMMENT_ROWS } from "../recommendation/comments/comment.audit.js";
+import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../recommendation/comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
 
@@ -54,6 +54,11 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
     ...COMMENT_ROWS,
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
+  },
+  {
+    ...COMMENT_EDIT_ROWS,
+    key: ["id"],
+    condition: `comment_id IN (SELECT id FROM comment WHERE recommendation_id ${OF_TEXT})`,
   },
   {
     ...AUDIENCE_QUESTION_ROWS,

@@ -12,7 +12,7 @@ export enum ApiTokenScope {
  * could use a token as the second one.
  */
 export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[]>> = {
-  COMMENTS: ["postComment", "withdrawComment"],
+  COMMENTS: ["postComment", "editComment", "withdrawComment", "resolveComment", "reopenComment"],
   TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
   PROGRAMME: ["changeProgramme", "changeAgenda", "setPresentation"],
   DELEGATES: ["enrolDelegates", "withdrawDelegate"],

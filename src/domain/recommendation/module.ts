@@ -10,10 +10,14 @@ import {
 } from "./amendments/amendment.fields.js";
 import { AmendmentMutations } from "./amendments/amendment.mutations.js";
 import { AmendmentService } from "./amendments/amendment.service.js";
+import { CommentEdit } from "./comments/comment-edit.entity.js";
+import { CommentReactionMutations } from "./comments/comment-reaction.mutations.js";
+import { CommentReactionService } from "./comments/comment-reaction.service.js";
 import { Comment } from "./comments/comment.entity.js";
 import { CommentResolver, RecommendationCommentsResolver } from "./comments/comment.fields.js";
 import { CommentMutations } from "./comments/comment.mutations.js";
 import { CommentService } from "./comments/comment.service.js";
+import { UnreadCommentsResolver } from "./comments/unread-comments.fields.js";
 import { ConclusionItem, ConclusionPreamble, Conclusions } from "./conclusions/conclusions.entity.js";
 import {
   AgendaItemConclusionsResolver,
@@ -77,6 +81,7 @@ export const recommendationModule: DomainModule = {
     ConclusionPreamble,
     ConclusionItem,
     Comment,
+    CommentEdit,
   ],
   events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, recommendationEvents],
   create: ({ transactions, commentRate }) => ({
@@ -116,6 +121,8 @@ export const recommendationModule: DomainModule = {
       new ConferenceConclusionsResolver(),
       new AgendaItemConclusionsResolver(),
       new CommentMutations(new CommentService(transactions, commentRate)),
+      new CommentReactionMutations(new CommentReactionService(transactions)),
+      new UnreadCommentsResolver(),
       new CommentResolver(),
       new RecommendationCommentsResolver(),
     ],

@@ -7,6 +7,7 @@ import type { Admission } from "./admission.policy.js";
 /** The keys are stored. */
 const KINDS = {
   comments: "comments",
+  commentReactions: "reactions to comments",
   drafting: "texts, versions, amendments and sponsorships",
   floorRequests: "requests for the floor",
 } as const;

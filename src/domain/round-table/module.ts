@@ -17,6 +17,7 @@ import { PresenceService } from "./presence.service.js";
 import { AttendanceCallResolver, AttendanceEntryResolver, RoundTableQuorumResolver } from "./attendance-call.fields.js";
 import { AttendanceCallService } from "./attendance-call.service.js";
 import { RateCounter } from "./rate-counter.entity.js";
+import { ReadMark } from "./read-mark.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 import { RoundTableResolver } from "./round-table.fields.js";
 import { RoundTableMutations } from "./round-table.mutations.js";
@@ -43,6 +44,7 @@ export const roundTableModule: DomainModule = {
     AttendanceEntry,
     AgendaItem,
     RateCounter,
+    ReadMark,
   ],
   events: [roundTableEvents],
   create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen } }) => ({

@@ -97,9 +97,16 @@ export const TABLES: readonly AuditedTable[] = [
   {
     name: "comment",
     key: ["id"],
-    columns: split("id recommendation_id parent_id author_id body audience posted_at"),
-    hidden: ["body"],
+    columns: split("id recommendation_id parent_id author_id body audience posted_at paragraph_id quote"),
+    hidden: ["body", "paragraph_id", "quote"],
     condition: `round_table_id IN ${ROUND_TABLES}`,
+  },
+  {
+    name: "comment_edit",
+    key: ["id"],
+    columns: split("id comment_id number body edited_at"),
+    hidden: ["body"],
+    condition: `comment_id IN (SELECT id FROM comment WHERE round_table_id IN ${ROUND_TABLES})`,
   },
   {
     name: "audience_question",

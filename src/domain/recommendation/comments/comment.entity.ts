@@ -1,10 +1,12 @@
-import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
+import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import { Locale } from "../../../platform/graphql/locale.js";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Participation } from "../../conference/participation.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
+import type { CommentMention } from "./comment.types.js";
 
 export enum CommentAudience {
   BODY = "BODY",
@@ -52,7 +54,7 @@ export class Comment {
   @Column({ type: "uuid" })
   authorId!: string;
 
-  /** The text as posted. Clients get it from the field resolver `body`, which returns null for a withdrawn comment. */
+  /** The text as posted. It never changes: later wordings are rows of `CommentEdit`. Clients get the field resolver `body`. */
   @Column({ type: "text" })
   body!: string;
 
@@ -67,4 +69,54 @@ export class Comment {
   @Field(() => Date, { nullable: true, description: "When the comment was withdrawn; null if it was not withdrawn." })
   @Column({ type: "timestamptz", nullable: true })
   withdrawnAt!: Date | null;
+
+  @Field(() => Date, { nullable: true, description: "When the author last edited the comment; null if never." })
+  @Column({ type: "timestamptz", nullable: true })
+  editedAt!: Date | null;
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the thread that this comment begins was resolved; null while it is open, and for replies.",
+  })
+  @Column({ type: "timestamptz", nullable: true })
+  resolvedAt!: Date | null;
+
+  @Field(() => Locale, { nullable: true, description: "The language of the text; null if the author did not name it." })
+  @Column({ type: "text", nullable: true })
+  locale!: Locale | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The paragraph that the comment is about: `Paragraph.paragraphId`, which is the same in all versions. Null for comments on the whole text, and for replies.",
+  })
+  @Column({ type: "uuid", nullable: true })
+  paragraphId!: string | null;
+
+  @Column({ type: "text", nullable: true })
+  quote!: string | null;
+
+  @Field(() => Locale, { nullable: true, description: "The language of `quote`." })
+  @Column({ type: "text", nullable: true })
+  quoteLocale!: Locale | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "Where `quote` began in the paragraph, as the author sent it. If the words occur several times, the nearest place is meant.",
+  })
+  @Column({ type: "integer", nullable: true })
+  quoteStart!: number | null;
+
+  /** Those of the latest wording. */
+  @Column({ type: "jsonb", default: () => "'[]'" })
+  mentions!: CommentMention[];
+
+  /** The delegations that any wording has mentioned. Each of them is notified once. */
+  @Column({ type: "uuid", array: true, default: () => "'{}'" })
+  notifiedDelegationIds!: string[];
+
+  @Field(() => [ID], { description: "The ids of `supporters`. They do not count towards the limit of rows." })
+  @Column({ type: "uuid", array: true, default: () => "'{}'" })
+  supporterIds!: string[];
 }

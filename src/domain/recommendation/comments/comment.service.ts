@@ -1,3 +1,4 @@
+import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
@@ -8,25 +9,27 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseViewer } from "../../refusals.js";
-import { Recommendation } from "../recommendation.entity.js";
 import { shownRecommendationById } from "../recommendation.loaders.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
-import { lockRoundTable, lockRow, requireNotOver } from "../../round-table/access.js";
+import { lockRoundTable, requireNotOver } from "../../round-table/access.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
-import { CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
-import type { PostCommentInput } from "./comment.mutations.js";
-import { mayComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
-import { COMMENT_ROWS } from "./comment.audit.js";
+import { aboutComment, CommentEditedEvent, CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
+import { latestEditOf } from "./comment.loaders.js";
+import type { EditCommentInput, PostCommentInput } from "./comment.mutations.js";
+import { mayComment, mayEditComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
+import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "./comment.audit.js";
+import { checkAnchor, delegationIdsIn, readAnchor, readMentions } from "./comment-references.js";
+import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
 
 const MAX_BODY_LENGTH = 5_000;
 
 /**
- * Posts and withdraws comments on recommendations. Both methods follow the pattern of every mutation. In one
+ * Posts, edits and withdraws comments on recommendations. The methods follow the pattern of every mutation. In one
  * transaction they lock the round table, check what the viewer may do, write, and publish an event.
  */
 export class CommentService {
-  /** `rate`: how many comments a delegation can post at a round table in ten minutes. */
+  /** `rate`: how many comments a delegation can post or edit at a round table in ten minutes. */
   constructor(
     private readonly transactions: Transactions,
     private readonly rate: number,
@@ -39,6 +42,8 @@ export class CommentService {
     const key = requireIdempotencyKey(input.idempotencyKey);
     const body = requireText("body", input.body, MAX_BODY_LENGTH);
     const audience = input.audience ?? CommentAudience.BODY;
+    const locale = input.locale ?? null;
+    const anchor = readAnchor(input);
     return this.transactions.run(viewer, async (tx) => {
       const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
@@ -46,33 +51,69 @@ export class CommentService {
       if (!(await findIn(tx, shownRecommendationById, recommendationId))) return refuse(new NotFound()); // removed meanwhile
 
       const id = uuidv7();
-      const values = { recommendationId, parentId, body, audience };
+      // Absent values add no key, so that a node of the previous release recognises a retry.
+      const values = { recommendationId, parentId, body, audience, ...anchor, ...(locale && { locale }) };
       const earlierId = await claimIdempotencyKey(tx, viewer, "postComment", key, values, id);
       if (earlierId) return tx.findOneByOrFail(Comment, { id: earlierId });
       if (!mayComment(admission)) refuseViewer("OBSERVERS_EXCLUDED", "Observers cannot post comments.");
       requireNotOver(roundTable);
       const parent = parentId ? await tx.findOneBy(Comment, { id: parentId, recommendationId }) : null;
       if (parentId && (!parent || !mayReadComment(viewerRoleOf(admission), parent))) return refuse(new NotFound());
+      const quoteLocale = anchor && (await checkAnchor(tx, recommendationId, anchor, locale));
       await limitRate(tx, admission, "comments", this.rate);
 
-      const [row] = await queryPrepared<object>(
-        tx,
-        "insert_comment",
-        `INSERT INTO comment (id, round_table_id, recommendation_id, parent_id, author_id, body, audience)
-         VALUES ($1, $2, $3, $4, $5, $6, $7) RETURNING ${columnsOf(tx, Comment, "comment")}`,
-        [
-          id,
-          roundTable.id,
-          recommendationId,
-          parent && (parent.parentId ?? parent.id),
-          admission.participationId,
-          body,
-          audience,
-        ],
-      );
+      const comment = await insertComment(tx, {
+        id,
+        roundTableId: roundTable.id,
+        recommendationId,
+        parentId: parent && (parent.parentId ?? parent.id),
+        authorId: admission.participationId,
+        body,
+        audience,
+        locale,
+        ...anchor,
+        quoteLocale,
+        mentions: await readMentions(tx, roundTable.id, body),
+      });
       await tx.audit(COMMENT_ROWS, { id });
-      tx.publish(CommentPostedEvent, roundTable.id, { commentId: id, recommendationId, audience });
-      return toEntity(tx, Comment, row!);
+      tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment));
+      return comment;
+    });
+  }
+
+  /** Adds a new wording. Sending the current wording again changes nothing. */
+  async edit(viewer: Viewer, input: EditCommentInput): Promise<Comment> {
+    const id = requireId(input.commentId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    const body = requireText("body", input.body, MAX_BODY_LENGTH);
+    return this.transactions.run(viewer, async (tx) => {
+      const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
+      const values = { id, body, locale: input.locale ?? null };
+      if (await claimIdempotencyKey(tx, viewer, "editComment", key, values, id)) return comment;
+      if (!mayEditComment(admission, comment)) refuseViewer("OWN_COMMENTS_ONLY");
+      requireNotOver(roundTable);
+      requireNotWithdrawn(comment);
+      const latest = await findIn(tx, latestEditOf, id);
+      const locale = input.locale ?? comment.locale;
+      if (body === (latest ?? comment).body && locale === comment.locale) return comment;
+      await limitRate(tx, admission, "comments", this.rate);
+
+      const mentions = await readMentions(tx, roundTable.id, body);
+      const newlyMentioned = delegationIdsIn(mentions).filter((one) => !comment.notifiedDelegationIds.includes(one));
+      const editId = uuidv7();
+      await tx.query(
+        `WITH edit AS (
+           INSERT INTO comment_edit (id, comment_id, number, body, edited_at) VALUES ($2, $1, $3, $4, clock_timestamp())
+           RETURNING edited_at
+         )
+         UPDATE comment SET edited_at = edit.edited_at, locale = $5, mentions = $6,
+           notified_delegation_ids = notified_delegation_ids || $7::uuid[]
+         FROM edit WHERE id = $1`,
+        [id, editId, (latest?.number ?? 0) + 1, body, locale, JSON.stringify(mentions), newlyMentioned],
+      );
+      await tx.audit(COMMENT_EDIT_ROWS, { id: editId });
+      tx.publish(CommentEditedEvent, roundTable.id, aboutComment(comment));
+      return tx.findOneByOrFail(Comment, { id });
     });
   }
 
@@ -83,20 +124,43 @@ export class CommentService {
   async withdraw(viewer: Viewer, commentId: string): Promise<Comment> {
     const id = requireId(commentId);
     return this.transactions.run(viewer, async (tx) => {
-      const { row: comment, roundTable, admission } = await lockRow(tx, viewer, Comment, id);
-
-      if (!(await tx.existsBy(Recommendation, { id: comment.recommendationId }))) return refuse(new NotFound()); // removed
-      if (!mayReadComment(viewerRoleOf(admission), comment)) return refuse(new NotFound());
+      const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
       if (!mayWithdrawComment(admission, comment)) refuseViewer("AUTHOR_ONLY");
       if (comment.withdrawnAt) return comment;
 
       await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      tx.publish(CommentWithdrawnEvent, roundTable.id, {
-        commentId: id,
-        recommendationId: comment.recommendationId,
-        audience: comment.audience,
-      });
+      tx.publish(CommentWithdrawnEvent, roundTable.id, aboutComment(comment));
       return tx.findOneByOrFail(Comment, { id });
     });
   }
+}
+
+async function insertComment(
+  tx: EntityManager,
+  comment: Partial<Comment> & Pick<Comment, "mentions">,
+): Promise<Comment> {
+  const [row] = await queryPrepared<object>(
+    tx,
+    "insert_comment",
+    `INSERT INTO comment (id, round_table_id, recommendation_id, parent_id, author_id, body, audience, locale,
+       paragraph_id, quote, quote_locale, quote_start, mentions, notified_delegation_ids)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) RETURNING ${columnsOf(tx, Comment, "comment")}`,
+    [
+      comment.id,
+      comment.roundTableId,
+      comment.recommendationId,
+      comment.parentId,
+      comment.authorId,
+      comment.body,
+      comment.audience,
+      comment.locale,
+      comment.paragraphId,
+      comment.quote,
+      comment.quoteLocale,
+      comment.quoteStart,
+      JSON.stringify(comment.mentions),
+      delegationIdsIn(comment.mentions),
+    ],
+  );
+  return toEntity(tx, Comment, row!);
 }
