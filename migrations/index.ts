@@ -51,6 +51,7 @@ import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
 import { PublishCounts1764000160000 } from "./1764000160000-PublishCounts.js";
 import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
+import { CreateNotice1764000172000 } from "./1764000172000-CreateNotice.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -107,4 +108,5 @@ export const MIGRATIONS = [
   AddQuotas1764000150000,
   PublishCounts1764000160000,
   ExtendComments1764000171000,
+  CreateNotice1764000172000,
 ];

@@ -17,6 +17,7 @@ const GROUPS = {
   presentations: "Questions and polls",
   consultation: "Consultations",
   bilaterals: "Bilateral meetings",
+  notices: "Notices and announcements",
   plenary: "To the plenary",
   files: "Files and records",
   "follow-up": "After the conference",

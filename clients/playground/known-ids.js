@@ -42,6 +42,8 @@ const SOURCES = {
   deliveries: "deliveryId",
   conclusions: "conclusionId",
   apiToken: "apiTokenId",
+  notices: "noticeId",
+  announcement: "announcementId",
   myActions: "actionId",
   action: "actionId",
 };
@@ -59,6 +61,8 @@ export const SOURCE_OF = {
   amendmentId: "ProposeAmendment or VotingOrder",
   commentId: "PostComment or CommentThreads",
   ballotId: "Room",
+  noticeId: "Notices",
+  announcementId: "MakeAnnouncement",
   optionId: "SecretBallotPaper",
   readInId: "ProposeReadIn or BallotConduct",
   interventionId: "SpeakersLists or RequestFloor",

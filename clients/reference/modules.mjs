@@ -12,6 +12,7 @@ const TITLES = {
   ],
   ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
+  notices: ["Notices", "What is new for each person, and announcements of the secretariat."],
   "speakers-list": ["Speakers", "Requests for the floor, speaking time and points of order."],
   presentations: ["Questions and polls", "Presentations with questions from the floor and polls."],
   programme: ["Programme", "Times and rooms of sittings, changes of the agenda, calendars."],

@@ -149,6 +149,7 @@ export const REASONS = {
   ARRANGEMENT_OUTDATED: "The programme has changed while the meetings were being arranged.",
   ARRANGEMENT_RUNNING: "The bilateral meetings are being arranged.",
   BILATERAL_REQUEST_STATE: "The other delegation has declined the bilateral meeting.",
+  TOO_MANY_ANNOUNCEMENTS: "The conference has the maximum number of announcements.",
   TOO_MANY_BILATERAL_MUSTS: "The delegation has the maximum number of requests with the priority MUST.",
   TOO_MANY_BILATERAL_REQUESTS: "The delegation has asked the maximum number of others for a bilateral meeting.",
 

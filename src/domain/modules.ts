@@ -12,6 +12,7 @@ import { feedModule } from "./feed/module.js";
 import { followUpModule } from "./follow-up/module.js";
 import { identityModule } from "./identity/module.js";
 import { nodesModule } from "./nodes/module.js";
+import { noticesModule } from "./notices/module.js";
 import { presentationsModule } from "./presentations/module.js";
 import { programmeModule } from "./programme/module.js";
 import { recommendationModule } from "./recommendation/module.js";
@@ -26,6 +27,7 @@ export const MODULES: readonly DomainModule[] = [
   identityModule,
   conferenceModule,
   roundTableModule,
+  noticesModule,
   programmeModule,
   presentationsModule,
   consultationModule,

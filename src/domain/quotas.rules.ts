@@ -23,6 +23,9 @@ export const QUOTAS = {
   votingRightRecords: 100,
   appointmentsOfPerson: 90,
   actionsOfCountry: 500,
+  /** Of a person. A further notice is not refused, but displaces the oldest one. */
+  noticesOfKind: 50,
+  announcements: 300,
 } as const;
 
 export const RATE_MINUTES = 10;

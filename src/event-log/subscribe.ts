@@ -5,7 +5,7 @@ import {
   type GraphQLError,
   type GraphQLFormattedError,
 } from "graphql";
-import type { Context } from "../platform/graphql/context.js";
+import type { Context, Loaders } from "../platform/graphql/context.js";
 import { RequestError } from "../platform/graphql/errors.js";
 import { type DocumentSharing, sharingOf, variablesKey } from "../platform/graphql/sharing.js";
 import { renderEvent } from "../platform/graphql/render-event.js";
@@ -17,6 +17,7 @@ import {
   type CohortDefinition,
   type CohortSelector,
   LiveSource,
+  PolledSource,
   type Sink,
 } from "./subscription.types.js";
 
@@ -39,6 +40,7 @@ export async function subscribeToEvents(
 ): Promise<SubscriptionEnd | ExecutionResult> {
   const source = await createSourceEventStream(args);
   if (!(Symbol.asyncIterator in source)) return source;
+  if (source instanceof PolledSource) return startPolled(source, args, sink, maskErrors);
   if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
   const end = new SubscriptionEnd();
   try {
@@ -52,6 +54,37 @@ export async function subscribeToEvents(
     if (error instanceof RequestError) return { errors: [error] };
     throw error;
   }
+}
+
+function startPolled(
+  source: PolledSource,
+  { contextValue, rootValue: _root, ...operation }: ExecutionArgs,
+  sink: Sink,
+  maskErrors: SubscribeOptions["maskErrors"],
+): SubscriptionEnd {
+  const end = new SubscriptionEnd();
+  const contextFor = (rows: Loaders): Context => (contextValue as Context).withLoaders(rows);
+  let hasLeft = false;
+  const stop = source.start({
+    isReady: () => sink.isReady(),
+    async send(root) {
+      try {
+        const json = await renderEvent(operation, root, { contextFor, maskErrors });
+        return !hasLeft && sink.write([Buffer.from(`${json}}`)]);
+      } catch (error) {
+        end.leave();
+        end.fail(error as Error);
+        return false;
+      }
+    },
+  });
+  const releaseSink = sink.whenClosed(stop);
+  end.leave = () => {
+    hasLeft = true;
+    stop();
+    releaseSink();
+  };
+  return end;
 }
 
 /**

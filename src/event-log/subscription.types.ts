@@ -58,6 +58,28 @@ export class LiveSource implements AsyncIterable<never> {
   }
 }
 
+/**
+ * The return value of a resolver whose subscription does not read the event log, because nothing may be stored about its changes.
+ * `start` returns a function that stops it.
+ */
+export class PolledSource implements AsyncIterable<never> {
+  constructor(readonly start: (channel: Channel) => () => void) {}
+
+  [Symbol.asyncIterator](): AsyncIterator<never> {
+    throw new Error("A PolledSource cannot be iterated.");
+  }
+}
+
+/** The way from a `PolledSource` to its client. */
+export interface Channel {
+  isReady(): boolean;
+  /**
+   * Executes the client's document on a value and sends the result. Returns false if the client cannot receive it now. Never
+   * rejects: an error ends the subscription.
+   */
+  send(root: object): Promise<boolean>;
+}
+
 /** Describes a cohort: subscribers that share one execution of a document per event. */
 export interface CohortDefinition {
   readonly key: string;

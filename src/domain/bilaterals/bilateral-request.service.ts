@@ -11,6 +11,7 @@ import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js"
 import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { notifyAboutBilateralRequest } from "../notices/notify.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import {
   BilateralAttendee,
@@ -40,16 +41,17 @@ export class BilateralRequestService {
       if (request?.requesterId === otherId) return setState(tx, request, ACCEPTED);
       if (request?.state === DECLINED) refuse(requestState(request));
       await requireWithinLimits(tx, pair, priority);
-      if (request) await tx.update(BilateralRequest, { id: request.id }, { priority });
-      else
-        await tx.insert(BilateralRequest, {
-          ...toColumns(ownId, otherId),
-          id: uuidv7(),
-          conferenceId: pair.conference.id,
-          requesterId: ownId,
-          priority,
-          state: PENDING,
-        });
+      if (request) return void (await tx.update(BilateralRequest, { id: request.id }, { priority }));
+      const id = uuidv7();
+      await tx.insert(BilateralRequest, {
+        ...toColumns(ownId, otherId),
+        id,
+        conferenceId: pair.conference.id,
+        requesterId: ownId,
+        priority,
+        state: PENDING,
+      });
+      await notifyAboutBilateralRequest(tx, id, otherId);
     });
   }
 

@@ -5,6 +5,7 @@ export enum ApiTokenScope {
   TRANSLATIONS = "TRANSLATIONS",
   PROGRAMME = "PROGRAMME",
   DELEGATES = "DELEGATES",
+  ANNOUNCEMENTS = "ANNOUNCEMENTS",
 }
 
 /**
@@ -16,6 +17,7 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
   TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
   PROGRAMME: ["changeProgramme", "changeAgenda", "setPresentation"],
   DELEGATES: ["enrolDelegates", "withdrawDelegate"],
+  ANNOUNCEMENTS: ["makeAnnouncement", "withdrawAnnouncement"],
 };
 
 const allows = (scope: ApiTokenScope): string =>
@@ -29,5 +31,6 @@ registerEnumType(ApiTokenScope, {
     TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)}.` },
     PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
     DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },
+    ANNOUNCEMENTS: { description: `${allows(ApiTokenScope.ANNOUNCEMENTS)}.` },
   },
 });

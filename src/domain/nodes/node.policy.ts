@@ -18,6 +18,7 @@ import { mayReadAnswer, mayReadConsultation } from "../consultation/consultation
 import { actionById } from "../follow-up/follow-up.loaders.js";
 import { mayReadAction } from "../follow-up/follow-up.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import * as notices from "../notices/notice.loaders.js";
 import * as presentations from "../presentations/presentation.loaders.js";
 import { mayReadPoll, mayReadQuestion } from "../presentations/presentation.policy.js";
 import { shownAmendmentById } from "../recommendation/amendments/amendment.loaders.js";
@@ -51,6 +52,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   action: reachable(actionById, mayReadAction),
   agenda_item: reachable(agendaItemById, isAdmitted),
   amendment: reachable(shownAmendmentById, isAdmitted),
+  announcement: reachable(notices.announcementById, notices.mayReadAnnouncement),
   answer_part: reachable(consultations.partById, async (context, { answerId }) =>
     mayReadAnswer(context, (await context.load(consultations.answerById, answerId))!),
   ),
@@ -71,6 +73,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   delegate: reachable(delegateById, mayReachDelegate),
   delegation: reachable(delegationById, takesPart),
   intervention: reachable(interventionById, isAdmitted),
+  notice: reachable(notices.noticeById, notices.mayReadNotice),
   participation: reachable(conferences.participationById, mayReachParticipation),
   poll: reachable(presentations.pollById, mayReadPoll),
   presentation: reachable(presentations.presentationById, isAdmitted),

@@ -9,6 +9,7 @@ import { Conference, ConferenceState } from "../conference/conference.entity.js"
 import { lockConference } from "../conference/lock-conference.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { notifyAboutSittings } from "../notices/notify.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { clashesIn } from "./clashes.js";
@@ -62,7 +63,8 @@ async function changeProgramme(
   requireNotClosed(conference);
   const { id: conferenceId, programmeVersion } = conference;
   if (input.expectedVersion !== programmeVersion) refuse(new StaleVersion(programmeVersion));
-  const sittings = await readRequests(tx, conferenceId, input.sittings);
+  const before = new Map((await tx.findBy(Sitting, { conferenceId })).map((sitting) => [sitting.id, sitting]));
+  const sittings = await readRequests(tx, conferenceId, before, input.sittings);
   await tx.upsert(Sitting, sittings, ["id"]);
   const changedIds = new Set(sittings.map(({ id }) => id));
   const clashes = (await clashesIn(tx, conferenceId)).filter((one) =>
@@ -71,8 +73,17 @@ async function changeProgramme(
   if (!input.dryRun && clashes.some((clash) => !input.acceptClashes || !canBeAccepted(clash)))
     refuse(new SittingsClash(clashes));
   await tx.update(Conference, { id: conferenceId }, { programmeVersion: programmeVersion + 1 });
+  const movedIds = sittings.filter((sitting) => isMoved(before.get(sitting.id), sitting)).map(({ id }) => id);
+  if (!input.dryRun) await notifyAboutSittings(tx, conferenceId, movedIds, tx.actorId);
   await publishChange(tx, conferenceId, sittings);
   return { conference: { ...conference, programmeVersion: programmeVersion + 1 }, sittings, clashes };
+}
+
+/** Whether people have to come at another time, to another room, not at all, or after all. */
+function isMoved(before: Sitting | undefined, after: Sitting): boolean {
+  const planOf = ({ isCancelled, startsAt, endsAt, room }: Sitting): string =>
+    JSON.stringify(isCancelled || [startsAt, endsAt, room]);
+  return before !== undefined && planOf(before) !== planOf(after);
 }
 
 /** Cancels the sittings of a round table that is being cancelled. */
@@ -81,10 +92,12 @@ export async function cancelSittingsOf(tx: Transaction, roundTableId: string): P
   // The new version refuses changes that began before this one, which would hold the sittings again. It comes first, because
   // `changeProgramme` also locks the conference before its sittings.
   await tx.increment(Conference, { id: conferenceId }, "programmeVersion", 1);
-  await tx.query(
-    "UPDATE sitting SET is_cancelled = true, changes = changes + 1 WHERE round_table_id = $1 AND NOT is_cancelled",
+  const [cancelled]: [{ id: string }[], number] = await tx.query(
+    "UPDATE sitting SET is_cancelled = true, changes = changes + 1 WHERE round_table_id = $1 AND NOT is_cancelled RETURNING id",
     [roundTableId],
   );
+  const cancelledIds = cancelled.map(({ id }) => id);
+  await notifyAboutSittings(tx, conferenceId, cancelledIds, tx.actorId);
   await publishChange(tx, conferenceId, [{ roundTableId }]);
 }
 
@@ -97,9 +110,9 @@ function requireNotClosed({ id, state }: Conference): void {
 async function readRequests(
   tx: EntityManager,
   conferenceId: string,
+  before: ReadonlyMap<string, Sitting>,
   requests: readonly SittingInput[],
 ): Promise<Sitting[]> {
-  const before = new Map((await tx.findBy(Sitting, { conferenceId })).map((sitting) => [sitting.id, sitting]));
   const ids = requests.flatMap(({ id }) => (id == null ? [] : [requireId(id)]));
   requireDistinct("sittings", ids, "Name each sitting only once.");
   const total = before.size + requests.length - ids.length;

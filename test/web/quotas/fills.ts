@@ -399,6 +399,16 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     fill: ({ secretariat, conference }, limit) =>
       repeat(limit, (n) => secretariat.mutate("createApiToken", { conferenceId: conference.id, name: `Program ${n}` })),
   },
+  "announcements of a conference, with withdrawn ones": {
+    pages: [],
+    fill: async ({ server, secretariat, conference }, limit) => {
+      const input = { conferenceId: conference.id, texts: [{ locale: "EN", text: "Photo at noon." }] };
+      const create = () => secretariat.mutate("makeAnnouncement", input, "announcement { id }");
+      const { announcement } = await expectSuccess(create());
+      await copyRows(server, "announcement", `r.id = '${announcement.id}'`, [2, limit - 1], NEW_ID);
+      return create;
+    },
+  },
   "webhooks of a conference": {
     pages: ["webhooks"],
     // Nothing is published in this test, so nothing is sent.

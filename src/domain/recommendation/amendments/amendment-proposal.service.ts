@@ -8,6 +8,7 @@ import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { notifyAboutAmendment } from "../../notices/notify.js";
 import { QUOTAS, RATES } from "../../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../../refusals.js";
 import { MAX_PARAGRAPHS, type Paragraph } from "../paragraphs.rules.js";
@@ -81,6 +82,7 @@ export class AmendmentProposalService {
       });
       await tx.audit(AMENDMENT_ROWS, { id });
       const amendment = await tx.findOneByOrFail(Amendment, { id });
+      await notifyAboutAmendment(tx, amendment);
       tx.publish(AmendmentProposedEvent, amendment.roundTableId, idsOf(amendment));
       return amendment;
     });

@@ -1,0 +1,31 @@
+import type { DomainModule } from "../domain-module.js";
+import { Announcement } from "./announcement.entity.js";
+import * as announcementEvents from "./announcement.events.js";
+import { AnnouncementResolver, ConferenceAnnouncementsResolver } from "./announcement.fields.js";
+import { AnnouncementMutations } from "./announcement.mutations.js";
+import { AnnouncementService } from "./announcement.service.js";
+import { NoticeFeed } from "./notice-feed.service.js";
+import { Notice } from "./notice.entity.js";
+import { NoticeResolver, ViewerNoticesResolver } from "./notice.fields.js";
+import { MyNoticesResolver } from "./notice.resolver.js";
+import { NoticeService } from "./notice.service.js";
+
+export const noticesModule: DomainModule = {
+  entities: [Notice, Announcement],
+  events: [announcementEvents],
+  create({ database, transactions }) {
+    const feed = new NoticeFeed(database);
+    return {
+      resolvers: [
+        new MyNoticesResolver(new NoticeService(database)),
+        new ViewerNoticesResolver(),
+        new NoticeResolver(),
+        new AnnouncementMutations(new AnnouncementService(transactions)),
+        new AnnouncementResolver(),
+        new ConferenceAnnouncementsResolver(),
+      ],
+      services: [feed],
+      jobs: [{ name: "sendNotices", interval: 200, run: () => feed.check() }],
+    };
+  },
+};

@@ -1,0 +1,95 @@
+import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
+import { Node } from "../../platform/graphql/node.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { Comment } from "../recommendation/comments/comment.entity.js";
+import { Announcement } from "./announcement.entity.js";
+
+export enum NoticeKind {
+  MENTION = "MENTION",
+  REPLY = "REPLY",
+  AMENDMENT = "AMENDMENT",
+  BILATERAL_REQUEST = "BILATERAL_REQUEST",
+  SITTINGS_CHANGED = "SITTINGS_CHANGED",
+  ANNOUNCEMENT = "ANNOUNCEMENT",
+}
+registerEnumType(NoticeKind, {
+  name: "NoticeKind",
+  description: "What a notice is about. Later releases can add kinds.",
+  valuesConfig: {
+    MENTION: { description: "`Notice.comment` mentions the viewer's delegation." },
+    REPLY: { description: "`Notice.comment` replies to the viewer. It may also mention the viewer's delegation." },
+    AMENDMENT: { description: "`Notice.amendment` changes a text that the viewer's delegation proposes or sponsors." },
+    BILATERAL_REQUEST: { description: "`Notice.requester` asks the viewer's delegation for a bilateral meeting." },
+    SITTINGS_CHANGED: {
+      description: "`Notice.sittings` have another time or room, were cancelled, or are held again.",
+    },
+    ANNOUNCEMENT: { description: "The secretariat has made `Notice.announcement`." },
+  },
+});
+
+/**
+ * The person, the delegation and the round table have no foreign keys. They are never deleted, and a foreign key would lock
+ * their rows in another order than an enrolment does.
+ */
+@ObjectType({
+  implements: Node,
+  description:
+    "Tells one person about something new. Nobody else can see it. It disappears when the person may no longer see its subject, or when that is withdrawn.",
+})
+@guard(inherited)
+@Entity("notice")
+@Index("notice_of_person", ["participationId", "kind", "createdAt"])
+@Index("notice_unread", ["participationId", "id"], { where: "NOT is_read" })
+@Index("notice_once_per_comment", ["commentId", "participationId"], { unique: true, where: "comment_id IS NOT NULL" })
+@Index("notice_of_request", ["bilateralRequestId"], { where: "bilateral_request_id IS NOT NULL" })
+@Index("notice_of_announcement", ["announcementId"], { where: "announcement_id IS NOT NULL" })
+export class Notice {
+  @Field(() => ID, { description: "Identifier." })
+  @PrimaryColumn({ type: "uuid" })
+  id!: string;
+
+  @Column({ type: "uuid" })
+  participationId!: string;
+
+  @Field(() => NoticeKind, { description: "What it is about." })
+  @Column({ type: "text" })
+  kind!: NoticeKind;
+
+  /** If set, the person sees the notice only while admitted there. */
+  @Column({ type: "uuid", nullable: true })
+  roundTableId!: string | null;
+
+  /** If set, the person sees the notice only as a member of this delegation. */
+  @Column({ type: "uuid", nullable: true })
+  delegationId!: string | null;
+
+  @ForeignKey(() => Comment)
+  @Column({ type: "uuid", nullable: true })
+  commentId!: string | null;
+
+  @ForeignKey(() => Amendment)
+  @Column({ type: "uuid", nullable: true })
+  amendmentId!: string | null;
+
+  @ForeignKey(() => BilateralRequest, { onDelete: "CASCADE" })
+  @Column({ type: "uuid", nullable: true })
+  bilateralRequestId!: string | null;
+
+  @ForeignKey(() => Announcement)
+  @Column({ type: "uuid", nullable: true })
+  announcementId!: string | null;
+
+  @Column({ type: "uuid", array: true, nullable: true })
+  sittingIds!: string[] | null;
+
+  @Field(() => Boolean, { description: "Whether the viewer has marked it as read, on any device." })
+  @Column({ type: "boolean", default: false })
+  isRead!: boolean;
+
+  @Field(() => Date, { description: "When it happened." })
+  @Column({ type: "timestamptz", default: () => "now()" })
+  createdAt!: Date;
+}

@@ -1,0 +1,164 @@
+/**
+ * Writes notices in the transaction of their cause. They are rows and nothing else: no event, no counter and no lock on a person
+ * (docs/decisions/0037-notices.md). Call these functions after the subject of the notice is written.
+ */
+import type { EntityManager } from "typeorm";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { QUOTAS } from "../quotas.rules.js";
+import type { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import type { CommentAudience } from "../recommendation/comments/comment.entity.js";
+import type { Announcement } from "./announcement.entity.js";
+import { type Notice, NoticeKind } from "./notice.entity.js";
+import { IS_PERSON, isConcernedBy, PEOPLE, readsComment } from "./notice.policy.js";
+
+export interface NewComment {
+  readonly roundTableId: string;
+  readonly commentId: string;
+  readonly audience: CommentAudience;
+  /** A participation. */
+  readonly authorId: string;
+  readonly mentionedDelegationIds: readonly string[];
+  /** Participations. */
+  readonly repliedToIds: readonly string[];
+}
+
+/** Tells the people whom a comment mentions or replies to. Each gets one notice, also if this is called again after an edit. */
+export async function notifyAboutComment(tx: EntityManager, comment: NewComment): Promise<void> {
+  const { roundTableId, commentId, audience, authorId, mentionedDelegationIds, repliedToIds } = comment;
+  if (mentionedDelegationIds.length === 0 && repliedToIds.length === 0) return;
+  const condition = `me.id = ANY($2::uuid[] || ${membersOf("$1::uuid[]")}) AND me.id <> $3 AND ${readsComment("$4::uuid", "$5::text")}`;
+  const people = await findPeople(tx, condition, [
+    mentionedDelegationIds,
+    repliedToIds,
+    authorId,
+    roundTableId,
+    audience,
+  ]);
+  await addNotices(
+    tx,
+    people.map(({ participationId, delegationId }) =>
+      repliedToIds.includes(participationId)
+        ? { participationId, kind: NoticeKind.REPLY, roundTableId, commentId }
+        : { participationId, kind: NoticeKind.MENTION, roundTableId, commentId, delegationId },
+    ),
+  );
+}
+
+/** Tells the people of the delegations that propose or sponsor the amended text. */
+export async function notifyAboutAmendment(tx: EntityManager, amendment: Amendment): Promise<void> {
+  const { id: amendmentId, recommendationId, roundTableId, submittedById } = amendment;
+  const sponsors = `ARRAY(SELECT delegation_id FROM sponsorship WHERE recommendation_id = $1 AND withdrawn_at IS NULL
+                          UNION SELECT proposed_by_id FROM recommendation WHERE id = $1)`;
+  const condition = `me.id = ANY(${membersOf(sponsors)}) AND me.id IS DISTINCT FROM $2 AND $3 = ANY(rights.admitted)`;
+  const people = await findPeople(tx, condition, [recommendationId, submittedById, roundTableId]);
+  await addNotices(
+    tx,
+    people.map((person) => ({ ...person, kind: NoticeKind.AMENDMENT, roundTableId, amendmentId })),
+  );
+}
+
+/** Tells the head and the alternates of the delegation that was asked. */
+export async function notifyAboutBilateralRequest(
+  tx: EntityManager,
+  bilateralRequestId: string,
+  askedDelegationId: string,
+): Promise<void> {
+  const condition = `me.id = ANY(${membersOf("ARRAY[$1::uuid]")}) AND rights.represents`;
+  const people = await findPeople(tx, condition, [askedDelegationId]);
+  // These notices displace no others, because the gap would remain when the request is gone. There is one for each request.
+  await insertNotices(
+    tx,
+    people.map((person) => ({ ...person, kind: NoticeKind.BILATERAL_REQUEST, bilateralRequestId })),
+  );
+}
+
+/** Tells everybody to whom an announcement is addressed, except the account that made it. */
+export async function notifyAboutAnnouncement(
+  tx: EntityManager,
+  { id: announcementId, conferenceId, roundTableId }: Announcement,
+  accountId: string,
+): Promise<void> {
+  const condition = `me.conference_id = $1 AND me.account_id <> $2 AND ${isConcernedBy("$3::uuid")}`;
+  const people = await findPeople(tx, condition, [conferenceId, accountId, roundTableId]);
+  await addNotices(
+    tx,
+    people.map(({ participationId }) => ({
+      participationId,
+      kind: NoticeKind.ANNOUNCEMENT,
+      roundTableId,
+      announcementId,
+    })),
+  );
+}
+
+/**
+ * Gives everybody who can see some of these sittings one notice about them, except the account that changed them. It replaces the
+ * person's unread notice about sittings, and includes those. The conference must be locked.
+ */
+export async function notifyAboutSittings(
+  tx: EntityManager,
+  conferenceId: string,
+  sittingIds: readonly string[],
+  accountId: string | null,
+): Promise<void> {
+  if (sittingIds.length === 0) return;
+  const people: Pick<Notice, "participationId" | "sittingIds">[] = await tx.query(
+    `WITH concerned AS (
+       SELECT me.id AS participation_id, s.id FROM ${PEOPLE} JOIN sitting s ON s.id = ANY($2) AND ${isConcernedBy("s.round_table_id")}
+       WHERE me.conference_id = $1 AND me.account_id IS DISTINCT FROM $3 AND ${IS_PERSON}
+     ), replaced AS (
+       DELETE FROM notice WHERE participation_id IN (SELECT participation_id FROM concerned) AND kind = 'SITTINGS_CHANGED' AND NOT is_read
+       RETURNING participation_id, sitting_ids
+     )
+     SELECT participation_id AS "participationId", array_agg(id) AS "sittingIds"
+     FROM (SELECT * FROM concerned UNION SELECT participation_id, unnest(sitting_ids) FROM replaced) changed GROUP BY participation_id`,
+    [conferenceId, sittingIds, accountId],
+  );
+  await addNotices(
+    tx,
+    people.map((person) => ({ ...person, kind: NoticeKind.SITTINGS_CHANGED })),
+  );
+}
+
+/** SQL: an array of the participations in an array of delegations. */
+const membersOf = (delegationIds: string): string =>
+  `ARRAY(SELECT participation_id FROM delegate WHERE delegation_id = ANY(${delegationIds}) AND withdrawn_at IS NULL)`;
+
+/** `condition` is SQL about `PEOPLE`. */
+function findPeople(
+  tx: EntityManager,
+  condition: string,
+  values: unknown[],
+): Promise<Pick<Notice, "participationId" | "delegationId">[]> {
+  const columns = 'me.id AS "participationId", rights.delegation_id AS "delegationId"';
+  return tx.query(`SELECT ${columns} FROM ${PEOPLE} WHERE ${IS_PERSON} AND ${condition}`, values);
+}
+
+type NewNotice = Pick<Notice, "participationId" | "kind"> & Partial<Notice>;
+
+/** Adds notices, and deletes the oldest ones of the same person and kind above the quota. So mentions displace no announcement. */
+async function addNotices(tx: EntityManager, notices: readonly NewNotice[]): Promise<void> {
+  if (notices.length === 0) return;
+  await insertNotices(tx, notices);
+  // Waiting for a row could cause a deadlock. What is skipped now is deleted with the next notice.
+  await tx.query(
+    `DELETE FROM notice WHERE id = ANY(ARRAY(SELECT id FROM notice WHERE id = ANY(ARRAY(
+       SELECT old.id FROM unnest($1::uuid[], $2::text[]) AS k(participation_id, kind) CROSS JOIN LATERAL (
+         SELECT id FROM notice WHERE participation_id = k.participation_id AND kind = k.kind ORDER BY created_at DESC OFFSET $3
+       ) old)) FOR UPDATE SKIP LOCKED))`,
+    [notices.map((one) => one.participationId), notices.map((one) => one.kind), QUOTAS.noticesOfKind],
+  );
+}
+
+async function insertNotices(tx: EntityManager, notices: readonly NewNotice[]): Promise<void> {
+  if (notices.length === 0) return;
+  // The time of the statement is later than all waiting for locks, so the order is close to that of the commits.
+  await tx.query(
+    `INSERT INTO notice (id, participation_id, kind, round_table_id, delegation_id, comment_id, amendment_id, bilateral_request_id,
+                         announcement_id, sitting_ids, created_at)
+     SELECT *, statement_timestamp() FROM json_to_recordset($1) AS n(id uuid, "participationId" uuid, kind text, "roundTableId" uuid,
+       "delegationId" uuid, "commentId" uuid, "amendmentId" uuid, "bilateralRequestId" uuid, "announcementId" uuid, "sittingIds" uuid[])
+     ON CONFLICT DO NOTHING`,
+    [JSON.stringify(notices.map((notice) => ({ ...notice, id: uuidv7() })))],
+  );
+}
