@@ -50,6 +50,7 @@ import { CreateWebhook1764000130000 } from "./1764000130000-CreateWebhook.js";
 import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
 import { PublishCounts1764000160000 } from "./1764000160000-PublishCounts.js";
+import { CreateBreakout1764000170000 } from "./1764000170000-CreateBreakout.js";
 import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
 import { CreateNotice1764000172000 } from "./1764000172000-CreateNotice.js";
 
@@ -107,6 +108,7 @@ export const MIGRATIONS = [
   LinkIdentities1764000140000,
   AddQuotas1764000150000,
   PublishCounts1764000160000,
+  CreateBreakout1764000170000,
   ExtendComments1764000171000,
   CreateNotice1764000172000,
 ];

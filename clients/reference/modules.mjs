@@ -10,6 +10,10 @@ const TITLES = {
     "Texts and comments",
     "Recommendations from draft to conclusion: amendments, translations, comments.",
   ],
+  breakout: [
+    "Ideas and priorities",
+    "Ideas on an agenda item, their topics, the ranking and the report to the plenary.",
+  ],
   ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],

@@ -29,6 +29,7 @@ export const REASONS = {
   SPEAKER_ONLY: "Only the chair and the delegation that was called may do this.",
   SPONSORS_EXCLUDED: "Sponsors cannot explain their vote on their own text.",
   SPONSORS_ONLY: "Only sponsors of the text may do this.",
+  STAFF_ONLY: "Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
 
   // What the rules of the conference allow
   LATE_ADMISSION_NOT_ALLOWED: "The rules do not allow late admissions to an open ballot.",
@@ -123,6 +124,18 @@ export const REASONS = {
   OWN_COMMENT: "A delegation cannot support its own comment.",
   OWN_COMMENTS_ONLY: "Only the author may edit a comment.",
   QUOTE_NOT_FOUND: "The paragraph does not have the quoted words.",
+
+  // Breakouts
+  BREAKOUT_CLOSED: "The breakout is closed.",
+  IDEA_MOVED: "Somebody has moved the idea meanwhile.",
+  IDEAS_POSTED: "After the first idea, names can no longer be hidden or shown.",
+  NAMES_SETTING_CHANGED: "The chair has hidden or shown the names since the author saw the form.",
+  OWN_IDEA: "A delegation cannot support its own idea.",
+  RANKING_CLOSED: "The ranking is closed.",
+  RANKING_OPEN: "A ranking is open. It must be closed first.",
+  ROW_HAS_REGION: "The row has another topic of the same report.",
+  TOO_FEW_TOPICS: "A ranking needs at least two topics.",
+  TOPIC_REMOVED: "The topic was deleted or merged.",
 
   // Speakers
   TOO_MANY_FLOOR_REQUESTS: "The delegation or the round table has the maximum number of open requests for the floor.",

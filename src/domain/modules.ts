@@ -3,6 +3,7 @@ import { accreditationModule } from "./accreditation/module.js";
 import { auditTrailModule } from "./audit-trail/module.js";
 import { ballotModule } from "./ballot/module.js";
 import { bilateralsModule } from "./bilaterals/module.js";
+import { breakoutModule } from "./breakout/module.js";
 import { conferenceModule } from "./conference/module.js";
 import { conferenceImportModule } from "./conference-import/module.js";
 import { consultationModule } from "./consultation/module.js";
@@ -35,6 +36,7 @@ export const MODULES: readonly DomainModule[] = [
   accreditationModule,
   singleSignOnModule,
   recommendationModule,
+  breakoutModule,
   followUpModule,
   conferenceImportModule,
   ballotModule,

@@ -11,6 +11,12 @@ export const QUOTAS = {
   /** Pages also load the words of withdrawn amendments. */
   amendmentCharactersOfDelegation: 100_000,
   amendmentsToText: 200,
+  /** On one agenda item, with withdrawn ones. */
+  ideasOfDelegation: 100,
+  ideasOfBreakout: 5_000,
+  topicsOfBreakout: 50,
+  reportsOfRoundTable: 3,
+  priorityRows: 100,
   floorRequestsOfDelegation: 30,
   floorRequestsOfRoundTable: 2_000,
   votesOfPerson: 1_000,
@@ -34,6 +40,8 @@ export const RATE_MINUTES = 10;
 export const RATES = {
   /** Of a delegation: new texts, versions, amendments and sponsorships together. */
   drafting: 300,
+  /** Of a delegation: ideas, their changes, support that is taken back, topics, rankings and priorities together. */
+  ideas: 300,
   floorRequests: 100,
   /** Of a delegation: supporting, resolving and reopening comments together. */
   commentReactions: 300,

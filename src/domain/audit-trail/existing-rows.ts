@@ -5,6 +5,7 @@ import { canonicalJson, type Json } from "../../platform/kernel/json.js";
 import { AUDIENCE_QUESTION_ROWS } from "../presentations/audience-question.audit.js";
 import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js";
 import { BALLOT_ROWS, DECISION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
+import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/breakout.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../recommendation/conclusions/conclusions.service.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../recommendation/comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
@@ -23,6 +24,7 @@ interface AuditTrailTable extends AuditedTable {
 
 const OF_BALLOT =
   "IN (SELECT b.id FROM ballot b JOIN round_table t ON t.id = b.round_table_id WHERE t.conference_id = $1)";
+const AT_ROUND_TABLE = "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)";
 const OF_TEXT =
   "IN (SELECT r.id FROM recommendation r JOIN round_table t ON t.id = r.round_table_id WHERE t.conference_id = $1)";
 
@@ -64,6 +66,13 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
     ...AUDIENCE_QUESTION_ROWS,
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
+  },
+  { ...IDEA_ROWS, key: ["id"], condition: AT_ROUND_TABLE },
+  { ...IDEA_WORDING_ROWS, key: ["id"], condition: `idea_id IN (SELECT id FROM idea WHERE ${AT_ROUND_TABLE})` },
+  {
+    ...REPORTED_TOPIC_ROWS,
+    key: ["id"],
+    condition: `report_id IN (SELECT id FROM priority_report WHERE ${AT_ROUND_TABLE})`,
   },
 ];
 

@@ -2,6 +2,7 @@ import { registerEnumType } from "type-graphql";
 
 export enum ApiTokenScope {
   COMMENTS = "COMMENTS",
+  IDEAS = "IDEAS",
   TRANSLATIONS = "TRANSLATIONS",
   PROGRAMME = "PROGRAMME",
   DELEGATES = "DELEGATES",
@@ -14,6 +15,16 @@ export enum ApiTokenScope {
  */
 export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[]>> = {
   COMMENTS: ["postComment", "editComment", "withdrawComment", "resolveComment", "reopenComment"],
+  IDEAS: [
+    "postIdea",
+    "editIdea",
+    "withdrawIdea",
+    "createIdeaTopic",
+    "renameIdeaTopic",
+    "moveIdea",
+    "mergeIdeaTopics",
+    "deleteIdeaTopic",
+  ],
   TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
   PROGRAMME: ["changeProgramme", "changeAgenda", "setPresentation"],
   DELEGATES: ["enrolDelegates", "withdrawDelegate"],
@@ -28,6 +39,7 @@ registerEnumType(ApiTokenScope, {
   description: "What an API token may change. Only people can vote, propose texts, preside and issue access codes.",
   valuesConfig: {
     COMMENTS: { description: `${allows(ApiTokenScope.COMMENTS)}.` },
+    IDEAS: { description: `${allows(ApiTokenScope.IDEAS)}.` },
     TRANSLATIONS: { description: `${allows(ApiTokenScope.TRANSLATIONS)}.` },
     PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
     DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },

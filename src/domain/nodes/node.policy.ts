@@ -4,6 +4,8 @@ import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
 import { maySeeProposals } from "../ballot/ballot.policy.js";
 import { readInById } from "../ballot/procedure/procedure.loaders.js";
+import * as breakouts from "../breakout/breakout.loaders.js";
+import { mayReadReport } from "../breakout/breakout.policy.js";
 import * as conferences from "../conference/conference.loaders.js";
 import { mayManage, mayRead } from "../conference/conference.policy.js";
 import { CredentialDecision } from "../conference/delegations/credential-decision.entity.js";
@@ -62,6 +64,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   audience_question: reachable(presentations.questionById, mayReadQuestion),
   ballot: reachable(ballotById, isAdmitted),
+  breakout: reachable(breakouts.breakoutById, isAdmitted),
   comment: reachable(
     commentById,
     async (context, comment) =>
@@ -72,11 +75,15 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   credential_decision: reachable(rowBy(CredentialDecision, "id"), mayReadReasonsOf),
   delegate: reachable(delegateById, mayReachDelegate),
   delegation: reachable(delegationById, takesPart),
+  idea: reachable(breakouts.shownIdeaById, isAdmitted),
+  idea_topic: reachable(breakouts.topicById, isAdmitted),
   intervention: reachable(interventionById, isAdmitted),
   notice: reachable(notices.noticeById, notices.mayReadNotice),
   participation: reachable(conferences.participationById, mayReachParticipation),
   poll: reachable(presentations.pollById, mayReadPoll),
   presentation: reachable(presentations.presentationById, isAdmitted),
+  priority_report: reachable(breakouts.reportById, mayReadReport),
+  ranking: reachable(breakouts.rankingById, isAdmitted),
   read_in: reachable(readInById, async (context, { ballotId }) => {
     const ballot = await context.load(ballotById, ballotId);
     return maySeeProposals(await viewerRoleIn(context, ballot!.roundTableId));
@@ -84,6 +91,9 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   recommendation: reachable(shownRecommendationById, isAdmitted),
   recommendation_version: reachable(rowBy(RecommendationVersion, "id"), mayReadTextOf),
   region: reachable(conferences.regionById, takesPart),
+  reported_topic: reachable(breakouts.reportedTopicById, async (context, { reportId }) =>
+    mayReadReport(context, (await context.load(breakouts.reportById, reportId))!),
+  ),
   roll_call: reachable(attendanceCallById, isAdmitted),
   round_table: reachable(roundTableById, (context, { id }) => isAdmitted(context, { roundTableId: id })),
   rule_set: reachable(conferences.ruleSetById, async (context, { id }) =>

@@ -109,6 +109,6 @@ async function deletePresentation(tx: EntityManager, { id: agendaItemId }: Agend
 
 function refuseRemoval(item: AgendaItem): never {
   const message =
-    "The agenda item is not PENDING, or a text, a speaker, a question or a poll belongs to it. It cannot be removed.";
+    "The agenda item is not PENDING, or a text, a speaker, a breakout, a question or a poll belongs to it. It cannot be removed.";
   return refuseState("AGENDA_ITEM_IN_USE", item, message);
 }

@@ -5,6 +5,7 @@ import { requireId, requireIdempotencyKey, requireText } from "../../platform/gr
 import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { Series } from "../conference/series.entity.js";
@@ -105,6 +106,7 @@ export class ProposalService {
     const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     const locale = input.locale ?? Locale.EN;
+    const topicId = input.topicId == null ? null : requireId(input.topicId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
@@ -116,6 +118,7 @@ export class ProposalService {
         title,
         locale,
         wording: contents.map(({ kind, text }) => ({ kind, text })),
+        ...(topicId && { topicId }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
       if (earlierId) return (await tx.findOneBy(Recommendation, { id: earlierId })) ?? refuse(new NotFound()); // removed since
@@ -124,6 +127,8 @@ export class ProposalService {
       if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
       else requireOpen(roundTable);
       requireItemNotOver(item);
+      if (topicId && !(await tx.existsBy(IdeaTopic, { id: topicId, roundTableId: roundTable.id })))
+        refuse(new NotFound());
       const { delegationId } = admission.seat!;
       await requireRoomForText(tx, roundTable.id, delegationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
@@ -137,6 +142,7 @@ export class ProposalService {
         state,
         proposedById: delegationId,
         submittedById: by,
+        topicId,
         currentVersion: 1,
       });
       const paragraphs = newParagraphs(contents, uuidv4);

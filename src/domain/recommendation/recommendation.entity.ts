@@ -4,6 +4,7 @@ import type { Translations } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { IdeaTopic } from "../breakout/idea-topic.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
@@ -98,6 +99,12 @@ export class Recommendation {
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
+
+  /** The topic of ideas from which it was drafted. */
+  @Index({ where: "topic_id IS NOT NULL" })
+  @ForeignKey(() => IdeaTopic)
+  @Column({ type: "uuid", nullable: true })
+  topicId!: string | null;
 
   @Column({ type: "integer", default: 1 })
   currentVersion!: number;

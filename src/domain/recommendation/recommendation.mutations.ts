@@ -46,6 +46,9 @@ export abstract class NewRecommendationInput extends RetryableInput {
 
   @Field(() => Locale, { nullable: true, description: "The language of title and text; EN if omitted." })
   locale?: Locale | null;
+
+  @Field(() => ID, { nullable: true, description: "The topic of ideas at this round table from which the text comes." })
+  topicId?: string | null;
 }
 
 @InputType({ description: "Input for proposing a recommendation." })

@@ -96,4 +96,10 @@ export class AgendaItem {
   })
   @Column({ type: "integer", nullable: true })
   minutes!: number | null;
+
+  @Field(() => Boolean, {
+    description: "Whether the screens show the `priorityTable` of the plenary while this item is under discussion.",
+  })
+  @Column({ type: "boolean", default: false })
+  showsPriorityTable!: boolean;
 }

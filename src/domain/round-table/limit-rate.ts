@@ -9,6 +9,7 @@ const KINDS = {
   comments: "comments",
   commentReactions: "reactions to comments",
   drafting: "texts, versions, amendments and sponsorships",
+  ideas: "ideas, topics, priorities and changes of them",
   floorRequests: "requests for the floor",
 } as const;
 

@@ -116,6 +116,26 @@ export const TABLES: readonly AuditedTable[] = [
     condition: `round_table_id IN ${ROUND_TABLES}`,
   },
   {
+    name: "idea",
+    key: ["id"],
+    columns: split("id breakout_id delegation_id is_entered_by_staff posted_at"),
+    condition: `round_table_id IN ${ROUND_TABLES}`,
+  },
+  {
+    name: "idea_wording",
+    key: ["id"],
+    columns: split("id idea_id number kind body locale author_id written_at"),
+    hidden: ["body"],
+    condition: `idea_id IN (SELECT id FROM idea WHERE round_table_id IN ${ROUND_TABLES})`,
+  },
+  {
+    name: "reported_topic",
+    key: ["id"],
+    columns: split("id report_id topic_id title rank count"),
+    hidden: ["title"],
+    condition: `report_id IN (SELECT id FROM priority_report WHERE round_table_id IN ${ROUND_TABLES})`,
+  },
+  {
     name: "conclusions",
     key: ["conference_id"],
     columns: split("conference_id version published_at published_by_id hash"),

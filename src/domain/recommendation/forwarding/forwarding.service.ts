@@ -11,15 +11,13 @@ import { refuseState } from "../../refusals.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-item.entity.js";
 import {
-  acquireRoundTableLock,
   findAdmission,
   isItemOver,
-  lockRoundTable,
   requireChair,
   requireItemNotOver,
   requireNotOver,
-  type RoundTableAccess,
 } from "../../round-table/access.js";
+import { findPlenaryId, lockWithPlenary } from "../../round-table/lock-with-plenary.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { allParagraphs, assemble } from "./assemble-text.rules.js";
 import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./forwarding.events.js";
@@ -47,7 +45,7 @@ export class ForwardingService {
       const isAdmitted = found && (await findAdmission(tx, viewer, found.roundTableId));
       if (!isAdmitted) return refuse(new NotFound());
       const plenaryId = await findPlenaryId(tx, found.roundTableId);
-      const { roundTable, admission } = await lockBothRoundTables(tx, viewer, found.roundTableId, plenaryId);
+      const { roundTable, admission } = await lockWithPlenary(tx, viewer, found.roundTableId, plenaryId);
       const copyId = uuidv7();
       const idempotentInput = { recommendationId: id, agendaItemId: itemId };
       const earlierId = await claimIdempotencyKey(tx, viewer, "forwardRecommendation", key, idempotentInput, copyId);
@@ -89,30 +87,6 @@ export class ForwardingService {
       return readForwardResult(tx, viewer, id, copyId);
     });
   }
-}
-
-async function findPlenaryId(tx: EntityManager, roundTableId: string): Promise<string | null> {
-  const [row]: { id: string }[] = await tx.query(
-    `SELECT p.id FROM round_table t JOIN round_table p ON p.conference_id = t.conference_id AND p.kind = 'PLENARY' WHERE t.id = $1`,
-    [roundTableId],
-  );
-  return row?.id ?? null;
-}
-
-/**
- * Locks both round tables in ascending order of their ids, so that two such mutations cannot deadlock. The plenary
- * needs the exclusive lock, because the copy takes its next recommendation number.
- */
-async function lockBothRoundTables(
-  tx: EntityManager,
-  viewer: Viewer,
-  id: string,
-  plenaryId: string | null,
-): Promise<RoundTableAccess> {
-  if (plenaryId && plenaryId < id) await acquireRoundTableLock(tx, plenaryId, "write");
-  const access = await lockRoundTable(tx, viewer, id, plenaryId === id ? "write" : "share");
-  if (plenaryId && plenaryId > id) await acquireRoundTableLock(tx, plenaryId, "write");
-  return access;
 }
 
 function requireAdopted(recommendation: Recommendation): void {

@@ -5,7 +5,7 @@ import { useAction } from "../../parts/action.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { Problem } from "../../parts/problem.js";
 
-const SCOPES = ["COMMENTS", "TRANSLATIONS", "PROGRAMME", "DELEGATES", "ANNOUNCEMENTS"] as const;
+const SCOPES = ["COMMENTS", "IDEAS", "TRANSLATIONS", "PROGRAMME", "DELEGATES", "ANNOUNCEMENTS"] as const;
 const DAY = 86_400_000;
 
 interface NewTokenProps {

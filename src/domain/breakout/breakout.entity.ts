@@ -1,0 +1,62 @@
+import { Field, ID, ObjectType } from "type-graphql";
+import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import { Node } from "../../platform/graphql/node.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+
+@ObjectType({
+  implements: Node,
+  description:
+    "The work on an agenda item before there is a text: delegations post ideas, staff group them into topics, and delegations name their priorities. Everybody admitted to the round table can read it.",
+})
+@guard(inherited)
+@shareable
+@Entity("breakout")
+@Unique(["agendaItemId"])
+@Unique(["id", "roundTableId"])
+@ForeignKey(() => AgendaItem, ["agendaItemId", "roundTableId"], ["id", "roundTableId"])
+export class Breakout {
+  @Field(() => ID, { description: "Identifier." })
+  @PrimaryColumn({ type: "uuid" })
+  id!: string;
+
+  @Column({ type: "uuid" })
+  roundTableId!: string;
+
+  @Column({ type: "uuid" })
+  agendaItemId!: string;
+
+  /** The question to the room, in `locale`; null if the chair has asked none. */
+  @Column({ type: "text", nullable: true })
+  title!: string | null;
+
+  @Column({ type: "text" })
+  locale!: Locale;
+
+  @Column({ type: "jsonb", default: () => "'{}'" })
+  titleTranslations!: Translations;
+
+  @Field(() => Boolean, {
+    description:
+      "Whether delegations can post and support ideas and name priorities. It closes with its round table, and while its agenda item is CLOSED or DEFERRED.",
+  })
+  @Column({ type: "boolean" })
+  isOpen!: boolean;
+
+  /** It was open when its agenda item ended, so it opens again if the chair undoes that. */
+  @Column({ type: "boolean", default: false })
+  resumesWithItem!: boolean;
+
+  @Field(() => Boolean, {
+    description:
+      "Whether only the staff of the round table see which delegation has posted an idea. Supporters are then only counted. It is fixed by the first idea.",
+  })
+  @Column({ type: "boolean" })
+  hidesNames!: boolean;
+
+  /** Includes withdrawn ideas. */
+  @Column({ type: "integer", default: 0 })
+  postedCount!: number;
+}

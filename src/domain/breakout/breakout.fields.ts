@@ -1,0 +1,186 @@
+import { Args, Ctx, Field, FieldResolver, Int, ObjectType, Resolver, Root } from "type-graphql";
+import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { Locale, textIn } from "../../platform/graphql/locale.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { smallRows } from "../../platform/graphql/row-budget.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { agendaItemById } from "../round-table/round-table.loaders.js";
+import { Breakout } from "./breakout.entity.js";
+import * as load from "./breakout.loaders.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
+import { Idea } from "./idea.entity.js";
+import { PriorityReport } from "./priority-report.entity.js";
+import { Ranking } from "./ranking.entity.js";
+import { titleLocale } from "./title-locale.js";
+import { writtenTitle } from "./titles.rules.js";
+
+const IdeaConnection = connectionOf(Idea, "Idea");
+
+@Resolver(() => AgendaItem)
+export class AgendaItemBreakoutResolver {
+  @shareable
+  @FieldResolver(() => Breakout, {
+    nullable: true,
+    description: "The ideas, topics and priorities on this item; null until the chair asks for ideas.",
+  })
+  breakout(@Root() item: AgendaItem, @Ctx() context: Context): Promise<Breakout | null> {
+    return context.load(load.breakoutOfItem, item.id);
+  }
+}
+
+@Resolver(() => Breakout)
+export class BreakoutResolver {
+  @shareable
+  @FieldResolver(() => AgendaItem, { description: "The agenda item." })
+  async agendaItem(@Root() breakout: Breakout, @Ctx() context: Context): Promise<AgendaItem> {
+    return (await context.load(agendaItemById, breakout.agendaItemId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    nullable: true,
+    description:
+      "The question to the room in the given language, or in its first language if it was not written in this one; null if the chair has asked none.",
+  })
+  question(@Root() breakout: Breakout, @titleLocale locale: Locale | null): string | null {
+    return breakout.title && textIn(locale, breakout.title, breakout.titleTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => Int, { description: "The number of ideas, without withdrawn ones." })
+  ideaCount(@Root() breakout: Breakout, @Ctx() context: Context): Promise<number> {
+    return context.load(load.ideaCounts, breakout.id);
+  }
+
+  @shareable
+  @FieldResolver(() => IdeaConnection, { description: "The ideas, oldest first, without withdrawn ones." })
+  async ideas(
+    @Root() { id }: Breakout,
+    @Args(() => PageArgs) args: PageArgs,
+    @Ctx() context: Context,
+  ): Promise<Page<Idea>> {
+    const request = pageRequest(args, "Breakout.ideas");
+    const ideas = await load.ideaPage(context.reader, "breakout_id", id, request);
+    return pageOf(
+      ideas,
+      request,
+      (idea) => idea.id,
+      () => context.load(load.ideaCounts, id),
+    );
+  }
+
+  @shareable
+  @FieldResolver(() => [IdeaTopic], { description: "The topics in the order in which they were created, at most 50." })
+  topics(@Root() breakout: Breakout, @Ctx() context: Context): Promise<IdeaTopic[]> {
+    return context.load(load.topicsOf, breakout.id);
+  }
+
+  @shareable
+  @FieldResolver(() => Ranking, {
+    nullable: true,
+    description: "The latest ranking; null until the chair asks for priorities.",
+  })
+  ranking(@Root() breakout: Breakout, @Ctx() context: Context): Promise<Ranking | null> {
+    return context.load(load.latestRankingOf, breakout.id);
+  }
+
+  @shareable
+  @FieldResolver(() => PriorityReport, {
+    nullable: true,
+    description: "The latest report to the plenary; null if there is none.",
+  })
+  report(@Root() breakout: Breakout, @Ctx() context: Context): Promise<PriorityReport | null> {
+    return context.load(load.currentReportOf, breakout.id);
+  }
+}
+
+@ObjectType({ description: "The title of a topic in one language." })
+@guard(inherited)
+@smallRows
+@shareable
+class TopicTitle {
+  @Field(() => Locale, { description: "The language." })
+  locale!: Locale;
+
+  @Field(() => String, { description: "The title." })
+  title!: string;
+}
+
+@Resolver(() => IdeaTopic)
+export class IdeaTopicResolver {
+  @shareable
+  @FieldResolver(() => Breakout, { description: "The breakout." })
+  async breakout(@Root() topic: IdeaTopic, @Ctx() context: Context): Promise<Breakout> {
+    return (await context.load(load.breakoutById, topic.breakoutId))!;
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    description: "The title in the given language, or in its first language if it was not written in this one.",
+  })
+  title(@Root() topic: IdeaTopic, @titleLocale locale: Locale | null): string {
+    return textIn(locale, topic.title, topic.titleTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => [TopicTitle], {
+    description: "The title in each language in which it was written, beginning with the first.",
+  })
+  titles(@Root() topic: IdeaTopic): TopicTitle[] {
+    return [...new Set([topic.locale, ...Object.values(Locale)])].flatMap((locale) => {
+      const title = writtenTitle(topic, locale);
+      return title === undefined ? [] : [{ locale, title }];
+    });
+  }
+
+  @shareable
+  @FieldResolver(() => Int, { description: "The number of ideas in the topic." })
+  ideaCount(@Root() topic: IdeaTopic, @Ctx() context: Context): Promise<number> {
+    return context.load(load.topicSizes, topic.id);
+  }
+
+  @shareable
+  @FieldResolver(() => IdeaConnection, { description: "The ideas in the topic, oldest first." })
+  async ideas(
+    @Root() { id }: IdeaTopic,
+    @Args(() => PageArgs) args: PageArgs,
+    @Ctx() context: Context,
+  ): Promise<Page<Idea>> {
+    const request = pageRequest(args, "IdeaTopic.ideas");
+    const ideas = await load.ideaPage(context.reader, "topic_id", id, request);
+    return pageOf(
+      ideas,
+      request,
+      (idea) => idea.id,
+      () => context.load(load.topicSizes, id),
+    );
+  }
+
+  @shareable
+  @FieldResolver(() => [Recommendation], {
+    description: "The texts that were drafted from this topic, or from one that was merged into it.",
+  })
+  async recommendations(@Root() topic: IdeaTopic, @Ctx() context: Context): Promise<Recommendation[]> {
+    const all = await context.load(load.topicsWithRemoved, topic.breakoutId);
+    const own = all.filter(({ id, mergedIntoId }) => id === topic.id || mergedIntoId === topic.id);
+    const texts = await Promise.all(own.map(({ id }) => context.load(load.textsFromTopic, id)));
+    return texts.flat().sort((a, b) => a.number - b.number);
+  }
+}
+
+@Resolver(() => Recommendation)
+export class RecommendationTopicResolver {
+  @shareable
+  @FieldResolver(() => IdeaTopic, {
+    nullable: true,
+    description:
+      "The topic from which the text was drafted, or the one into which that was merged; null if there is none. A copy in the plenary has none.",
+  })
+  async topic(@Root() { topicId }: Recommendation, @Ctx() context: Context): Promise<IdeaTopic | null> {
+    const topic = topicId === null ? null : await context.load(load.topicById, topicId);
+    return topic?.mergedIntoId ? context.load(load.topicById, topic.mergedIntoId) : topic;
+  }
+}

@@ -1,0 +1,98 @@
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Breakout } from "./breakout.entity.js";
+import type { BreakoutService } from "./breakout.service.js";
+
+@InputType()
+export abstract class BreakoutSettingsInput {
+  @Field(() => String, {
+    nullable: true,
+    description: "The question to the room, up to 200 characters. If omitted, it stays as it is.",
+  })
+  question?: string | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of the question; EN if omitted. The question stays as it is in the other languages.",
+  })
+  locale?: Locale | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "Whether only staff see which delegation has posted an idea. Names are shown at first. After the first idea, a change is refused.",
+  })
+  hidesNames?: boolean | null;
+}
+
+@InputType({ description: "Input for asking for ideas." })
+export class OpenBreakoutInput extends BreakoutSettingsInput {
+  @Field(() => ID, { description: "The agenda item. It must not be CLOSED or DEFERRED." })
+  agendaItemId!: string;
+}
+
+const OpenBreakout = mutationResult(
+  "openBreakout",
+  "Delegations can post ideas.",
+  { breakout: [Breakout, "The breakout."] },
+  [InvalidInput, InvalidState],
+);
+
+@InputType({ description: "Input for changing the settings of a breakout." })
+export class ChangeBreakoutInput extends BreakoutSettingsInput {
+  @Field(() => ID, { description: "The breakout." })
+  breakoutId!: string;
+}
+
+const ChangeBreakout = mutationResult(
+  "changeBreakout",
+  "The breakout has these settings.",
+  { breakout: [Breakout, "The breakout."] },
+  [InvalidInput, InvalidState],
+);
+
+@InputType({ description: "Input for closing a breakout." })
+class CloseBreakoutInput {
+  @Field(() => ID, { description: "The breakout." })
+  breakoutId!: string;
+}
+
+const CloseBreakout = mutationResult(
+  "closeBreakout",
+  "The breakout takes no more ideas.",
+  { breakout: [Breakout, "The breakout."] },
+  [],
+);
+
+/** What the chair does with a breakout as a whole. */
+@Resolver()
+export class BreakoutMutations {
+  constructor(private readonly breakouts: BreakoutService) {}
+
+  @mutation(
+    OpenBreakout,
+    "Asks the delegations for ideas on an agenda item. An item has one breakout, which this opens again if it was closed. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async openBreakout(@input(OpenBreakoutInput) input: OpenBreakoutInput, @currentViewer viewer: Viewer) {
+    return OpenBreakout.success({ breakout: await this.breakouts.open(viewer, input) });
+  }
+
+  @mutation(
+    ChangeBreakout,
+    "Writes the question in one language, or hides or shows names. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async changeBreakout(@input(ChangeBreakoutInput) input: ChangeBreakoutInput, @currentViewer viewer: Viewer) {
+    return ChangeBreakout.success({ breakout: await this.breakouts.change(viewer, input) });
+  }
+
+  @mutation(
+    CloseBreakout,
+    "Closes a breakout and its open ranking. Ideas and topics stay readable. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async closeBreakout(@input(CloseBreakoutInput) input: CloseBreakoutInput, @currentViewer viewer: Viewer) {
+    return CloseBreakout.success({ breakout: await this.breakouts.close(viewer, input.breakoutId) });
+  }
+}

@@ -1,0 +1,36 @@
+import type { Context } from "../../platform/graphql/context.js";
+import { DelegationKind } from "../conference/delegations/delegation.entity.js";
+import { refuseViewer } from "../refusals.js";
+import { type Admission, admissionOf, viewerRoleIn, viewerRoleOf } from "../round-table/admission.policy.js";
+import { breakoutById } from "./breakout.loaders.js";
+import type { PriorityReport } from "./priority-report.entity.js";
+
+/** Whether the viewer may know which delegation has posted an idea or has answered a ranking. */
+export async function maySeeNames(context: Context, { breakoutId }: { readonly breakoutId: string }): Promise<boolean> {
+  const { hidesNames, roundTableId } = (await context.load(breakoutById, breakoutId))!;
+  return !hidesNames || (await viewerRoleIn(context, roundTableId)) === "STAFF";
+}
+
+/** People of the plenary see only the current reports. */
+export async function mayReadReport(context: Context, report: PriorityReport): Promise<boolean> {
+  if ((await viewerRoleIn(context, report.roundTableId)) !== null) return true;
+  return report.isCurrent && (await viewerRoleIn(context, report.plenaryId)) !== null;
+}
+
+/** The member delegation for which the viewer posts and supports ideas; null if there is none. Advisers take part, too. */
+export function memberDelegationOf(admission: Admission | null): string | null {
+  return admission?.seat?.kind === DelegationKind.MEMBER ? admission.seat.delegationId : null;
+}
+
+export async function ownDelegationAt(context: Context, roundTableId: string): Promise<string | null> {
+  return memberDelegationOf(await admissionOf(context, roundTableId));
+}
+
+export function isStaff(admission: Admission): boolean {
+  return viewerRoleOf(admission) === "STAFF";
+}
+
+export function requireStaff(admission: Admission, action: string): void {
+  if (!isStaff(admission))
+    refuseViewer("STAFF_ONLY", `${action} is only for the facilitator, a vice-chair, a rapporteur or the secretariat.`);
+}

@@ -1,0 +1,154 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS, RATES } from "../quotas.rules.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
+import { requireNotOver } from "../round-table/access.js";
+import { limitRate } from "../round-table/limit-rate.js";
+import type { Breakout } from "./breakout.entity.js";
+import * as events from "./breakout.events.js";
+import { shownIdeaById, topicById } from "./breakout.loaders.js";
+import { requireStaff } from "./breakout.policy.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
+import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.mutations.js";
+import { Idea } from "./idea.entity.js";
+import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
+import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.rules.js";
+
+/**
+ * Groups ideas. Several people do this at once, so each method changes one thing, and the id of a topic that was merged
+ * meanwhile stands for the topic that it has become.
+ */
+export class IdeaTopicService {
+  constructor(private readonly transactions: Transactions) {}
+
+  create(viewer: Viewer, input: CreateIdeaTopicInput): Promise<IdeaTopic> {
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    const { locale } = input;
+    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
+    const wanted = (input.ideaIds ?? []).map(requireId);
+    return this.transactions.run(viewer, async (tx) => {
+      const access = await lockBreakout(tx, viewer, input.breakoutId);
+      const { id: breakoutId, roundTableId } = access.breakout;
+      const id = uuidv7();
+      const values = { breakoutId, title, locale, wanted, from: input.fromTopicId ?? null };
+      const earlierId = await claimIdempotencyKey(tx, viewer, "createIdeaTopic", key, values, id);
+      if (earlierId) return tx.findOneByOrFail(IdeaTopic, { id: earlierId });
+      requireGrouping(access);
+      const count = await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.topicsOfBreakout, "An item can have {quota} topics.");
+      await limitRate(tx, access.admission, "ideas", RATES.ideas);
+      const fromId = await placeOf(tx, access.breakout, input.fromTopicId);
+
+      await tx.insert(IdeaTopic, { id, roundTableId, breakoutId, title, locale });
+      const moved: { id: string }[] = await tx.query(MOVE_IDEAS, [id, breakoutId, wanted, fromId]);
+      const ideaIds = moved.map((idea) => idea.id);
+      const payload = { ...keysOf(access.breakout), topicId: id, title, locale, ideaIds };
+      tx.publish(events.IdeaTopicCreatedEvent, roundTableId, payload);
+      return tx.findOneByOrFail(IdeaTopic, { id });
+    });
+  }
+
+  rename(viewer: Viewer, input: RenameIdeaTopicInput): Promise<IdeaTopic> {
+    const { locale } = input;
+    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: topic, ...access } = await lockPart(tx, viewer, topicById, input.topicId);
+      requireGrouping(access);
+      requireNotRemoved(topic); // the title was meant for this topic, not for the one that it has become
+      if (writtenTitle(topic, locale) === title) return topic;
+
+      await tx.update(IdeaTopic, { id: topic.id }, withTitle(topic, locale, title));
+      const payload = { ...keysOf(access.breakout), topicId: topic.id, title, locale };
+      tx.publish(events.IdeaTopicRenamedEvent, topic.roundTableId, payload);
+      return tx.findOneByOrFail(IdeaTopic, { id: topic.id });
+    });
+  }
+
+  move(viewer: Viewer, input: MoveIdeaInput): Promise<Idea> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: idea, ...access } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
+      const { breakout } = access;
+      requireGrouping(access);
+      const topicId = input.topicId == null ? null : requireNotRemoved(await findTopic(tx, breakout, input.topicId)).id;
+      if (topicId === idea.topicId) return idea;
+      if (input.from && (await placeOf(tx, breakout, input.from.topicId)) !== idea.topicId)
+        refuseState("IDEA_MOVED", "MOVED", "Somebody has moved this idea meanwhile. It stays there.", [idea]);
+
+      await tx.update(Idea, { id: idea.id }, { topicId });
+      tx.publish(events.IdeaMovedEvent, idea.roundTableId, { ...keysOf(breakout), ideaId: idea.id, topicId });
+      return Object.assign(idea, { topicId });
+    });
+  }
+
+  /** Returns the remaining topic. If two people merge two topics in opposite directions, the second changes nothing. */
+  merge(viewer: Viewer, topicId: string, intoTopicId: string): Promise<IdeaTopic> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: topic, ...access } = await lockPart(tx, viewer, topicById, topicId);
+      requireGrouping(access);
+      if (topic.id === requireId(intoTopicId))
+        refuseInput("VALUES_CONFLICT", "intoTopicId", "A topic cannot be merged into itself.");
+      const into = requireNotRemoved(await findTopic(tx, access.breakout, intoTopicId));
+      if (into.id === (topic.mergedIntoId ?? topic.id)) return into;
+      requireNotRemoved(topic);
+
+      const ids = [into.id, topic.id];
+      await tx.query("UPDATE idea SET topic_id = $1 WHERE topic_id = $2", ids);
+      await tx.query(
+        "UPDATE idea_topic SET is_removed = true, merged_into_id = $1 WHERE breakout_id = $3 AND $2 IN (id, merged_into_id)",
+        [...ids, topic.breakoutId],
+      );
+      const payload = { ...keysOf(access.breakout), topicId: topic.id, intoTopicId: into.id };
+      tx.publish(events.IdeaTopicMergedEvent, topic.roundTableId, payload);
+      return into;
+    });
+  }
+
+  delete(viewer: Viewer, topicId: string): Promise<Breakout> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: topic, ...access } = await lockPart(tx, viewer, topicById, topicId);
+      requireGrouping(access);
+      if (topic.isRemoved) return access.breakout;
+
+      await tx.update(Idea, { topicId: topic.id }, { topicId: null });
+      await tx.update(IdeaTopic, { id: topic.id }, { isRemoved: true });
+      tx.publish(events.IdeaTopicDeletedEvent, topic.roundTableId, { ...keysOf(access.breakout), topicId: topic.id });
+      return access.breakout;
+    });
+  }
+}
+
+const MOVE_IDEAS = `
+  WITH moved AS (
+    UPDATE idea SET topic_id = $1
+    WHERE breakout_id = $2 AND id = ANY($3) AND topic_id IS NOT DISTINCT FROM $4 AND withdrawn_at IS NULL RETURNING id
+  ) SELECT id FROM moved ORDER BY id`;
+
+/** Grouping is possible after the close of the breakout, so that the rapporteur can tidy up. */
+function requireGrouping({ admission, roundTable }: BreakoutAccess): void {
+  requireStaff(admission, "Grouping ideas");
+  requireNotOver(roundTable);
+}
+
+/** Returns the topic of this breakout that the id stands for now. */
+async function findTopic(tx: Transaction, breakout: Breakout, id: string): Promise<IdeaTopic> {
+  const topic = await findIn(tx, topicById, requireId(id));
+  if (topic?.breakoutId !== breakout.id) return refuse(new NotFound());
+  return topic.mergedIntoId ? (await findIn(tx, topicById, topic.mergedIntoId))! : topic;
+}
+
+/** Returns where the ideas of a topic are now: the id of a topic, or null for none. */
+async function placeOf(tx: Transaction, breakout: Breakout, id: string | null | undefined): Promise<string | null> {
+  const topic = id == null ? null : await findTopic(tx, breakout, id);
+  return topic && !topic.isRemoved ? topic.id : null;
+}
+
+function requireNotRemoved(topic: IdeaTopic): IdeaTopic {
+  if (topic.isRemoved) refuseState("TOPIC_REMOVED", "REMOVED", "The topic was deleted or merged meanwhile.", [topic]);
+  return topic;
+}

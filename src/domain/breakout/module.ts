@@ -1,0 +1,79 @@
+import type { DomainModule } from "../domain-module.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
+import { Breakout } from "./breakout.entity.js";
+import * as breakoutEvents from "./breakout.events.js";
+import {
+  AgendaItemBreakoutResolver,
+  BreakoutResolver,
+  IdeaTopicResolver,
+  RecommendationTopicResolver,
+} from "./breakout.fields.js";
+import { BreakoutMutations } from "./breakout.mutations.js";
+import { BreakoutService, closeBreakoutsOf, pauseBreakoutOf, resumeBreakoutOf } from "./breakout.service.js";
+import { IdeaSupportService } from "./idea-support.service.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
+import { IdeaTopicMutations } from "./idea-topic.mutations.js";
+import { IdeaTopicService } from "./idea-topic.service.js";
+import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
+import { AnswerPartIdeasResolver, IdeaResolver } from "./idea.fields.js";
+import { IdeaMutations } from "./idea.mutations.js";
+import { IdeaService } from "./idea.service.js";
+import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { PriorityReportService } from "./priority-report.service.js";
+import * as tableEvents from "./priority-table.events.js";
+import {
+  PriorityReportResolver,
+  PriorityRowResolver,
+  ReportedTopicResolver,
+  RoundTablePrioritiesResolver,
+} from "./priority-table.fields.js";
+import { PriorityTableMutations } from "./priority-table.mutations.js";
+import { PriorityTableService } from "./priority-table.service.js";
+import { Ranking, RankingAnswer } from "./ranking.entity.js";
+import { RankedTopicResolver, RankingResolver } from "./ranking.fields.js";
+import { RankingMutations } from "./ranking.mutations.js";
+import { RankingService } from "./ranking.service.js";
+
+export const breakoutModule: DomainModule = {
+  entities: [
+    Breakout,
+    IdeaTopic,
+    Idea,
+    IdeaWording,
+    IdeaSupport,
+    Ranking,
+    RankingAnswer,
+    PriorityReport,
+    ArrangedRow,
+    ReportedTopic,
+  ],
+  events: [breakoutEvents, tableEvents],
+  hooks: {
+    onItemEnd: pauseBreakoutOf,
+    onItemReopen: resumeBreakoutOf,
+    onSittingEnd: async (tx, roundTableId, state) => {
+      if (state !== RoundTableState.SUSPENDED) await closeBreakoutsOf(tx, roundTableId);
+    },
+  },
+  create: ({ transactions }) => ({
+    resolvers: [
+      new BreakoutMutations(new BreakoutService(transactions)),
+      new IdeaMutations(new IdeaService(transactions), new IdeaSupportService(transactions)),
+      new IdeaTopicMutations(new IdeaTopicService(transactions)),
+      new RankingMutations(new RankingService(transactions), new PriorityReportService(transactions)),
+      new PriorityTableMutations(new PriorityTableService(transactions)),
+      new AgendaItemBreakoutResolver(),
+      new BreakoutResolver(),
+      new IdeaResolver(),
+      new AnswerPartIdeasResolver(),
+      new IdeaTopicResolver(),
+      new RecommendationTopicResolver(),
+      new RankingResolver(),
+      new RankedTopicResolver(),
+      new RoundTablePrioritiesResolver(),
+      new PriorityReportResolver(),
+      new ReportedTopicResolver(),
+      new PriorityRowResolver(),
+    ],
+  }),
+};

@@ -1,0 +1,118 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId } from "../../platform/graphql/input.js";
+import type { Translations } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { Region } from "../conference/region.entity.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseState, requireRoom } from "../refusals.js";
+import { findAdmission, requireChair, requireNotOver } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { REPORTED_TOPIC_ROWS } from "./breakout.audit.js";
+import type { Breakout } from "./breakout.entity.js";
+import { PrioritiesReportedEvent } from "./breakout.events.js";
+import * as load from "./breakout.loaders.js";
+import { keysOf, lockBreakoutRow } from "./lock-breakout.js";
+import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { PriorityTableChangedEvent } from "./priority-table.events.js";
+import type { Ranking } from "./ranking.entity.js";
+
+/** Reports the result of a ranking to the plenary, as a copy. */
+export class PriorityReportService {
+  constructor(private readonly transactions: Transactions) {}
+
+  /** Replaces the report of an earlier ranking of the breakout. Safe to repeat, and possible after the round table's close. */
+  report(viewer: Viewer, id: string): Promise<PriorityReport> {
+    const rankingId = requireId(id);
+    return this.transactions.run(viewer, async (tx) => {
+      const seen = await findIn(tx, load.rankingById, rankingId);
+      if (!seen || !(await findAdmission(tx, viewer, seen.roundTableId))) return refuse(new NotFound());
+      const plenaryId = await findPlenaryId(tx, seen.roundTableId);
+      const { roundTable, admission } = await lockWithPlenary(tx, viewer, seen.roundTableId, plenaryId);
+      const breakout = await lockBreakoutRow(tx, seen.breakoutId);
+      requireChair(admission, "Reporting to the plenary");
+      const existing = await findIn(tx, load.reportOfRanking, rankingId);
+      if (existing) return existing;
+      if (!plenaryId || plenaryId === roundTable.id)
+        return refuseState("NO_PLENARY", roundTable.kind, "This round table has no plenary to report to.", [
+          roundTable,
+        ]);
+      requireNotOver(await tx.findOneByOrFail(RoundTable, { id: plenaryId }));
+      const ranking = await requireReportable(tx, breakout, rankingId);
+      const earlier = await findIn(tx, load.currentReportOf, breakout.id);
+      if (earlier) await tx.update(PriorityReport, { id: earlier.id }, { isCurrent: false });
+      const count = await tx.countBy(PriorityReport, { plenaryId, roundTableId: roundTable.id, isCurrent: true });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.reportsOfRoundTable, "A round table can report on {quota} items.");
+
+      const reportId = uuidv7();
+      const answerCount = (await findIn(tx, load.answerCounts, rankingId))!;
+      await tx.insert(PriorityReport, {
+        id: reportId,
+        roundTableId: roundTable.id,
+        plenaryId,
+        breakoutId: breakout.id,
+        rankingId,
+        isCurrent: true,
+        priorityCount: ranking.priorityCount,
+        answerCount,
+        ...(await headingsOf(tx, roundTable, breakout)),
+      });
+      await copyTopics(tx, ranking, reportId, earlier);
+      tx.publish(PrioritiesReportedEvent, roundTable.id, { ...keysOf(breakout), rankingId, reportId, answerCount });
+      tx.publish(PriorityTableChangedEvent, plenaryId, { change: "REPORT", reportId });
+      return tx.findOneByOrFail(PriorityReport, { id: reportId });
+    });
+  }
+}
+
+async function requireReportable(tx: Transaction, breakout: Breakout, rankingId: string): Promise<Ranking> {
+  const ranking = (await findIn(tx, load.latestRankingOf, breakout.id))!;
+  if (ranking.id !== rankingId)
+    refuseState("STALE_VERSION", "REPLACED", "The chair has asked for priorities again. Report that ranking.", [
+      ranking,
+    ]);
+  if (!ranking.result) refuseState("RANKING_OPEN", "OPEN", "Close the ranking first.", [ranking]);
+  return ranking;
+}
+
+async function headingsOf(
+  tx: Transaction,
+  roundTable: RoundTable,
+  breakout: Breakout,
+): Promise<Pick<PriorityReport, "name" | "nameTranslations" | "question" | "questionTranslations">> {
+  const { regionId } = roundTable;
+  const names: Translations | undefined = regionId
+    ? (await tx.findOneByOrFail(Region, { id: regionId })).names
+    : undefined;
+  const question =
+    breakout.title === null ? await tx.findOneByOrFail(AgendaItem, { id: breakout.agendaItemId }) : breakout;
+  return {
+    name: names?.en ?? Object.values(names ?? {})[0] ?? roundTable.title,
+    nameTranslations: names ?? roundTable.titleTranslations,
+    question: question.title!,
+    questionTranslations: question.titleTranslations,
+  };
+}
+
+/** A topic that the earlier report had stays in the row into which the secretariat has put it. */
+async function copyTopics(
+  tx: Transaction,
+  ranking: Ranking,
+  reportId: string,
+  earlier: PriorityReport | null,
+): Promise<void> {
+  const topics = (await findIn(tx, load.topicsWithRemoved, ranking.breakoutId))!;
+  const placed = earlier ? (await findIn(tx, load.reportedTopicsOf, earlier.id))! : [];
+  const copies = ranking.result!.map(({ topicId, rank, count }, index) => {
+    const { title, titleTranslations } = topics.find(({ id }) => id === topicId)!;
+    const rowId = placed.find((topic) => topic.topicId === topicId)?.rowId ?? null;
+    return { id: uuidv7(), reportId, position: index + 1, topicId, title, titleTranslations, rank, count, rowId };
+  });
+  await tx.insert(ReportedTopic, copies);
+  await tx.audit(REPORTED_TOPIC_ROWS, { report_id: reportId });
+}

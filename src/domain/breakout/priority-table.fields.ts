@@ -1,0 +1,85 @@
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { type Locale, textIn } from "../../platform/graphql/locale.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { consultationById, themeById } from "../consultation/consultation.loaders.js";
+import { visibleThemes } from "../consultation/consultation.policy.js";
+import { Theme } from "../consultation/theme.entity.js";
+import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { loadPriorityTable, reportedTopicsOf } from "./breakout.loaders.js";
+import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { PriorityRow, PriorityTable } from "./priority-table.types.js";
+import { titleLocale } from "./title-locale.js";
+
+@Resolver(() => RoundTable)
+export class RoundTablePrioritiesResolver {
+  @shareable
+  @FieldResolver(() => PriorityTable, {
+    nullable: true,
+    description: "The priorities of all regions; null unless this is the plenary.",
+  })
+  priorityTable(@Root() { id, kind }: RoundTable, @Ctx() context: Context): Promise<PriorityTable> | null {
+    return kind === RoundTableKind.PLENARY ? loadPriorityTable(context, id) : null;
+  }
+}
+
+@Resolver(() => PriorityReport)
+export class PriorityReportResolver {
+  @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The name of the region, or else of the round table, in the given language, or in its first language if it was not written in this one.",
+  })
+  name(@Root() report: PriorityReport, @titleLocale locale: Locale | null): string {
+    return textIn(locale, report.name, report.nameTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The question of the breakout, or else the title of its agenda item, in the given language, or in its first language if it was not written in this one.",
+  })
+  question(@Root() report: PriorityReport, @titleLocale locale: Locale | null): string {
+    return textIn(locale, report.question, report.questionTranslations);
+  }
+
+  @shareable
+  @FieldResolver(() => [ReportedTopic], { description: "The topics, the best rank first." })
+  topics(@Root() report: PriorityReport, @Ctx() context: Context): Promise<ReportedTopic[]> {
+    return context.load(reportedTopicsOf, report.id);
+  }
+}
+
+@Resolver(() => ReportedTopic)
+export class ReportedTopicResolver {
+  @shareable
+  @FieldResolver(() => String, {
+    description: "The title in the given language, or in its first language if it was not written in this one.",
+  })
+  title(@Root() topic: ReportedTopic, @titleLocale locale: Locale | null): string {
+    return textIn(locale, topic.title, topic.titleTranslations);
+  }
+}
+
+@Resolver(() => PriorityRow)
+export class PriorityRowResolver {
+  @shareable
+  @FieldResolver(() => String, {
+    description: "The title in the given language, or in its first language if it was not written in this one.",
+  })
+  title(@Root() row: PriorityRow, @titleLocale locale: Locale | null): string {
+    return textIn(locale, row.title, row.titleTranslations);
+  }
+
+  @FieldResolver(() => Theme, {
+    nullable: true,
+    description:
+      "The theme of a consultation for which the row stands; null if there is none or if the viewer may not see it.",
+  })
+  async theme(@Root() { themeId }: PriorityRow, @Ctx() context: Context): Promise<Theme | null> {
+    if (themeId === null) return null;
+    const { consultationId } = (await context.load(themeById, themeId))!;
+    const themes = await visibleThemes(context, (await context.load(consultationById, consultationId))!);
+    return themes.find(({ id }) => id === themeId) ?? null;
+  }
+}

@@ -1,0 +1,158 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { ConsultationState } from "../consultation/consultation.entity.js";
+import { consultationById, stateOf, themeById } from "../consultation/consultation.loaders.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { lockRoundTable, lockRow, requireChair, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { type RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { reportById, reportedTopicById } from "./breakout.loaders.js";
+import { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
+import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
+import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.mutations.js";
+import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.rules.js";
+
+/** Arranges the plenary's table of all regions. The methods that change its rows return the id of the plenary. */
+export class PriorityTableService {
+  constructor(private readonly transactions: Transactions) {}
+
+  createRow(viewer: Viewer, input: CreatePriorityRowInput): Promise<string> {
+    const plenaryId = requireId(input.roundTableId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    const topicIds = (input.topicIds ?? []).map(requireId);
+    return this.transactions.run(viewer, async (tx) => {
+      const access = await lockRoundTable(tx, viewer, plenaryId, "write");
+      const id = uuidv7();
+      const values = [plenaryId, input.title ?? null, input.locale ?? null, input.themeId ?? null, topicIds];
+      if (await claimIdempotencyKey(tx, viewer, "createPriorityRow", key, values, id)) return plenaryId;
+      requireArranging(access);
+      const heading = await readHeading(tx, access.roundTable, input);
+      const count = await tx.countBy(ArrangedRow, { roundTableId: plenaryId });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.priorityRows, "The secretariat can arrange {quota} rows.");
+
+      await tx.insert(ArrangedRow, { id, roundTableId: plenaryId, ...heading });
+      for (const topicId of new Set(topicIds)) await place(tx, await findTopic(tx, topicId, plenaryId), id);
+      tx.publish(PriorityTableChangedEvent, plenaryId, {
+        change: "ROW_CREATED",
+        rowId: id,
+        topicIds,
+        title: heading.title,
+      });
+      return plenaryId;
+    });
+  }
+
+  renameRow(viewer: Viewer, input: RenamePriorityRowInput): Promise<string> {
+    const rowId = requireId(input.rowId);
+    const title = requireText("title", input.title, MAX_TITLE_LENGTH);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
+      requireArranging(access);
+      if (writtenTitle(row, input.locale) === title) return row.roundTableId;
+      await tx.update(ArrangedRow, { id: rowId }, withTitle(row, input.locale, title));
+      tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_RENAMED", rowId, title });
+      return row.roundTableId;
+    });
+  }
+
+  deleteRow(viewer: Viewer, id: string): Promise<string> {
+    const rowId = requireId(id);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row, ...access } = await lockRow(tx, viewer, ArrangedRow, rowId, "write");
+      requireArranging(access);
+      await tx.delete(ArrangedRow, { id: rowId });
+      tx.publish(PriorityTableChangedEvent, row.roundTableId, { change: "ROW_DELETED", rowId });
+      return row.roundTableId;
+    });
+  }
+
+  placeTopic(viewer: Viewer, id: string, intoRowId: string | null): Promise<string> {
+    const topicId = requireId(id);
+    const rowId = intoRowId === null ? null : requireId(intoRowId);
+    return this.transactions.run(viewer, async (tx) => {
+      const seen = (await findIn(tx, reportedTopicById, topicId)) ?? refuse(new NotFound());
+      const { plenaryId } = (await findIn(tx, reportById, seen.reportId))!;
+      requireArranging(await lockRoundTable(tx, viewer, plenaryId, "write"));
+      const topic = await findTopic(tx, topicId, plenaryId);
+      if (rowId && !(await tx.existsBy(ArrangedRow, { id: rowId, roundTableId: plenaryId }))) refuse(new NotFound());
+      if (topic.rowId === rowId) return plenaryId;
+      await place(tx, topic, rowId);
+      tx.publish(PriorityTableChangedEvent, plenaryId, { change: "TOPIC_PLACED", rowId, topicIds: [topicId] });
+      return plenaryId;
+    });
+  }
+
+  show(viewer: Viewer, id: string, isShown: boolean): Promise<AgendaItem> {
+    const agendaItemId = requireId(id);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId);
+      requireChair(admission, "Showing the priorities of the regions");
+      requirePlenary(roundTable);
+      if (item.showsPriorityTable === isShown) return item;
+      requireNotOver(roundTable);
+      await tx.update(AgendaItem, { id: agendaItemId }, { showsPriorityTable: isShown });
+      tx.publish(PriorityTableShownEvent, roundTable.id, { agendaItemId, isShown });
+      return tx.findOneByOrFail(AgendaItem, { id: agendaItemId });
+    });
+  }
+}
+
+function requireArranging({ admission, roundTable }: RoundTableAccess): void {
+  if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat arranges the table.");
+  requirePlenary(roundTable);
+  requireNotOver(roundTable);
+}
+
+function requirePlenary(roundTable: RoundTable): void {
+  if (roundTable.kind !== RoundTableKind.PLENARY)
+    refuseState("PLENARY_ONLY", roundTable.kind, "Only the plenary has a table of all regions.", [roundTable]);
+}
+
+/** Returns the title of a new row: the one in the input, or else that of its theme. */
+async function readHeading(
+  tx: Transaction,
+  { conferenceId }: RoundTable,
+  { title, locale, themeId }: CreatePriorityRowInput,
+): Promise<Omit<ArrangedRow, "id" | "roundTableId">> {
+  const theme = themeId == null ? null : await findIn(tx, themeById, requireId(themeId));
+  if (themeId != null) {
+    const consultation = theme && (await findIn(tx, consultationById, theme.consultationId));
+    if (
+      consultation?.conferenceId !== conferenceId ||
+      (await stateOf(tx, consultation.id)) !== ConsultationState.PUBLISHED
+    )
+      refuseInput("VALUE_UNKNOWN", "themeId", "This is not a published theme of a consultation of this conference.");
+  }
+  if (title != null)
+    return {
+      title: requireText("title", title, MAX_TITLE_LENGTH),
+      locale: locale ?? Locale.EN,
+      titleTranslations: {},
+      themeId: theme?.id ?? null,
+    };
+  if (!theme) return refuseInput("VALUE_MISSING", "title", "Send a title or a theme.");
+  return { title: theme.title, locale: null, titleTranslations: theme.titleTranslations, themeId: theme.id };
+}
+
+/** Returns a topic that the table of this plenary shows. */
+async function findTopic(tx: Transaction, id: string, plenaryId: string): Promise<ReportedTopic> {
+  const topic = await findIn(tx, reportedTopicById, id);
+  const report = topic && (await findIn(tx, reportById, topic.reportId));
+  if (!topic || report?.plenaryId !== plenaryId) return refuse(new NotFound());
+  if (!report.isCurrent) refuseState("STALE_VERSION", "REPLACED", "The round table has reported again meanwhile.");
+  return topic;
+}
+
+async function place(tx: Transaction, { id, reportId }: ReportedTopic, rowId: string | null): Promise<void> {
+  const other = rowId && (await tx.findOneBy(ReportedTopic, { reportId, rowId }));
+  if (other) refuseState("ROW_HAS_REGION", "FULL", "The row has another topic of this report already.", [other]);
+  await tx.update(ReportedTopic, { id }, { rowId });
+}

@@ -1,0 +1,110 @@
+import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { PriorityReport } from "./priority-report.entity.js";
+import type { PriorityReportService } from "./priority-report.service.js";
+import { Ranking } from "./ranking.entity.js";
+import type { RankingService } from "./ranking.service.js";
+
+@InputType({ description: "Input for asking for priorities." })
+export class OpenRankingInput extends RetryableInput {
+  @Field(() => ID, { description: "The breakout. It must be open and have at least two topics." })
+  breakoutId!: string;
+
+  @Field(() => Int, {
+    nullable: true,
+    description: "How many topics each delegation can name, from 1 to 10; 3 if omitted.",
+  })
+  priorityCount?: number | null;
+}
+
+const OpenRanking = mutationResult(
+  "openRanking",
+  "Delegations can name their priorities.",
+  { ranking: [Ranking, "The ranking."] },
+  [IdempotencyConflict, InvalidInput, InvalidState],
+);
+
+@InputType({ description: "Input for naming the priorities of a delegation." })
+export class NamePrioritiesInput {
+  @Field(() => ID, { description: "The ranking. It must be open." })
+  rankingId!: string;
+
+  @Field(() => [ID], { description: "At least one topic and at most `priorityCount`. Their order does not matter." })
+  topicIds!: string[];
+}
+
+const NamePriorities = mutationResult(
+  "namePriorities",
+  "The priorities were recorded.",
+  { ranking: [Ranking, "The ranking."] },
+  [InvalidInput, InvalidState],
+);
+
+@InputType({ description: "Input for closing a ranking." })
+class CloseRankingInput {
+  @Field(() => ID, { description: "The ranking." })
+  rankingId!: string;
+}
+
+const CloseRanking = mutationResult(
+  "closeRanking",
+  "The ranking has its result.",
+  { ranking: [Ranking, "The ranking."] },
+  [],
+);
+
+@InputType({ description: "Input for reporting to the plenary." })
+class ReportPrioritiesInput {
+  @Field(() => ID, { description: "The latest ranking of a breakout. It must be closed." })
+  rankingId!: string;
+}
+
+const ReportPriorities = mutationResult(
+  "reportPriorities",
+  "The plenary has the report.",
+  { report: [PriorityReport, "The report."] },
+  [InvalidState],
+);
+
+/** From the question for priorities to the report. */
+@Resolver()
+export class RankingMutations {
+  constructor(
+    private readonly rankings: RankingService,
+    private readonly reports: PriorityReportService,
+  ) {}
+
+  @mutation(
+    OpenRanking,
+    "Asks the delegations which topics matter most. After the close, the chair can ask again. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async openRanking(@input(OpenRankingInput) input: OpenRankingInput, @currentViewer viewer: Viewer) {
+    return OpenRanking.success({ ranking: await this.rankings.open(viewer, input) });
+  }
+
+  @mutation(
+    NamePriorities,
+    "Names the priorities of the viewer's delegation, and replaces its earlier ones. Repeating it changes nothing. Only the head or an alternate of a member delegation with a seat may do this.",
+  )
+  async namePriorities(@input(NamePrioritiesInput) input: NamePrioritiesInput, @currentViewer viewer: Viewer) {
+    return NamePriorities.success({ ranking: await this.rankings.answer(viewer, input) });
+  }
+
+  @mutation(
+    CloseRanking,
+    "Closes a ranking and shows its result. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async closeRanking(@input(CloseRankingInput) input: CloseRankingInput, @currentViewer viewer: Viewer) {
+    return CloseRanking.success({ ranking: await this.rankings.close(viewer, input.rankingId) });
+  }
+
+  @mutation(
+    ReportPriorities,
+    "Gives the plenary a copy of the question and of the ranked topics with their counts, without ideas or names. It replaces an earlier report of the breakout. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async reportPriorities(@input(ReportPrioritiesInput) input: ReportPrioritiesInput, @currentViewer viewer: Viewer) {
+    return ReportPriorities.success({ report: await this.reports.report(viewer, input.rankingId) });
+  }
+}

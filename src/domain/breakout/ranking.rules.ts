@@ -1,0 +1,25 @@
+import type { IdeaTopic } from "./idea-topic.entity.js";
+import type { RankedTopic } from "./ranking.entity.js";
+
+type Topic = Pick<IdeaTopic, "id" | "isRemoved" | "mergedIntoId">;
+
+/** Counts the answers. `topics` includes the removed ones. Topics with the same count keep their order. */
+export function rankTopics(topics: readonly Topic[], answers: readonly (readonly string[])[]): RankedTopic[] {
+  const counts = new Map(
+    topics.flatMap(({ id, isRemoved }) => (isRemoved ? [] : [[id, 0] as const])) as [string, number][],
+  );
+  for (const answer of answers) for (const id of currentTopicIds(topics, answer)) counts.set(id, counts.get(id)! + 1);
+  const sorted = [...counts].sort(([, a], [, b]) => b - a);
+  return sorted.map(([topicId, count]) => ({
+    topicId,
+    rank: sorted.findIndex(([, other]) => other === count) + 1,
+    count,
+  }));
+}
+
+/** Returns the topics that these ids stand for now, each once: a merged topic has become another, a deleted one nothing. */
+export function currentTopicIds(topics: readonly Topic[], ids: readonly string[]): string[] {
+  const find = (id: string | undefined): Topic | undefined => topics.find((topic) => topic.id === id);
+  const current = ids.map((id) => find(find(id)?.mergedIntoId ?? id));
+  return [...new Set(current.flatMap((topic) => (topic && !topic.isRemoved ? [topic.id] : [])))];
+}

@@ -1,0 +1,114 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { requireDistinct, requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { RATES } from "../quotas.rules.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { requireChair } from "../round-table/access.js";
+import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { limitRate } from "../round-table/limit-rate.js";
+import type { Breakout } from "./breakout.entity.js";
+import { RankingAnsweredEvent, RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
+import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
+import { IdeaTopic } from "./idea-topic.entity.js";
+import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { Ranking, RankingAnswer } from "./ranking.entity.js";
+import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.mutations.js";
+import { currentTopicIds, rankTopics } from "./ranking.rules.js";
+
+const MAX_PRIORITIES = 10;
+
+/** Asks the delegations for their priorities, and counts them. */
+export class RankingService {
+  constructor(private readonly transactions: Transactions) {}
+
+  open(viewer: Viewer, input: OpenRankingInput): Promise<Ranking> {
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    const priorityCount = input.priorityCount ?? 3;
+    return this.transactions.run(viewer, async (tx) => {
+      const { breakout, admission } = await lockBreakout(tx, viewer, input.breakoutId);
+      const { id: breakoutId, roundTableId } = breakout;
+      const id = uuidv7();
+      const earlierId = await claimIdempotencyKey(tx, viewer, "openRanking", key, { breakoutId, priorityCount }, id);
+      if (earlierId) return tx.findOneByOrFail(Ranking, { id: earlierId });
+      requireChair(admission, "Asking for priorities");
+      if (priorityCount < 1 || priorityCount > MAX_PRIORITIES)
+        refuseInput("VALUE_OUT_OF_RANGE", "priorityCount", `Delegations can name 1 to ${MAX_PRIORITIES} priorities.`);
+      requireOpenBreakout(breakout);
+      const latest = await findIn(tx, latestRankingOf, breakoutId);
+      if (latest && !latest.result) refuseState("RANKING_OPEN", "OPEN", "A ranking is open already.", [latest]);
+      if ((await tx.countBy(IdeaTopic, { breakoutId, isRemoved: false })) < 2)
+        refuseState("TOO_FEW_TOPICS", "EMPTY", "A ranking needs at least two topics. Group the ideas first.");
+      await limitRate(tx, admission, "ideas", RATES.ideas);
+
+      await tx.insert(Ranking, { id, roundTableId, breakoutId, number: (latest?.number ?? 0) + 1, priorityCount });
+      tx.publish(RankingOpenedEvent, roundTableId, { ...keysOf(breakout), rankingId: id, priorityCount });
+      return tx.findOneByOrFail(Ranking, { id });
+    });
+  }
+
+  /** Replaces the earlier answer of the delegation. Safe to repeat. */
+  answer(viewer: Viewer, input: NamePrioritiesInput): Promise<Ranking> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: ranking, breakout, admission } = await lockPart(tx, viewer, rankingById, input.rankingId);
+      if (!maySpeakForDelegation(admission))
+        refuseViewer("DELEGATION_OFFICE", "Only the head or an alternate of a member delegation names its priorities.");
+      const key = { rankingId: ranking.id, delegationId: admission.seat!.delegationId };
+      const named = input.topicIds.map(requireId).sort();
+      if ((await tx.findOneBy(RankingAnswer, key))?.topicIds.join() === named.join()) return ranking;
+      if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);
+      requireOpenBreakout(breakout);
+      await requirePriorities(tx, ranking, named);
+      await limitRate(tx, admission, "ideas", RATES.ideas);
+
+      await tx.upsert(RankingAnswer, { ...key, topicIds: named }, ["rankingId", "delegationId"]);
+      tx.publish(RankingAnsweredEvent, ranking.roundTableId, { ...keysOf(breakout), ...key, topicIds: named });
+      return ranking;
+    });
+  }
+
+  /** Safe to repeat. */
+  close(viewer: Viewer, rankingId: string): Promise<Ranking> {
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: ranking, breakout, admission } = await lockPart(tx, viewer, rankingById, rankingId);
+      requireChair(admission, "Closing a ranking");
+      if (ranking.result) return ranking;
+      await closeOpenRanking(tx, breakout);
+      return tx.findOneByOrFail(Ranking, { id: ranking.id });
+    });
+  }
+}
+
+/** Closes the open ranking of a locked breakout, if it has one, and stores the result. */
+export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Promise<void> {
+  const ranking = await findIn(tx, latestRankingOf, breakout.id);
+  if (!ranking || ranking.result) return;
+  const { id } = ranking;
+  const answers = await tx.findBy(RankingAnswer, { rankingId: id });
+  const result = rankTopics(
+    (await findIn(tx, topicsWithRemoved, breakout.id))!,
+    answers.map(({ topicIds }) => topicIds),
+  );
+  await tx.update(Ranking, { id }, { result, expectedAtClose: await findIn(tx, expectedCounts, id) });
+  tx.publish(RankingClosedEvent, breakout.roundTableId, {
+    ...keysOf(breakout),
+    rankingId: id,
+    result: result.map(({ topicId, rank, count }) => ({ topicId, rank, count })),
+  });
+}
+
+/** A topic that was merged a moment ago is accepted. It counts for the topic that it has become. */
+async function requirePriorities(tx: Transaction, ranking: Ranking, ids: readonly string[]): Promise<void> {
+  if (ids.length < 1 || ids.length > ranking.priorityCount)
+    refuseInput("VALUE_OUT_OF_RANGE", "topicIds", `Name 1 to ${ranking.priorityCount} topics.`);
+  requireDistinct("topicIds", ids, "Name each topic only once.");
+  const topics = (await findIn(tx, topicsWithRemoved, ranking.breakoutId))!;
+  for (const id of ids) {
+    if (!topics.some((topic) => topic.id === id))
+      refuseInput("VALUE_UNKNOWN", "topicIds", "One of these is not a topic of this breakout.");
+    if (currentTopicIds(topics, [id]).length === 0)
+      refuseState("TOPIC_REMOVED", "REMOVED", "One of the topics was deleted meanwhile. Choose again.", [{ id }]);
+  }
+}
