@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, type GraphQLObjectType } from "graphql";
+import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { openConsultation, prepareConsultation, submitAnswer, writeAnswer } from "../support/consultation.js";
 import { delegationsOf, participationOf } from "../support/delegations.js";
@@ -50,7 +51,10 @@ describe("the query node", () => {
     const further = `query($id: ID!) { roundTable(id: $id) { agendaItems {
       speakersList { interventions ${fields("Intervention", speaker)} }
       presentation { questions { nodes ${question} } myQuestions ${question} polls ${fields("Poll")} preparedPolls ${fields("Poll")} } } } }`;
-    documents.set("RoundTable", [further, ...documents.get("RoundTable")!]);
+    const report = fields("PriorityReport", `topics ${fields("ReportedTopic")}`);
+    const breakout = `query($id: ID!) { roundTable(id: $id) { priorityTable { reports ${report} } agendaItems { breakout {
+      ideas { nodes ${fields("Idea")} } topics ${fields("IdeaTopic")} ranking ${fields("Ranking")} report ${report} } } } }`;
+    documents.set("RoundTable", [further, breakout, ...documents.get("RoundTable")!]);
     await Promise.all(people.map(async (person) => reached.set(person, await reachAll(viewers.as[person], documents))));
     for (const objects of reached.values()) for (const [id, one] of objects) all.set(id, one);
   }, 120_000);
@@ -99,6 +103,7 @@ describe("the query node", () => {
 
     await presentWithQuestionsAndPolls();
     await consultBureaus();
+    await rankIdeas();
 
     // A former delegate is visible only where she spoke.
     await expectSuccess(facilitator.mutate("openSpeakersList", { agendaItemId }));
@@ -139,6 +144,16 @@ describe("the query node", () => {
       delegate.mutate("withdrawQuestion", { questionId: await ask(delegate, presentationId, "No?") }),
     );
     await expectSuccess(facilitator.mutate("setQuestionAside", { questionId: into, reason: "A test" }));
+  }
+
+  /** Adds a breakout with an idea and a withdrawn one, and its report to the plenary. */
+  async function rankIdeas(): Promise<void> {
+    const { facilitator, delegate } = viewers.as;
+    const breakoutId = await openBreakout(facilitator, roundTable.agendaItemId);
+    await postIdea(delegate, breakoutId, "Shown");
+    await expectSuccess(delegate.mutate("withdrawIdea", { ideaId: await postIdea(delegate, breakoutId, "Withdrawn") }));
+    for (const title of ["A", "B"]) await createTopic(facilitator, breakoutId, title);
+    await rankAndReport(facilitator, [], breakoutId, []);
   }
 
   /** Adds a closed consultation with an answer and a draft, an open one with an answer, and one that is prepared. */

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { openBreakout, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -81,6 +82,25 @@ describe("the rates", () => {
       head("gh").mutate("proposeAmendment", { ...change, kind: "DELETE", paragraphId: own.paragraphIds[2] }),
       head("gh").mutate("sponsorRecommendation", { recommendationId: roundTable.recommendationId }),
       head("gh").mutate("takeUpRecommendation", { recommendationId: withdrawn.id }),
+    ])
+      expect(await refused).toMatchObject(TOO_FREQUENT);
+  });
+
+  it("count ideas, their edits and support that is taken back together, but not support", async () => {
+    const breakoutId = await openBreakout(roundTable.chair, roundTable.agendaItemId);
+    const [own, other] = [
+      await postIdea(head("gh"), breakoutId, "Ours"),
+      await postIdea(head("ng"), breakoutId, "Theirs"),
+    ];
+    const support = (isSupported: boolean) => head("gh").mutate("supportIdea", { ideaId: other, isSupported });
+    await setCount("ideas", rateOf("ideas") - 1);
+    await expectSuccess(support(false));
+    await expectSuccess(support(true));
+    const wording = { kind: "REQUEST", body: "More", locale: "EN" };
+    for (const refused of [
+      support(false),
+      head("gh").mutate("postIdea", { breakoutId, ...wording }),
+      head("gh").mutate("editIdea", { ideaId: own, ...wording }),
     ])
       expect(await refused).toMatchObject(TOO_FREQUENT);
   });

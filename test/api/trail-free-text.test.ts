@@ -76,6 +76,7 @@ describe("free text and the audit trail", () => {
     [zambia, kenya] = africa.heads.values();
     await accredit();
     await present();
+    await gatherIdeas();
     await conclude(await draftAndVote());
   });
 
@@ -153,6 +154,25 @@ describe("free text and the audit trail", () => {
     const interventionId = await send(kenya!, "requestFloor", point, "intervention");
     await send(chair, "ruleOnPointOfOrder", { interventionId, isUpheld: false, ruling: TEXT });
     await send(secretariat!, "saveSummaryNote", { roundTableId, locale: "EN", text: TEXT, expectedVersion: 0 });
+  }
+
+  async function gatherIdeas() {
+    const { agendaItemId, chair } = africa;
+    const title = { title: TEXT, locale: "EN" };
+    const wording = { kind: "REQUEST", body: TEXT, locale: "EN" };
+    const breakoutId = await send(chair, "openBreakout", { agendaItemId, question: TEXT }, "breakout");
+    await send(chair, "changeBreakout", { breakoutId, question: TEXT });
+    const ideaId = await send(zambia!, "postIdea", { breakoutId, ...wording }, "idea");
+    await send(zambia!, "editIdea", { ideaId, ...wording });
+    await send(chair, "createIdeaTopic", { breakoutId, ...title });
+    const topicId = await send(chair, "createIdeaTopic", { breakoutId, ...title }, "topic");
+    await send(chair, "renameIdeaTopic", { topicId, ...title });
+    const rankingId = await send(chair, "openRanking", { breakoutId }, "ranking");
+    for (const step of ["closeRanking", "reportPriorities"]) await send(chair, step, { rankingId });
+    const roundTableId = conference.roundTableIds.get("plenary");
+    await send(secretariat!, "createPriorityRow", { roundTableId, ...title });
+    const [row] = await server.sql("SELECT id FROM arranged_row WHERE round_table_id = $1", [roundTableId]);
+    await send(secretariat!, "renamePriorityRow", { rowId: row.id, ...title });
   }
 
   /** Returns the ids of two adopted texts. */

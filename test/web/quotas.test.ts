@@ -28,6 +28,8 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   hall: ["observer-plenary", table, "HallRoundTable"],
   "delegate's text": ["head-zm", text, "DelegateText"],
   "chair's text": ["facilitator-plenary", text, "FacilitatorAmendmentEffects"],
+  board: ["facilitator-plenary", table, "BreakoutIdeas"],
+  ideas: ["head-zm", table, "BreakoutIdeas"],
   overview: ["secretariat", ofConference(""), "SecretariatRoundTable"],
   delegations: ["secretariat", ofConference("/delegations"), "SecretariatDelegations"],
   "set-up": ["secretariat", ofConference("/set-up"), "SecretariatSetUp"],

@@ -21,6 +21,7 @@ import { UnreadCommentsResolver } from "./comments/unread-comments.fields.js";
 import { ConclusionItem, ConclusionPreamble, Conclusions } from "./conclusions/conclusions.entity.js";
 import {
   AgendaItemConclusionsResolver,
+  RecommendationConclusionsResolver,
   ConclusionResolver,
   ConclusionsItemResolver,
   ConclusionsResolver,
@@ -120,6 +121,7 @@ export const recommendationModule: DomainModule = {
       new ConclusionsItemResolver(),
       new ConferenceConclusionsResolver(),
       new AgendaItemConclusionsResolver(),
+      new RecommendationConclusionsResolver(),
       new CommentMutations(new CommentService(transactions, commentRate)),
       new CommentReactionMutations(new CommentReactionService(transactions)),
       new UnreadCommentsResolver(),

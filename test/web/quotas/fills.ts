@@ -6,6 +6,7 @@ import { openBallot, openRoundTable } from "../../support/open-round-table.js";
 import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPresentation } from "../../support/presentation.js";
 import { copiedId, copyRows, fillWithTexts } from "../../support/quotas.js";
+import { BREAKOUT_FILLS } from "./breakout-fills.js";
 import type { Scene } from "./scene.js";
 
 /** Creates one more thing, and returns the result of the mutation. */
@@ -190,6 +191,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => requestFloor(scene, "ng", (n += 1));
     },
   },
+  ...BREAKOUT_FILLS,
   "ballots of a round table": {
     pages: [...ROOM, "overview", "record"],
     async fill({ server, plenary, chair, ids }, limit) {

@@ -8,7 +8,7 @@ import { participationIn } from "../../conference/conference.loaders.js";
 import { mayManage } from "../../conference/conference.policy.js";
 import type { Participation } from "../../conference/participation.entity.js";
 import { Conformity, type RecommendationText } from "../recommendation-version.entity.js";
-import type { Recommendation } from "../recommendation.entity.js";
+import { Recommendation } from "../recommendation.entity.js";
 import { paragraphsOf, recommendationsOfItem, textsOf, versionsOf } from "../recommendation.loaders.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { roundTableById } from "../../round-table/round-table.loaders.js";
@@ -111,15 +111,35 @@ export class AgendaItemConclusionsResolver {
       "The published conclusions that come from recommendations under this item, also if these were forwarded to the plenary or merged.",
   })
   async conclusions(@Root() { id, roundTableId }: AgendaItem, @Ctx() context: Context): Promise<Recommendation[]> {
-    const { conferenceId } = (await context.load(roundTableById, roundTableId))!;
-    const conclusions = await context.load(conclusionsOf, conferenceId);
-    if (conclusions.length === 0) return [];
-    const recommendations = await context.load(recommendationsOfItem, id);
-    const lineages = await Promise.all(recommendations.map((one) => context.load(lineageOf, one.id)));
-    const derived = lineages.flatMap(({ descendants }) => descendants.map(({ recommendationId }) => recommendationId));
-    const ids = new Set([...recommendations.map((one) => one.id), ...derived]);
-    return conclusions.filter((one) => ids.has(one.id));
+    return conclusionsFrom(context, roundTableId, () => context.load(recommendationsOfItem, id));
   }
+}
+
+@Resolver(() => Recommendation)
+export class RecommendationConclusionsResolver {
+  @FieldResolver(() => [Conclusion], {
+    description:
+      "The published conclusions that come from this text, also if it was forwarded to the plenary or merged.",
+  })
+  conclusions(@Root() text: Recommendation, @Ctx() context: Context): Promise<Recommendation[]> {
+    return conclusionsFrom(context, text.roundTableId, () => Promise.resolve([text]));
+  }
+}
+
+/** Returns the published conclusions that come from texts of a round table. Loads the texts only if there are conclusions. */
+async function conclusionsFrom(
+  context: Context,
+  roundTableId: string,
+  loadTexts: () => Promise<readonly Recommendation[]>,
+): Promise<Recommendation[]> {
+  const { conferenceId } = (await context.load(roundTableById, roundTableId))!;
+  const conclusions = await context.load(conclusionsOf, conferenceId);
+  if (conclusions.length === 0) return [];
+  const texts = await loadTexts();
+  const lineages = await Promise.all(texts.map((one) => context.load(lineageOf, one.id)));
+  const derived = lineages.flatMap(({ descendants }) => descendants.map(({ recommendationId }) => recommendationId));
+  const ids = new Set([...texts.map((one) => one.id), ...derived]);
+  return conclusions.filter((one) => ids.has(one.id));
 }
 
 @Resolver(() => ConclusionsObject)
