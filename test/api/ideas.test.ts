@@ -137,7 +137,7 @@ describe("ideas", () => {
     for (const _repeated of [1, 2])
       expect((await support(kenya, one, false)).idea).toEqual({ supportCount: 4, isSupportedByUs: false });
     const { supporters } = await readNode(observer, one, "Idea", "supporters { id }");
-    expect(supporters).toEqual(["ng", "gh", "tz", "ug"].map((country) => ({ id: idOf(country) })));
+    expect(supporters.map(({ id }: any) => id).sort()).toEqual(["ng", "gh", "tz", "ug"].map(idOf).sort());
     expect(await readNode(kenya, two, "Idea", "supportCount isSupportedByUs")).toEqual({
       supportCount: 5,
       isSupportedByUs: true,

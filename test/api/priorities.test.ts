@@ -184,7 +184,8 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
     });
   });
 
-  const rowId = await step("the secretariat puts topics of different regions into one row", async () => {
+  let rowId = "";
+  await step("the secretariat puts topics of different regions into one row", async () => {
     const input = { roundTableId: plenary.id, title: "Cyber units", topicIds: [await reported("Cyber")] };
     expect(await plenary.chair.mutate("createPriorityRow", input)).toMatchObject({ reason: "SECRETARIAT_ONLY" });
     await expectSuccess(secretariat.mutate("createPriorityRow", input));
@@ -202,7 +203,7 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
       ["Training", 0, [3, null]],
       ["Assets", 0, [null, 2]],
     ]);
-    return id as string;
+    rowId = id;
   });
 
   await step("a second report replaces the first and keeps its rows", async () => {
@@ -235,7 +236,7 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
 
 it("one query leads from an answer over idea, topic, text and conclusion to a progress report", async () => {
   const rules = rulesWith({ code: "CHAIN", languageGate: false });
-  const conference = await buildConference(server, { africanDelegations: 2, rules });
+  const conference = await buildConference(server, { africanDelegations: 3, rules });
   const secretariat = await conference.as("secretariat");
   const africa = await openRoundTable(conference);
   const plenary = await openRoundTable(conference, "plenary");

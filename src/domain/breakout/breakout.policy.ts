@@ -11,10 +11,10 @@ export async function maySeeNames(context: Context, { breakoutId }: { readonly b
   return !hidesNames || (await viewerRoleIn(context, roundTableId)) === "STAFF";
 }
 
-/** People of the plenary see only the current reports. */
+/** No query shows a report that a later one has replaced. */
 export async function mayReadReport(context: Context, report: PriorityReport): Promise<boolean> {
-  if ((await viewerRoleIn(context, report.roundTableId)) !== null) return true;
-  return report.isCurrent && (await viewerRoleIn(context, report.plenaryId)) !== null;
+  const roles = await Promise.all([report.roundTableId, report.plenaryId].map((id) => viewerRoleIn(context, id)));
+  return report.isCurrent && roles.some((role) => role !== null);
 }
 
 /** The member delegation for which the viewer posts and supports ideas; null if there is none. Advisers take part, too. */
