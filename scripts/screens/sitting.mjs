@@ -1,3 +1,4 @@
+import { takeBreakout } from "./breakout.mjs";
 import { Camera } from "./camera.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
 import { planSittings } from "./programme.mjs";
@@ -21,6 +22,7 @@ export async function takeScreens(browser, url, directory) {
   await camera.take("lobby", { code: "demo-delegate-zm" });
   await takeDiscussion(camera, sitting);
   await takeVote(camera, sitting);
+  await takeBreakout(camera, sitting);
   await takeSecretariat(camera, sitting);
   await takeProgramme(camera, sitting, url);
   await takeBreak(camera, sitting);
@@ -28,7 +30,7 @@ export async function takeScreens(browser, url, directory) {
 }
 
 /** The round table, with its chair and delegates as API clients. */
-async function loadSitting(url) {
+export async function loadSitting(url) {
   const chair = await signIn(url, CHAIR);
   const { viewer } = await chair(`{ viewer { facilitatedRoundTables { id conference { id }
     seats { delegation { country { code } } }

@@ -20,6 +20,14 @@ const open: Situation = {
 const ballot = (state: "OPEN" | "LOCKING" | "CLOSED", mode: "RECORDED" | "CONSENSUS" | "ROLL_CALL" = "RECORDED") => ({
   ballot: { state, mode },
 });
+const breakout = (ideaCount: number, topicCount: number, ranking: "OPEN" | "CLOSED" | "REPORTED" | null = null) => ({
+  question: "AMENDMENT" as const,
+  breakout: {
+    ideaCount,
+    topicCount,
+    ranking: ranking && { isOpen: ranking === "OPEN", isReported: ranking === "REPORTED" },
+  },
+});
 
 it.each([
   ["the first one before the sitting", ["PENDING", "PENDING"], 0],
@@ -45,6 +53,16 @@ describe("the next step of the facilitator", () => {
     ["everybody has been called", ballot("OPEN", "ROLL_CALL"), "closeVote", 2],
     ["the countdown is running", ballot("LOCKING"), "countdown", 2],
     ["a result waits", { ...ballot("CLOSED", "CONSENSUS"), question: "TEXT" }, "announce", 3],
+    ["a vote is open during a breakout", { ...breakout(9, 2, "OPEN"), ...ballot("OPEN") }, "closeVote", 2],
+    ["a result waits during a breakout", { ...breakout(9, 2), ...ballot("CLOSED") }, "announce", 3],
+    ["the sitting is suspended during a breakout", { ...breakout(9, 2), sitting: "SUSPENDED" }, "resumeSitting", 1],
+    ["a breakout has no idea yet", breakout(0, 2), "waitForIdeas", 1],
+    ["it has fewer than two topics", breakout(9, 1), "newTopic", 1],
+    ["it has no ranking yet", breakout(9, 2), "askForPriorities", 1],
+    ["its ranking is open", breakout(9, 2, "OPEN"), "closeRanking", 2],
+    ["the chair has asked for priorities without ideas", breakout(0, 2, "OPEN"), "closeRanking", 2],
+    ["its ranking is closed", breakout(9, 1, "CLOSED"), "reportPriorities", 3],
+    ["its ranking is reported", breakout(9, 2, "REPORTED"), "voteOnAmendment", 1],
     ["the vote had no quorum or was a tie", { question: "AGAIN" }, "voteAgain", 1],
     ["amendments are left", { question: "AMENDMENT" }, "voteOnAmendment", 1],
     ["no amendments are left", { question: "TEXT", hasNextItem: true }, "voteOnText", 1],

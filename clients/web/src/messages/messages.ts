@@ -1,5 +1,6 @@
 import { i18n } from "@lingui/core";
 import type tokens from "../../messages/tokens/en.json";
+import type breakout from "../../messages/breakout/en.json";
 import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
@@ -33,6 +34,7 @@ export type Part =
   | "texts"
   | "tokens"
   | "webhooks"
+  | "breakout"
   | "conclusions"
   | "conference"
   | "consultation"
@@ -51,6 +53,7 @@ export type Key = keyof (typeof shell &
   typeof texts &
   typeof tokens &
   typeof webhooks &
+  typeof breakout &
   typeof conclusions &
   typeof conference &
   typeof consultation &

@@ -5,7 +5,8 @@ import { ItemOrigin } from "../../parts/item-origin.js";
 import { lazy } from "../../parts/lazy.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
-import { isOver, type Item, maySpeakForDelegation, type Viewer } from "./viewer.js";
+import { Breakout } from "./lazy-breakout.js";
+import { breakoutItem, isOver, type Item, maySpeakForDelegation, type Viewer } from "./viewer.js";
 
 /** Loaded only when somebody writes a text. */
 const NewText = lazy(async () => ({ default: (await import("./text-form.js")).NewText }));
@@ -21,6 +22,8 @@ interface AgendaProps {
 export function Agenda({ viewer, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
   const [itemId, setItemId] = useState<string | null>(null);
+  /** The id of the breakout that the user reads. */
+  const [breakoutId, setBreakoutId] = useState<string | null>(null);
   const [{ data }] = useQuery({
     query: DelegateAgendaOriginsDocument,
     variables: { id: roundTable.id, locale: locale() },
@@ -29,6 +32,10 @@ export function Agenda({ viewer, read, onSent }: AgendaProps) {
   const origins = new Map(data?.roundTable?.agendaItems.map((item) => [item.id, item]));
   const written = roundTable.agendaItems.find(({ id }) => id === itemId);
   const mayPropose = maySpeakForDelegation(viewer) && !isOver(roundTable);
+  // The tab "Now" shows the breakout that is under way.
+  const readable = roundTable.agendaItems.filter((item) => item.breakout && item !== breakoutItem(roundTable));
+  const opened = readable.find(({ breakout }) => breakout!.id === breakoutId);
+  if (opened) return <Breakout viewer={viewer} item={opened} read={read} onClose={() => setBreakoutId(null)} />;
   if (written)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
@@ -45,6 +52,7 @@ export function Agenda({ viewer, read, onSent }: AgendaProps) {
             item={item}
             origin={origins.get(item.id)}
             read={read}
+            readBreakout={readable.includes(item) ? () => setBreakoutId(item.breakout!.id) : null}
             propose={mayPropose ? () => setItemId(item.id) : null}
           />
         ))}
@@ -58,11 +66,12 @@ interface EntryProps {
   /** Undefined until it is loaded. */
   readonly origin: ComponentProps<typeof ItemOrigin>["item"] | undefined;
   readonly read: (id: string) => void;
+  readonly readBreakout: (() => void) | null;
   /** Begins a new text. Null if the user cannot propose one. */
   readonly propose: (() => void) | null;
 }
 
-function Entry({ item, origin, read, propose }: EntryProps) {
+function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
   const isItemOver = item.state === "CLOSED" || item.state === "DEFERRED";
   return (
     <li aria-current={item.state === "UNDER_DISCUSSION" ? "true" : undefined}>
@@ -79,6 +88,11 @@ function Entry({ item, origin, read, propose }: EntryProps) {
       {propose && !isItemOver && (
         <button type="button" className="button is-small" onClick={propose}>
           {t("delegate.write.new")}
+        </button>
+      )}
+      {readBreakout && (
+        <button type="button" className="text-link" onClick={readBreakout}>
+          {t("delegate.breakout")}
         </button>
       )}
       <ul className="stack">

@@ -5,6 +5,7 @@ import { Icon, type IconName } from "../../parts/icon.js";
 import { commentDraft } from "../../parts/text/comment-draft.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
+import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
@@ -73,6 +74,7 @@ export function DelegatePage({
   const { opened } = useNotifications(viewer);
   useOwnEvents();
   useNewPresentations();
+  useBreakoutChanges();
   useFocusOnOpening(now, opened, showsNow);
   const vote = (): void => {
     go("now");

@@ -8,10 +8,12 @@ import { lazy } from "../../parts/lazy.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";
+import { Breakout } from "./lazy-breakout.js";
 import { Line, SpeakerLine } from "./line.js";
 import { CheckIn } from "./presence.js";
 import type { Tab } from "./types.js";
 import {
+  breakoutItem,
   currentItem,
   currentText,
   isOver,
@@ -41,6 +43,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const [, navigate] = useLocation();
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
+  const asking = breakoutItem(roundTable);
   const last = lastResult(roundTable);
   const isPresent = seat?.isPresent && !isOver(roundTable);
   const mustCheckIn = !isPresent && !isOver(roundTable);
@@ -59,8 +62,9 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
         </ErrorBoundary>
       ))}
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
-      {ballots.length === 0 && !mustCheckIn && <Discussion viewer={viewer} read={read} />}
-      {item?.presentation && (
+      {ballots.length === 0 && !mustCheckIn && !asking && <Discussion viewer={viewer} read={read} />}
+      {asking && <Breakout viewer={viewer} item={asking} read={read} />}
+      {item?.presentation && !asking && (
         <ErrorBoundary>
           <Suspense fallback={<p>{t("page.loading")}</p>}>
             <Presentation id={item.presentation.id} key={item.presentation.id} />
@@ -121,7 +125,9 @@ function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | 
       <h2 id="asked" tabIndex={-1} dir="auto">
         {item?.title ?? t("delegate.now.noItem")}
       </h2>
-      {roundTable.state === "OPEN" && <p className="quiet">{t("delegate.now.nothingWords")}</p>}
+      {roundTable.state === "OPEN" && (
+        <p className="quiet">{t(item && !textId ? "delegate.now.nothingYet" : "delegate.now.nothingWords")}</p>
+      )}
       {textId && (
         <button type="button" className="button is-main is-wide" onClick={() => read(textId)}>
           {t("delegate.ballot.read")}

@@ -17,15 +17,17 @@ import { paragraphsIn, type WrittenParagraph } from "./written-text.js";
 interface NewTextProps {
   readonly roundTable: RoundTable;
   readonly item: Item;
+  /** The topic of the breakout from which the text starts. */
+  readonly topic?: { readonly id: string; readonly title: string };
   readonly onClose: () => void;
   /** Called with the id of the new text. */
   readonly onSent: (id: string) => void;
 }
 
 /** Proposes a text under an agenda item. Before the sitting and during a break, the text becomes a draft. */
-export function NewText({ roundTable, item, onClose, onSent }: NewTextProps) {
-  const title = useDraft(`title ${item.id}`);
-  const text = useDraft(`text ${item.id}`);
+export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextProps) {
+  const title = useDraft(`title ${(topic ?? item).id}`, topic?.title);
+  const text = useDraft(`text ${(topic ?? item).id}`);
   const propose = useAction(DelegateProposeTextDocument);
   const draft = useAction(DelegateDraftTextDocument);
   /** Does not change while the form is open, so that nobody proposes a text who wants to save it, or the other way round. */
@@ -35,7 +37,7 @@ export function NewText({ roundTable, item, onClose, onSent }: NewTextProps) {
   const send = async (): Promise<void> => {
     const idempotencyKey = `${title.key} ${text.key}`;
     const input = { agendaItemId: item.id, title: title.text.trim(), locale: locale(), paragraphs, idempotencyKey };
-    const outcome = await action.run({ input });
+    const outcome = await action.run({ input: { ...input, ...(topic && { topicId: topic.id }) } });
     if (outcome?.kind !== "done") return;
     title.remove();
     text.remove();

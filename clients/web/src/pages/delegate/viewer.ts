@@ -109,6 +109,15 @@ const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ball
 export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
   agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
 
+/** Returns the item under discussion if its breakout is open. A ballot goes first, until its result is announced. */
+export function breakoutItem(roundTable: RoundTable): Item | undefined {
+  const item = currentItem(roundTable);
+  const isVoting = roundTable.agendaItems
+    .flatMap(ballotsOn)
+    .some((one) => isTakingVotes(one) || one.state === "CLOSED");
+  return item?.breakout?.isOpen && !isVoting ? item : undefined;
+}
+
 const TEXT_ORDER = ["UNDER_CONSIDERATION", "PROPOSED", "ADOPTED", "DRAFT"];
 
 /** Returns the id of the text that is most relevant now. */

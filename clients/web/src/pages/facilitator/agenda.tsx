@@ -47,7 +47,7 @@ export function Agenda({
 }
 
 function ItemRow({ item, hasBegun }: { readonly item: Item; readonly hasBegun: boolean }) {
-  const { textId } = useRoundTable();
+  const { textId, boardItem, chooseText } = useRoundTable();
   const isCurrent = item.state === "UNDER_DISCUSSION";
   const isShown = isCurrent || item.recommendations.some(({ id }) => id === textId);
   const row = useRef<HTMLLIElement>(null);
@@ -63,6 +63,16 @@ function ItemRow({ item, hasBegun }: { readonly item: Item; readonly hasBegun: b
       {item.state === "DEFERRED" && <span className="item-state">{enumLabel("itemState", item.state)}</span>}
       {!hasBegun && item.plannedMinutes !== null && (
         <span className="item-state">{t("agenda.minutes", { count: item.plannedMinutes })}</span>
+      )}
+      {item.breakout && (
+        <button
+          type="button"
+          className="item-button item-breakout"
+          aria-current={item.id === boardItem?.id || undefined}
+          onClick={() => chooseText(isCurrent && item.breakout!.isOpen ? null : item.breakout!.id)}
+        >
+          {t("agenda.breakout")}
+        </button>
       )}
       {isShown && item.recommendations.length > 0 && <Texts item={item} />}
     </li>
@@ -93,7 +103,8 @@ function ItemTitle({ item, isShown }: { readonly item: Item; readonly isShown: b
 }
 
 function Texts({ item }: { readonly item: Item }) {
-  const { textId, chooseText, currentTextId } = useRoundTable();
+  const { chooseText, currentTextId, ...shown } = useRoundTable();
+  const textId = shown.boardItem ? null : shown.textId;
   return (
     <ul className="parts">
       {item.recommendations.map((one) => (

@@ -3,11 +3,12 @@ import { Suspense, useEffect, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp, useFeedState, useTimes } from "../../parts/app-context.js";
-import { Dialogs } from "../../parts/dialog.js";
+import { Dialogs, useDialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
+import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
@@ -16,14 +17,16 @@ import { BallotPanel } from "./ballot-panel.js";
 import { useGoToItem } from "./choose-dialogs.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
+import { PAGE_PARTS } from "./page-parts.js";
 import { Preparation } from "./preparation.js";
 import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from "./round-table-context.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { TextPanel } from "./text-panel.js";
 import { UndoProvider } from "./undo.js";
-import { preloadDialogs } from "./lazy-dialogs.js";
+import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
+const Board = lazy(() => withMessages("breakout", import("../breakout/board.js")));
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
@@ -40,6 +43,28 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
   );
 }
 
+function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
+  const { boardItem } = useRoundTable();
+  useNewPresentations();
+  useBreakoutChanges();
+  return (
+    <UndoProvider>
+      <Announcements />
+      <Dialogs>
+        {boardItem ? (
+          <ErrorBoundary>
+            <Suspense fallback={<p className="first-words">{t("page.loading")}</p>}>
+              <Board item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
+            </Suspense>
+          </ErrorBoundary>
+        ) : (
+          <Sitting roundTable={roundTable} />
+        )}
+      </Dialogs>
+    </UndoProvider>
+  );
+}
+
 /** On narrow screens, one part is shown at a time. The next step is always there. */
 const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconName>> = {
   now: "now",
@@ -48,12 +73,11 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
   delegations: "people",
 };
 
-function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
+function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
   const { liveBallotId } = useRoundTable();
-  useNewPresentations();
   const [tab, setTab] = useState<keyof typeof TABS>("now");
   const hasSpeakers = roundTable.state === "OPEN" && !liveBallotId;
   const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((one) => one !== "speakers" || hasSpeakers);
@@ -61,41 +85,36 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
   const [showNow] = useState(() => () => setTab("now"));
   useEffect(showNow, [showNow, liveBallotId]);
   return (
-    <UndoProvider>
-      <Dialogs>
-        <div className="facilitator" data-phase-of-room={phase} data-tab={shown}>
-          <Header roundTable={roundTable} />
-          <Announcements />
-          <ErrorBoundary>
-            <Agenda roundTable={roundTable} onChoose={showNow} />
-          </ErrorBoundary>
-          <main className="facilitator-main" data-part="now">
-            {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
-            {roundTable.resumesAt && (
-              <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
-            )}
-            <ErrorBoundary>
-              <Matter roundTable={roundTable} />
-            </ErrorBoundary>
-          </main>
-          <aside className="side">
-            <ErrorBoundary>
-              {hasSpeakers && <Speakers roundTable={roundTable} />}
-              <Delegations roundTable={roundTable} />
-            </ErrorBoundary>
-          </aside>
-          <Steps roundTable={roundTable} />
-          <nav className="tabs" aria-label={t("facilitator.tabs")}>
-            {tabs.map((one) => (
-              <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>
-                <Icon name={TABS[one]} />
-                {t(`facilitator.tab.${one}`)}
-              </button>
-            ))}
-          </nav>
-        </div>
-      </Dialogs>
-    </UndoProvider>
+    <div className="facilitator" data-phase-of-room={phase} data-tab={shown}>
+      <Header roundTable={roundTable} />
+      <ErrorBoundary>
+        <Agenda roundTable={roundTable} onChoose={showNow} />
+      </ErrorBoundary>
+      <main className="facilitator-main" data-part="now">
+        {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
+        {roundTable.resumesAt && (
+          <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
+        )}
+        <ErrorBoundary>
+          <Matter roundTable={roundTable} />
+        </ErrorBoundary>
+      </main>
+      <aside className="side">
+        <ErrorBoundary>
+          {hasSpeakers && <Speakers roundTable={roundTable} />}
+          <Delegations roundTable={roundTable} />
+        </ErrorBoundary>
+      </aside>
+      <Steps roundTable={roundTable} />
+      <nav className="tabs" aria-label={t("facilitator.tabs")}>
+        {tabs.map((one) => (
+          <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>
+            <Icon name={TABS[one]} />
+            {t(`facilitator.tab.${one}`)}
+          </button>
+        ))}
+      </nav>
+    </div>
   );
 }
 
@@ -131,6 +150,7 @@ function OtherItem({ roundTable, textId, current }: OtherItemProps) {
 /** The open ballot, the chosen text, or what to check before the sitting. */
 function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
   const { liveBallotId, textId, currentTextId, mayPreside } = useRoundTable();
+  const openDialog = useDialogs();
   // While people vote, another text is shown only below the ballot.
   const isReadingOn = textId !== currentTextId;
   if (liveBallotId)
@@ -161,6 +181,18 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
     <section aria-label={t("text.title")}>
       <h1 dir="auto">{current?.title ?? roundTable.title}</h1>
       <p className="quiet">{t(roundTable.state === "CLOSED" ? "steps.over" : "text.none")}</p>
+      {current && mayPreside && roundTable.state === "OPEN" && (
+        <div className="notice after-result">
+          <p>{t("text.askForIdeas")}</p>
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog((close) => <AskForIdeasDialog item={current} onClose={close} />)}
+          >
+            {t("other.askForIdeas")}
+          </button>
+        </div>
+      )}
     </section>
   );
 }

@@ -1,14 +1,16 @@
+import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
 import { t } from "../../messages/messages.js";
 import type { RoundTable } from "./round-table-context.js";
 
 /** The header: the round table, the number of delegations present, and how far this is from the quorum. */
-export function Header({ roundTable }: { readonly roundTable: RoundTable }) {
+export function Header({ roundTable, children }: { readonly roundTable: RoundTable; readonly children?: ReactNode }) {
   const { quorum, myAdmission } = roundTable;
   const who = t(myAdmission.isPresiding ? "facilitator.presiding" : "facilitator.staff");
   return (
     <StatusStrip title={roundTable.title} who={who}>
+      {children}
       <span className="fact figures" data-short={!quorum.isMet || undefined}>
         <Icon name={quorum.isMet ? "check" : "warning"} />
         <span>

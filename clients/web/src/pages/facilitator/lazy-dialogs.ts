@@ -1,4 +1,5 @@
 /** Dialogs that are loaded a moment after the page, so that the page appears sooner. */
+import { withMessages } from "../../messages/messages.js";
 import { lazy } from "../../parts/lazy.js";
 
 const loadBallotDialog = () => import("./open-ballot-dialog.js");
@@ -10,6 +11,7 @@ export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDial
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
 export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CancelBallotDialog }));
+export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */
 export function preloadDialogs(): () => void {

@@ -9,12 +9,28 @@ export interface Situation {
   readonly ballot: { readonly state: BallotState; readonly mode: BallotMode } | null;
   /** Whether a roll-call vote has delegations left to call. */
   readonly isCalling: boolean;
+  /** The open breakout of the item under discussion. */
+  readonly breakout?: BreakoutSituation | undefined;
   /** What the round table can vote on now. "AGAIN": the last vote had no quorum or was a tie. */
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the adopted text can go to the plenary. */
   readonly mayForward: boolean;
   readonly hasNextItem: boolean;
 }
+
+export interface BreakoutSituation {
+  readonly ideaCount: number;
+  readonly topicCount: number;
+  readonly ranking: { readonly isOpen: boolean; readonly isReported: boolean } | null;
+}
+
+const BREAKOUT_PLACES = {
+  waitForIdeas: 1,
+  newTopic: 1,
+  askForPriorities: 1,
+  closeRanking: 2,
+  reportPriorities: 3,
+} as const;
 
 /**
  * The place of each step in the bar: 1 begins something, 2 ends it, 3 announces it. So no button appears where one with
@@ -35,9 +51,13 @@ export const PLACES = {
   countdown: 2,
   closeSitting: 2,
   announce: 3,
+  ...BREAKOUT_PLACES,
 } as const;
 
 export type Step = keyof typeof PLACES;
+export type BreakoutStep = keyof typeof BREAKOUT_PLACES;
+
+export const isBreakoutStep = (step: Step): step is BreakoutStep => step in BREAKOUT_PLACES;
 
 /** Returns the one step that comes next; null after the end of the sitting. */
 export function nextStep(situation: Situation): Step | null {
@@ -51,10 +71,19 @@ export function nextStep(situation: Situation): Step | null {
   if (ballot?.state === "CLOSED") return "announce";
   if (ballot?.mode === "CONSENSUS") return "adoptByConsensus";
   if (ballot) return situation.isCalling ? "callNext" : "closeVote";
+  const ofBreakout = situation.breakout && breakoutStep(situation.breakout);
+  if (ofBreakout) return ofBreakout;
   if (question === "AGAIN") return "voteAgain";
   if (question) return question === "AMENDMENT" ? "voteOnAmendment" : "voteOnText";
   if (situation.mayForward) return "forward";
   return situation.hasNextItem ? "nextItem" : "closeSitting";
+}
+
+/** The ranking decides first, because the chair can skip the steps before it. Null after the report. */
+function breakoutStep({ ideaCount, topicCount, ranking }: BreakoutSituation): BreakoutStep | null {
+  if (ranking) return ranking.isOpen ? "closeRanking" : ranking.isReported ? null : "reportPriorities";
+  if (ideaCount === 0) return "waitForIdeas";
+  return topicCount < 2 ? "newTopic" : "askForPriorities";
 }
 
 /**

@@ -11,7 +11,13 @@ import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { AllPresentDialog } from "./all-present-dialog.js";
 import { ChooseItemDialog, ChooseQuestionDialog } from "./choose-dialogs.js";
-import { CancelBallotDialog, EndTodayDialog, OpenBallotDialog, SuspendDialog } from "./lazy-dialogs.js";
+import {
+  AskForIdeasDialog,
+  CancelBallotDialog,
+  EndTodayDialog,
+  OpenBallotDialog,
+  SuspendDialog,
+} from "./lazy-dialogs.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { ReadInDialog } from "./read-ins.js";
 import type { RoundTable } from "./round-table-context.js";
@@ -19,15 +25,19 @@ import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 import type { Ballot, TextDetails } from "./types.js";
 import { useReportChange } from "./undo.js";
 
+export type OtherStep = readonly [isPossible: boolean, label: string, run: () => unknown];
+
 interface OtherStepsProps {
   readonly roundTable: RoundTable;
   /** The ballot that is open or not announced yet. */
   readonly ballot: Ballot | null;
   readonly text: TextDetails | null;
+  /** Steps that stand above the usual ones. */
+  readonly first: readonly OtherStep[];
 }
 
 /** Everything that the chair can do beside the next step. */
-export function OtherSteps({ roundTable, ballot, text }: OtherStepsProps) {
+export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps) {
   const openDialog = useDialogs();
   const simple = useSimpleSteps(roundTable);
   useShortcuts();
@@ -38,7 +48,8 @@ export function OtherSteps({ roundTable, ballot, text }: OtherStepsProps) {
   const isFree = isOpen && ballot === null;
   const takesVotes = ballot?.state === "OPEN" || ballot?.state === "LOCKING";
   const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  const steps: readonly (readonly [isPossible: boolean, label: string, run: () => unknown])[] = [
+  const steps: readonly OtherStep[] = [
+    ...first,
     [
       mayTakeChair && !isPresiding && presidingOfficer !== null && !takesVotes && !isOver,
       t("steps.takeChair"),
@@ -54,6 +65,11 @@ export function OtherSteps({ roundTable, ballot, text }: OtherStepsProps) {
       t("other.consensus"),
       () =>
         openDialog((close) => <OpenBallotDialog text={text!} amendmentId={null} mode="CONSENSUS" onClose={close} />),
+    ],
+    [
+      isFree && item !== undefined && !item.breakout?.isOpen,
+      t("other.askForIdeas"),
+      () => openDialog((close) => <AskForIdeasDialog item={item!} onClose={close} />),
     ],
     [
       isFree,

@@ -30,6 +30,9 @@ interface RoundTableContextValue {
   readonly currentTextId: string | null;
   /** The text that is shown: the current one, unless the user has chosen another. */
   readonly textId: string | null;
+  /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
+  readonly boardItem: Item | undefined;
+  /** Takes the id of a text or of a breakout. Null returns to what the round table works on. */
   readonly chooseText: (id: string | null) => void;
 }
 
@@ -94,6 +97,8 @@ function contextValue(
   const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
   const currentTextId =
     (voting ?? waiting)?.textId ?? (chosenHere ?? (item && textToDecide(item, roundTable.kind)))?.id ?? null;
+  const chosenText = texts.find(({ id }) => id === chosen);
+  const chosenBoard = roundTable.agendaItems.find(({ breakout }) => breakout?.id === chosen);
   return {
     roundTable,
     seats: new Map(roundTable.seats.map((seat) => [seat.delegation.id, seat])),
@@ -101,7 +106,9 @@ function contextValue(
     isVoting: voting !== undefined,
     mayPreside: roundTable.myAdmission.mayPreside,
     currentTextId,
-    textId: texts.find(({ id }) => id === chosen)?.id ?? currentTextId ?? item?.recommendations[0]?.id ?? null,
+    textId: chosenText?.id ?? currentTextId ?? item?.recommendations[0]?.id ?? null,
+    boardItem:
+      voting || waiting || chosenText ? undefined : (chosenBoard ?? (item?.breakout?.isOpen ? item : undefined)),
     chooseText,
   };
 }

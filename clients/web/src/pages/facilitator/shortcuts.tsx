@@ -7,8 +7,8 @@ import { t } from "../../messages/messages.js";
 const SHORTCUTS = [
   { key: "n", message: "shortcuts.next", target: ".track .is-main" },
   { key: "o", message: "shortcuts.other", target: ".other-steps summary" },
-  { key: "a", message: "shortcuts.agenda", target: ".agenda button" },
-  { key: "d", message: "shortcuts.delegations", target: ".side input[type=search]" },
+  { key: "a", message: "shortcuts.agenda", target: ".to-agenda, .agenda button" },
+  { key: "d", message: "shortcuts.delegations", target: ".to-speakers, .side input[type=search]" },
   { key: "?", message: "shortcuts.help", target: null },
 ] as const;
 

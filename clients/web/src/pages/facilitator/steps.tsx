@@ -8,10 +8,20 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { CloseSittingDialog, OtherSteps } from "./other-steps.js";
+import { CloseSittingDialog, type OtherStep, OtherSteps } from "./other-steps.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
 import { VoteDialog } from "./decide-dialog.js";
-import { alternativeStep, nextItem, nextStep, PLACES, type Situation, type Step } from "./next-step.js";
+import {
+  alternativeStep,
+  type BreakoutSituation,
+  type BreakoutStep,
+  isBreakoutStep,
+  nextItem,
+  nextStep,
+  PLACES,
+  type Situation,
+  type Step,
+} from "./next-step.js";
 import { ForwardDialog } from "./lazy-dialogs.js";
 import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
@@ -21,42 +31,59 @@ import type { Ballot, TextDetails } from "./types.js";
 import { LastChange, useReportChange } from "./undo.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
 
+interface StepsProps {
+  readonly roundTable: RoundTable;
+  /** Given by the board of an open breakout, which brings the code and the messages of its steps. */
+  readonly breakout?: {
+    readonly situation: BreakoutSituation;
+    readonly track: (step: BreakoutStep, place: number) => ReactNode;
+    readonly otherSteps: readonly OtherStep[];
+  };
+}
+
 /** The bar at the bottom: what is done, the one button that comes next, and what follows. Its height never changes. */
-export function Steps({ roundTable }: { readonly roundTable: RoundTable }) {
-  const { liveBallotId, currentTextId, mayPreside, seats } = useRoundTable();
+export function Steps({ roundTable, breakout }: StepsProps) {
+  const { liveBallotId, currentTextId, mayPreside, seats, boardItem } = useRoundTable();
   const ballot = useBallot(liveBallotId);
   const { text } = useText(currentTextId);
   if (!mayPreside)
     return (
       <footer className="steps" aria-label={t("steps.title")}>
         <p className="steps-follow">{t(roundTable.state === "CLOSED" ? "steps.over" : "steps.follow")}</p>
+        {boardItem && <LastChange />}
       </footer>
     );
   // The steps of a ballot do not need its text, so they work even if the text cannot be loaded.
   const isLoading = liveBallotId !== null ? !ballot : currentTextId !== null && !text;
-  const situation = isLoading ? null : situationOf(roundTable, ballot, text, seats);
+  const lacksBreakout = boardItem && !breakout && currentItem(roundTable)?.breakout?.isOpen;
+  const situation =
+    isLoading || lacksBreakout
+      ? null
+      : { ...situationOf(roundTable, ballot, text, seats), breakout: breakout?.situation };
   const step = situation && nextStep(situation);
   const place = step ? PLACES[step] : 0;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
-      <OtherSteps roundTable={roundTable} ballot={ballot} text={text} />
+      <OtherSteps roundTable={roundTable} ballot={ballot} text={text} first={breakout?.otherSteps ?? []} />
       <ol className="track">
-        {[1, 2, 3].map((number) => (
-          <li key={number} data-now={number === place || undefined}>
-            {step && number === place ? (
-              <CurrentStep
-                key={step}
-                step={step}
-                alternative={alternativeStep(situation)}
-                roundTable={roundTable}
-                ballot={ballot}
-                text={text}
-              />
-            ) : (
-              <OtherPlace number={number} place={place} step={step} ballot={ballot} roundTable={roundTable} />
-            )}
-          </li>
-        ))}
+        {step && isBreakoutStep(step)
+          ? breakout!.track(step, place)
+          : [1, 2, 3].map((number) => (
+              <li key={number} data-now={number === place || undefined}>
+                {step && number === place ? (
+                  <CurrentStep
+                    key={step}
+                    step={step}
+                    alternative={alternativeStep(situation)}
+                    roundTable={roundTable}
+                    ballot={ballot}
+                    text={text}
+                  />
+                ) : (
+                  <OtherPlace number={number} place={place} step={step} ballot={ballot} roundTable={roundTable} />
+                )}
+              </li>
+            ))}
       </ol>
       {roundTable.state === "CLOSED" ? <p className="last-change">{t("steps.over")}</p> : <LastChange />}
     </footer>
@@ -184,7 +211,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     else openDialog((close) => <CloseVoteDialog opened={opened} onClose={close} />);
   };
 
-  const steps: Readonly<Record<Exclude<Step, "countdown">, () => unknown>> = {
+  const steps: Readonly<Record<Exclude<Step, "countdown" | BreakoutStep>, () => unknown>> = {
     takeChair: () => takeChair.run({ input }),
     openSitting: async () => {
       if ((await open.run({ input }))?.kind !== "done") return;
@@ -226,7 +253,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
   };
   return {
     label,
-    run: (step: Step): unknown => (step === "countdown" ? undefined : steps[step]()),
+    run: (step: Step): unknown => (step === "countdown" || isBreakoutStep(step) ? undefined : steps[step]()),
     problem: all.map(({ problem }) => problem).find((one) => one !== null) ?? changeItem.problem,
     isBusy: all.some(({ isBusy }) => isBusy) || changeItem.isBusy,
   };

@@ -6,6 +6,7 @@ import { TimesProvider, useApp, useFeedState } from "../../parts/app-context.js"
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
+import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { Header } from "./header.js";
@@ -22,6 +23,7 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
   const roundTable = useRoundTable(leave);
   useNewPresentations();
+  useBreakoutChanges();
   const languages = useLoadedLanguages(roundTable?.conference.workingLanguages);
   const { content, contentError } = useHallContent(roundTable);
   const { ended, error = contentError } = useFeedState();

@@ -1,0 +1,155 @@
+import { type FormEvent, type ReactNode, useId, useState } from "react";
+import { BreakoutEditIdeaDocument } from "../../api/generated/breakout.js";
+import type { IdeaKind, Locale } from "../../api/generated/types.js";
+import { locale, t } from "../../messages/messages.js";
+import { enumLabel, useAction } from "../../parts/action.js";
+import { Problem } from "../../parts/problem.js";
+import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import type { Idea } from "./breakout-state.js";
+import { Kind, writtenIn } from "./idea-parts.js";
+
+const MAX_LENGTH = 500;
+const KINDS: readonly IdeaKind[] = ["CHALLENGE", "GOOD_PRACTICE", "REQUEST"];
+const LOCALES: readonly Locale[] = ["AR", "EN", "FR", "ES"];
+
+export interface IdeaDraft {
+  readonly words: DraftField;
+  readonly kind: DraftField;
+  readonly language: DraftField;
+  readonly input: { readonly kind: IdeaKind; readonly body: string; readonly locale: Locale };
+  /** An idempotency key. It changes with the input, but not when the page is reloaded. */
+  readonly key: string;
+  readonly length: number;
+  /** Why it cannot be sent. That it is empty is said only after an attempt. */
+  readonly problem: string | null;
+  /** Returns a handler for a form that calls `send` if the idea can be sent, and removes the draft if that returns true. */
+  readonly submit: (send: () => Promise<boolean>) => (event: FormEvent) => void;
+  readonly remove: () => void;
+}
+
+/** A new idea, or the change of `idea`. It is kept like every draft, with its kind and language. */
+export function useIdeaDraft(name: string, idea?: Idea): IdeaDraft {
+  const words = useDraft(name, idea?.body);
+  const kind = useDraft(`kind of ${name}`, idea?.kind ?? "CHALLENGE");
+  const language = useDraft(`language of ${name}`);
+  const [wasEmpty, setWasEmpty] = useState(false);
+  const body = words.text.trim();
+  const { length } = [...body];
+  const input = {
+    kind: kind.text as IdeaKind,
+    body,
+    locale: (language.text as Locale | "") || (idea?.locale ?? likelyLanguage(body)),
+  };
+  const remove = (): void => [words, kind, language].forEach((field) => field.remove());
+  const tooLong = length > MAX_LENGTH ? t("breakout.form.tooLong", { max: MAX_LENGTH }) : null;
+  return {
+    words,
+    kind,
+    language,
+    input,
+    key: `${words.key} ${input.kind} ${input.locale}`,
+    length,
+    problem: wasEmpty && length === 0 ? t("breakout.form.empty") : tooLong,
+    submit: (send) => (event) => {
+      event.preventDefault();
+      setWasEmpty(length === 0);
+      if (length > 0 && !tooLong) void send().then((isSent) => isSent && remove());
+    },
+    remove,
+  };
+}
+
+/** The language of the page, unless most letters are of the other script. */
+function likelyLanguage(text: string): Locale {
+  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
+  const moreArabic = count(/\p{Script=Arabic}/gu) - count(/\p{Script=Latin}/gu);
+  if (moreArabic > 0) return "AR";
+  return moreArabic < 0 && locale() === "AR" ? "EN" : locale();
+}
+
+interface IdeaFieldsProps {
+  readonly draft: IdeaDraft;
+  readonly legend: string;
+  /** The words before the language. */
+  readonly shownAs: string;
+  readonly children?: ReactNode;
+}
+
+/** The kind, the words and the language of an idea. Nothing that is typed or pasted is cut. */
+export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps) {
+  const id = useId();
+  const { words, input, length } = draft;
+  return (
+    <>
+      <fieldset className="idea-kinds">
+        <legend>{legend}</legend>
+        {KINDS.map((kind) => (
+          <label key={kind} data-chosen={kind === input.kind || undefined}>
+            <input type="radio" name={id} checked={kind === input.kind} onChange={() => draft.kind.write(kind)} />
+            <Kind kind={kind} />
+          </label>
+        ))}
+      </fieldset>
+      <textarea
+        name={words.name}
+        rows={2}
+        {...writtenIn(input.locale)}
+        aria-label={t("breakout.form.words")}
+        aria-describedby={`${id}-count`}
+        aria-invalid={length > MAX_LENGTH}
+        value={words.text}
+        onChange={({ target }) => words.write(target.value)}
+      />
+      <p className="idea-under small quiet">
+        <span>
+          {shownAs}{" "}
+          <select
+            aria-label={t("breakout.form.language")}
+            value={input.locale}
+            onChange={({ target }) => draft.language.write(target.value)}
+          >
+            {LOCALES.map((one) => (
+              <option key={one} value={one}>
+                {enumLabel("language", one)}
+              </option>
+            ))}
+          </select>
+        </span>
+        <span className="number" id={`${id}-count`}>
+          {t("breakout.form.count", { count: length, max: MAX_LENGTH })}
+        </span>
+      </p>
+      {children}
+      <Problem message={draft.problem} />
+    </>
+  );
+}
+
+/** Changes an idea. */
+export function EditIdea({ idea, onClose }: { readonly idea: Idea; readonly onClose: () => void }) {
+  const draft = useIdeaDraft(`idea ${idea.id}`, idea);
+  const edit = useAction(BreakoutEditIdeaDocument);
+  const save = async (): Promise<boolean> => {
+    const isSaved = (await edit.run({ input: { ideaId: idea.id, ...draft.input } }))?.kind === "done";
+    if (isSaved) onClose();
+    return isSaved;
+  };
+  const cancel = (): void => {
+    draft.remove();
+    onClose();
+  };
+  return (
+    <form className="idea-form" onSubmit={draft.submit(save)}>
+      <IdeaFields draft={draft} legend={t("breakout.editTitle")} shownAs={t("breakout.form.writtenIn")} />
+      <Problem message={edit.problem} />
+      <p className="row-of-buttons">
+        <button type="button" className="button" onClick={cancel}>
+          {t("page.cancel")}
+        </button>
+        <button type="submit" className="button" aria-disabled={edit.isBusy}>
+          {t("breakout.save")}
+        </button>
+      </p>
+    </form>
+  );
+}

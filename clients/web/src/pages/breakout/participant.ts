@@ -1,0 +1,27 @@
+import { nameOf } from "../../parts/names.js";
+import type { Breakout, Change, Idea } from "./breakout-state.js";
+import type { BreakoutItem } from "./use-breakout.js";
+
+export interface Seat {
+  readonly isPresent: boolean;
+  readonly delegation: Parameters<typeof nameOf>[0] & { readonly id: string; readonly kind: string };
+}
+
+/** A person who takes part in a breakout for a delegation. */
+export interface Participant {
+  readonly breakout: Breakout;
+  readonly change: (change: Change) => void;
+  readonly item: BreakoutItem;
+  readonly seats: readonly Seat[];
+  /** The name of the delegation. */
+  readonly name: string;
+  /** Whether the person may post, change and support ideas now. */
+  readonly mayPost: boolean;
+  readonly mayRank: boolean;
+}
+
+/** Returns a function that gives the name of the delegation of an idea, if the viewer may know it. */
+export function authorsAmong(seats: readonly Seat[]): (idea: Idea) => string | undefined {
+  const names = new Map(seats.map(({ delegation }) => [delegation.id, nameOf(delegation)]));
+  return ({ delegation }) => names.get(delegation?.id ?? "");
+}

@@ -1,0 +1,69 @@
+import { useState } from "react";
+import { t } from "../../messages/messages.js";
+import { Icon } from "../../parts/icon.js";
+import { Loading } from "../../parts/loading.js";
+import { nameOf } from "../../parts/names.js";
+import { NewText } from "../delegate/text-form.js";
+import type { Item, Viewer } from "../delegate/viewer.js";
+import type { Topic } from "./breakout-state.js";
+import { titleOf } from "./idea-parts.js";
+import { Participation } from "./participation.js";
+import { useBreakout } from "./use-breakout.js";
+
+interface PhoneProps {
+  readonly viewer: Viewer;
+  readonly item: Item;
+  readonly maySpeak: boolean;
+  readonly isSittingOver: boolean;
+  /** Shows a text. */
+  readonly read: (textId: string) => void;
+  /** Returns to the agenda, if the breakout was opened from there. */
+  readonly onClose?: () => void;
+}
+
+/** The breakout on the delegate page. */
+export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onClose }: PhoneProps) {
+  const { roundTable, delegation } = viewer;
+  const { breakout, error, reload, change } = useBreakout(item, delegation.id);
+  /** The topic from which the user drafts a text. */
+  const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
+  if (source)
+    return <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={read} />;
+  const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
+  const isOpen = !isItemOver && breakout?.isOpen === true;
+  const draftButton = (topic: Topic) => (
+    <button
+      type="button"
+      className="button is-plain is-small"
+      aria-label={`${t("breakout.draft")}: ${titleOf(topic)}`}
+      onClick={() => setSource({ id: topic.id, title: titleOf(topic) })}
+    >
+      {t("breakout.draft")}
+    </button>
+  );
+  return (
+    <>
+      {onClose && (
+        <button type="button" className="button is-plain is-small breakout-back" autoFocus onClick={onClose}>
+          <Icon name="back" /> {t("delegate.tab.agenda")}
+        </button>
+      )}
+      {breakout ? (
+        <Participation
+          participant={{
+            breakout,
+            change,
+            item,
+            seats: roundTable.seats,
+            name: nameOf(delegation),
+            mayPost: isOpen && delegation.kind === "MEMBER",
+            mayRank: isOpen && maySpeak,
+          }}
+          actionFor={maySpeak && !isItemOver ? draftButton : undefined}
+        />
+      ) : (
+        <Loading error={error} retry={reload} />
+      )}
+    </>
+  );
+}

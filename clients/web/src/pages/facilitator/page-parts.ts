@@ -1,0 +1,16 @@
+import { Agenda } from "./agenda.js";
+import { Delegations } from "./delegations.js";
+import { Header } from "./header.js";
+import { Speakers } from "./speakers.js";
+import { StepButton } from "./step-button.js";
+import { Steps } from "./steps.js";
+
+/**
+ * The parts of this page that the board of a breakout arranges in its own way. If the board imported them, the build would
+ * split the page into more files, which are 2 KB larger together.
+ */
+export const PAGE_PARTS = { Agenda, Delegations, Header, Speakers, StepButton, Steps };
+
+export interface WithPageParts {
+  readonly page: typeof PAGE_PARTS;
+}

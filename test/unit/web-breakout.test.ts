@@ -1,0 +1,156 @@
+import { describe, expect, it } from "@jest/globals";
+import {
+  type Breakout,
+  breakoutOf,
+  expectedAnswers,
+  ideasByTopic,
+  titleIn,
+  withEvents,
+  withOwnAnswer,
+  withOwnIdea,
+  withOwnSupport,
+} from "../../clients/web/src/pages/breakout/breakout-state.js";
+import { keepOrder } from "../../clients/web/src/pages/breakout/steady-list.js";
+
+const idea = (id: string, topicId: string | null = null, more: object = {}): any => ({
+  id,
+  body: `Idea ${id}`,
+  supportCount: 0,
+  topic: topicId && { id: topicId },
+  delegation: { id: "ke" },
+  ...more,
+});
+const topic = (id: string, title = id): any => ({ id, titles: [{ locale: "EN", title }] });
+const ranking = (id: string, more: object = {}): any => ({ id, isOpen: true, answerCount: 0, result: null, ...more });
+const settings = { isOpen: true, hidesNames: false, AR: null, EN: null, ES: null, FR: null };
+
+const loaded = breakoutOf({ id: "b", ...settings, topics: [topic("A"), topic("B")], ranking: null } as any, [
+  idea("1", "A", { isOurs: true }),
+  idea("2", "A", { isSupportedByUs: true }),
+  idea("3", "B"),
+  idea("4"),
+]);
+
+const event = (type: string, fields: object): any => ({ __typename: `${type}Event`, ...fields });
+const ideaEvent = (type: string, one: any): any => event(`Idea${type}`, { ideaId: one.id, idea: one });
+const after = (breakout: Breakout, ...events: any[]): Breakout =>
+  withEvents(breakout, events, { delegationId: "zm", now: 7 });
+const groupsOf = (breakout: Breakout): Record<string, string> =>
+  Object.fromEntries(
+    [...ideasByTopic(breakout)].map(([id, ideas]) => [id ?? "none", ideas.map((one) => one.id).join("")]),
+  );
+
+describe("the ideas of a breakout", () => {
+  it("are ours or supported by us as the query says", () => {
+    expect([[...loaded.ours], [...loaded.supported]]).toEqual([["1"], ["2"]]);
+  });
+
+  it("arrive once, keep their place when they change, and go when they are withdrawn", () => {
+    const posted = ideaEvent("Posted", idea("5"));
+    const edited = ideaEvent("Edited", idea("1", "A", { body: "Better" }));
+    const { ideas } = after(loaded, posted, posted, edited, event("IdeaWithdrawn", { ideaId: "2", idea: null }));
+    expect([...ideas.values()].map(({ body, arrivedAt }) => [body, arrivedAt])).toEqual([
+      ["Better", undefined],
+      ["Idea 3", undefined],
+      ["Idea 4", undefined],
+      ["Idea 5", 7],
+    ]);
+    expect([...loaded.ideas.keys()]).toEqual(["1", "2", "3", "4"]);
+  });
+
+  it("are ours if a colleague has posted them, and with hidden names only if this device has", () => {
+    const named = ideaEvent("Posted", idea("5", null, { delegation: { id: "zm" } }));
+    const hidden = (id: string) => ideaEvent("Posted", idea(id, null, { delegation: null }));
+    expect([...after(withOwnIdea("6")(loaded), named, hidden("6"), hidden("7")).ours]).toEqual(["1", "6", "5"]);
+    expect([...withEvents(loaded, [hidden("7")], { delegationId: null, now: 0 }).ours]).toEqual(["1"]);
+  });
+
+  it("count support, and stay the same objects if it is not theirs", () => {
+    const changes = [
+      { ideaId: "3", delegationId: "zm", isSupported: true },
+      { ideaId: "2", delegationId: "zm", isSupported: false },
+      { ideaId: "4", delegationId: "ke", isSupported: true },
+    ];
+    const ideas = [
+      { id: "2", supportCount: 4 },
+      { id: "gone", supportCount: 1 },
+    ];
+    const next = after(loaded, event("IdeaSupportChanged", { ideas, changes }));
+    expect([...next.supported]).toEqual(["3"]);
+    expect(groupsOf(next)).toEqual({ A: "21", B: "3", none: "4" });
+    expect(next.ideas.get("1")).toBe(loaded.ideas.get("1"));
+  });
+
+  it("keep the support of this device while names are hidden", () => {
+    const support = event("IdeaSupportChanged", { ideas: [{ id: "4", supportCount: 1 }], changes: null });
+    expect([...after(withOwnSupport("4", true)(loaded), support).supported]).toEqual(["2", "4"]);
+  });
+});
+
+describe("the topics of a breakout", () => {
+  const created = event("IdeaTopicCreated", { topic: topic("C"), ideaIds: ["1", "4"] });
+  const merged = event("IdeaTopicMerged", { topic: topic("A"), into: { id: "B" }, breakout: { ranking: null } });
+  const deleted = event("IdeaTopicDeleted", { topic: topic("B"), breakout: { ranking: null } });
+
+  it("are split, merged and deleted", () => {
+    expect(groupsOf(after(loaded, created))).toEqual({ A: "2", B: "3", C: "14", none: "" });
+    expect(groupsOf(after(loaded, merged))).toEqual({ B: "123", none: "4" });
+    expect(groupsOf(after(loaded, deleted))).toEqual({ A: "12", none: "43" });
+  });
+
+  it("are the same after events that the query had seen already", () => {
+    const events = [created, merged, ideaEvent("Moved", idea("1")), deleted];
+    const once = after(loaded, ...events);
+    expect(groupsOf(once)).toEqual({ C: "4", none: "321" });
+    expect(groupsOf(after(once, ...events))).toEqual(groupsOf(once));
+  });
+
+  it("do not lose an idea that names a topic before it has arrived", () => {
+    expect(groupsOf(after(loaded, ideaEvent("Moved", idea("3", "later"))))).toEqual({ A: "12", B: "", none: "43" });
+  });
+
+  it("keep their order when they are renamed, and have the new title in the result", () => {
+    const closed = event("RankingClosed", { ranking: ranking("r", { result: [{ topic: topic("A"), rank: 1 }] }) });
+    const next = after(loaded, closed, event("IdeaTopicRenamed", { topic: topic("A", "Borders") }));
+    expect(next.topics.map((one) => titleIn(one, "FR").title)).toEqual(["Borders", "B"]);
+    expect(titleIn(next.ranking!.result![0]!.topic, "EN").title).toBe("Borders");
+  });
+
+  it("take our priorities with them", () => {
+    const answered = withOwnAnswer("r", ["A", "B"])(loaded);
+    expect(after(answered, merged).answer?.topicIds).toEqual(["B"]);
+    expect(after(answered, deleted).answer?.topicIds).toEqual(["A"]);
+  });
+});
+
+describe("the ranking", () => {
+  const answered = (id: string): any => event("RankingAnswered", { ranking: ranking("r"), delegation: { id } });
+
+  it("knows that a colleague has answered, and keeps the answer of this device", () => {
+    expect(after(loaded, answered("ke")).answer).toBeNull();
+    expect(after(loaded, answered("zm")).answer).toEqual({ rankingId: "r", topicIds: null });
+    expect(after(withOwnAnswer("r", ["A"])(loaded), answered("zm")).answer?.topicIds).toEqual(["A"]);
+  });
+
+  it("closes with the breakout", () => {
+    const breakout = { isOpen: false, ranking: ranking("r", { isOpen: false }) };
+    expect(after(loaded, event("BreakoutClosed", { breakout }))).toMatchObject({
+      isOpen: false,
+      ranking: { isOpen: false },
+    });
+  });
+
+  it("expects members that check in while it is open", () => {
+    const seats = ["MEMBER", "MEMBER", "OBSERVER"].map((kind) => ({ isPresent: true, delegation: { kind } }));
+    expect(expectedAnswers(ranking("r", { expectedCount: 1 }), seats)).toBe(2);
+    expect(expectedAnswers(ranking("r", { expectedCount: 1, isOpen: false }), seats)).toBe(1);
+  });
+});
+
+it("a list in use keeps its order, shows its items as they are now, and lets new ones wait", () => {
+  const [first, changed, added] = [idea("1"), idea("3", "B"), idea("4")];
+  expect(keepOrder([first, idea("2"), idea("3")], [added, changed, first])).toEqual({
+    kept: [first, changed],
+    waiting: [added],
+  });
+});
