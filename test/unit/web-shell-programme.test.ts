@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { findMovedSitting, findNextSitting } from "../../clients/web/src/parts/next-sitting.js";
+import { findNextSitting } from "../../clients/web/src/parts/next-sitting.js";
 import { groupByDay } from "../../clients/web/src/pages/programme/days.js";
 
 const at = (hour: number): string => new Date(Date.UTC(2019, 3, 9, hour)).toISOString();
@@ -35,27 +35,6 @@ describe("findNextSitting()", () => {
 
   it("takes the later one of two sittings that overlap, because an earlier one may have no end", () => {
     expect(nextAt(10, sitting("a", 9), sitting("b", 10, 11))).toBe("b");
-  });
-});
-
-describe("findMovedSitting()", () => {
-  const inRoom = (id: string, from: number, room: string, more = {}) => ({ ...sitting(id, from), room, ...more });
-  const before = [inRoom("a", 9, "Room 1"), inRoom("b", 12, "Main hall")];
-  const [a, b] = before as [(typeof before)[0], (typeof before)[0]];
-  const moved = (...after: typeof before): string | undefined => findMovedSitting(before, after, Date.parse(at(8)))?.id;
-
-  it("returns the next sitting if its time or room has changed, or if it is another one", () => {
-    expect(moved(inRoom("a", 9, "Room 2"), b)).toBe("a");
-    expect(moved(inRoom("a", 10, "Room 1"), b)).toBe("a");
-    expect(moved({ ...a, isCancelled: true }, b)).toBe("b");
-  });
-
-  it("returns nothing if only a later sitting has changed", () => {
-    expect(moved(a, inRoom("b", 13, "Room 2"))).toBeUndefined();
-  });
-
-  it("returns the next sitting if the earlier programme is not known", () => {
-    expect(findMovedSitting(null, before, Date.parse(at(8)))?.id).toBe("a");
   });
 });
 

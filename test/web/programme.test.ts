@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { DemoProgramme } from "./demo-programme.js";
 import {
   describeInBrowser,
+  eventually,
   expectAccessible,
   expectNoSidewaysScroll,
   expectText,
@@ -51,19 +52,16 @@ describeInBrowser("the programme page", () => {
     await context.close();
   });
 
-  it("tells a delegate at the round table when the next sitting has moved", async () => {
-    const { page, context } = await environment.visit("demo-delegate-ke", "/", PHONE);
-    await page.getByRole("link", { name: /Regional round table: Africa Your/ }).click();
+  it("tells a delegate at the round table when sittings have moved", async () => {
+    const id = await environment.roundTableId("AFR");
+    const { page, context, frames } = await environment.visit("demo-delegate-ke", `/table/${id}`, PHONE);
     await page.locator(".room-now").waitFor();
-    const notice = page.locator(".programme-notice");
-    // This sitting is not the next one.
+    const notice = page.locator(".latest-notice");
+    await eventually("the subscription", async () => frames.some((frame) => frame.includes("myNotices")));
     await programme.change(await programme.sittingOf("PLEN", { room: "Great hall" }));
     await programme.change(await programme.sittingOf("AFR", { startsAt: programme.at(3), endsAt: programme.at(4) }));
     await notice.waitFor();
-    await expectText(
-      notice,
-      /The programme has changed. Next for you: Regional round table: Africa, .*\d\d:00 · Room 1/,
-    );
+    await expectText(notice, /The programme has changed.*Regional round table: Africa\s+[^\n]*\d\d:00[^\n]* · Room 1/s);
     await expectAccessible(page, "the notice");
     await notice.getByRole("button", { name: "Close" }).click();
     await notice.waitFor({ state: "detached" });

@@ -40,6 +40,7 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   programme: ["head-zm", ofConference("/programme"), "Programme"],
   consultation: ["secretariat", ofConference("/consultation"), "ConsultationDesk"],
   "follow-up": ["head-zm", ofConference("/follow-up"), "FollowUpPage"],
+  announcements: ["secretariat", ofConference("/announcements"), "SecretariatAnnouncements"],
   tokens: ["secretariat", ofConference("/api-tokens"), "SecretariatApiTokens"],
   webhooks: ["secretariat", ofConference("/webhooks"), "SecretariatWebhooks"],
 };

@@ -402,7 +402,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       repeat(limit, (n) => secretariat.mutate("createApiToken", { conferenceId: conference.id, name: `Program ${n}` })),
   },
   "announcements of a conference, with withdrawn ones": {
-    pages: [],
+    pages: ["announcements"],
     fill: async ({ server, secretariat, conference }, limit) => {
       const input = { conferenceId: conference.id, texts: [{ locale: "EN", text: "Photo at noon." }] };
       const create = () => secretariat.mutate("makeAnnouncement", input, "announcement { id }");

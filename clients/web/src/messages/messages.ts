@@ -9,6 +9,7 @@ import type facilitator from "../../messages/facilitator/en.json";
 import type files from "../../messages/files/en.json";
 import type hall from "../../messages/hall/en.json";
 import type identity from "../../messages/identity/en.json";
+import type notices from "../../messages/notices/en.json";
 import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type programme from "../../messages/programme/en.json";
@@ -38,6 +39,7 @@ export type Part =
   | "conclusions"
   | "conference"
   | "consultation"
+  | "notices"
   | "planning"
   | "presentation"
   | "programme"
@@ -57,6 +59,7 @@ export type Key = keyof (typeof shell &
   typeof conclusions &
   typeof conference &
   typeof consultation &
+  typeof notices &
   typeof planning &
   typeof presentation &
   typeof programme &

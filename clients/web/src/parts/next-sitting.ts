@@ -27,16 +27,3 @@ export function findNextSitting<Sitting extends PlannedSitting>(
   const own = sittings.filter((one) => one.isMine && !one.isCancelled && one.startsAt !== null);
   return own.findLast((one) => phaseOf(one, now) === "now") ?? own.find((one) => phaseOf(one, now) === "later");
 }
-
-/**
- * Returns the sitting where the user has to be after a change of the programme, if that is another one than before or if it has
- * another time or meeting room. `before` is null if the earlier programme is not known.
- */
-export function findMovedSitting<
-  Sitting extends PlannedSitting & { readonly id: string; readonly room: string | null },
->(before: readonly Sitting[] | null, after: readonly Sitting[], now: number): Sitting | null {
-  const next = findNextSitting(after, now);
-  const earlier = before && findNextSitting(before, now);
-  const isSame = next?.id === earlier?.id && next?.startsAt === earlier?.startsAt && next?.room === earlier?.room;
-  return next && !isSame ? next : null;
-}

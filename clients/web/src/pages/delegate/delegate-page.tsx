@@ -7,6 +7,8 @@ import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
+import { useNotices } from "../../parts/use-notices.js";
+import { useTextLink } from "../../parts/use-text-link.js";
 import { t } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
 import { objectionDraft } from "./consensus.js";
@@ -18,7 +20,6 @@ import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
 import { useOwnEvents } from "./ballot-query.js";
-import { ProgrammeNotice } from "./programme-notice.js";
 import { TextPanel } from "./text.js";
 
 interface Reading {
@@ -85,6 +86,8 @@ export function DelegatePage({
   const textId = chosenText ?? followed;
   const isRemoved = useIsRemoved(roundTable, textId);
   const read = (id: string): void => go("text", id);
+  useTextLink(linkedText, read);
+  const Notices = useNotices();
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
   const showsFloor =
@@ -94,7 +97,8 @@ export function DelegatePage({
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" hidden={showsFloor && !isWide}>
         <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>
-        <ProgrammeNotice conferenceId={roundTable.conference.id} mustWait={shownBallots.length > 0} />
+        {/* It waits during a ballot, because it would move what somebody is about to press. */}
+        {Notices && shownBallots.length === 0 && <Notices.LatestNotice conferenceId={roundTable.conference.id} />}
         {showsNow && (
           <section className="room-now" ref={now}>
             <ErrorBoundary>

@@ -3,11 +3,12 @@ import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
+import { NoticesButton } from "../../parts/notices-button.js";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
-import { viewerIn } from "./viewer.js";
+import { currentBallots, viewerIn } from "./viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 
 /**
@@ -31,7 +32,14 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <div className="delegate" data-phase-of-room={phase}>
-        <StatusStrip title={viewer?.roundTable.title ?? ""} who={viewer ? nameOf(viewer.delegation) : "…"} />
+        <StatusStrip title={viewer?.roundTable.title ?? ""} who={viewer ? nameOf(viewer.delegation) : "…"}>
+          {viewer && (
+            <NoticesButton
+              conferenceId={viewer.roundTable.conference.id}
+              ballotId={currentBallots(viewer.roundTable)[0]}
+            />
+          )}
+        </StatusStrip>
         {viewer ? (
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (

@@ -5,6 +5,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
+import { useNotices } from "../../parts/use-notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";
@@ -41,6 +42,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const times = useTimes();
   const { texts } = useFeedState();
   const [, navigate] = useLocation();
+  const Notices = useNotices();
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
   const asking = breakoutItem(roundTable);
@@ -95,6 +97,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
         {isPresent && <PresenceLine viewer={viewer} onOpen={() => go("delegation")} />}
       </ul>
       {item && mayAsk && <RequestStatement agendaItemId={item.id} />}
+      {Notices && !isOver(roundTable) && <Notices.PresentDelegations seats={roundTable.seats} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
+import { NoticesButton } from "../../parts/notices-button.js";
 import { t } from "../../messages/messages.js";
 import type { RoundTable } from "./round-table-context.js";
 
@@ -21,6 +22,7 @@ export function Header({ roundTable, children }: { readonly roundTable: RoundTab
             : t("quorum.short", { missing: -quorum.margin })}
         </span>
       </span>
+      <NoticesButton conferenceId={roundTable.conference.id} />
     </StatusStrip>
   );
 }

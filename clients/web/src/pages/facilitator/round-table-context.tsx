@@ -6,6 +6,7 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
+import { useTextLink } from "../../parts/use-text-link.js";
 
 export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
 export type Item = RoundTable["agendaItems"][number];
@@ -58,6 +59,7 @@ export function RoundTableProvider({
   const { error, ended } = useFeedState();
   const data = useRoundTableData(FacilitatorRoundTableDocument);
   const [chosen, choose] = useState<string | null>(textId ?? null);
+  useTextLink(textId, choose);
   const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
   const value = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
   if (!roundTable || !value)

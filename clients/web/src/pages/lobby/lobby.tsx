@@ -3,7 +3,7 @@ import { Suspense, useRef } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
 import type { LobbyQuery } from "../../api/generated/types.js";
-import { useApp } from "../../parts/app-context.js";
+import { TimesProvider, useApp } from "../../parts/app-context.js";
 import { enumLabel } from "../../parts/action.js";
 import { Languages } from "../../parts/languages.js";
 import { nameOf } from "../../parts/names.js";
@@ -13,6 +13,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { causeOf } from "../../parts/failure.js";
 import { lazy } from "../../parts/lazy.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
+import { NoticesButton } from "../../parts/notices-button.js";
 import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 
@@ -34,6 +35,7 @@ export function Lobby() {
     requestPolicy: "cache-and-network",
   });
   const reload = (): void => refetch({ requestPolicy: "network-only" });
+  const conference = data?.viewer.participations[0]?.conference;
   return (
     <main className="page lobby">
       <header className="lobby-head">
@@ -42,6 +44,11 @@ export function Lobby() {
           {data && <p>{t("lobby.youAre", { name: data.viewer.displayName })}</p>}
         </div>
         <div className="lobby-side">
+          {conference && (
+            <TimesProvider conference={conference}>
+              <NoticesButton conferenceId={conference.id} />
+            </TimesProvider>
+          )}
           <Languages />
           <button type="button" className="button" onClick={() => void session.signOut()}>
             {t("page.signOut")}

@@ -6,6 +6,7 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
+import { NoticesButton } from "../../parts/notices-button.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { type Key, t, withMessages } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
@@ -28,6 +29,7 @@ const ConsultationDesk = lazy(() =>
   withMessages("consultation", withMessages("planning", import("../consultation/desk.js"))),
 );
 const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
+const Announcements = lazy(() => withMessages("notices", import("../notices/announcements.js")));
 const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
@@ -36,6 +38,7 @@ const ConferenceForm = lazy(() => withMessages("conference", import("../new-conf
 const PAGES = {
   overview: "desk.overview",
   programme: "lobby.programme",
+  announcements: "desk.announcements",
   consultation: "desk.consultation",
   texts: "desk.texts",
   "follow-up": "desk.followUp",
@@ -50,7 +53,14 @@ const PAGES = {
 type Page = keyof typeof PAGES;
 
 /** Not for credentials officers and administrators, who see the other pages. */
-const SECRETARIAT_ONLY: readonly string[] = ["consultation", "texts", "follow-up", "api-tokens", "webhooks"];
+const SECRETARIAT_ONLY: readonly string[] = [
+  "announcements",
+  "consultation",
+  "texts",
+  "follow-up",
+  "api-tokens",
+  "webhooks",
+];
 
 const isPage = (page: string): page is Page => page in PAGES;
 
@@ -135,6 +145,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "overview" && <Overview conference={conference} />}
             {current === "programme" && <ProgrammeEditor id={id} />}
             {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
+            {current === "announcements" && isSecretariat && <Announcements id={id} />}
             {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
@@ -194,6 +205,7 @@ function Layout({ title, who, conference, isSecretariat, current, children }: La
             ))}
           </nav>
         )}
+        {conference && <NoticesButton conferenceId={conference.id} />}
       </PageStrip>
       <main className="desk-main">
         <Dialogs>{children}</Dialogs>

@@ -1,0 +1,5 @@
+import "./notices.css";
+
+export { Bell } from "./bell.js";
+export { LatestNotice } from "./latest-notice.js";
+export { PresentDelegations } from "./present-delegations.js";
