@@ -131,6 +131,37 @@ describe("notices", () => {
     laptop.stop();
   });
 
+  it("tell about mentions and replies only those who may read the comment, until it is withdrawn", async () => {
+    const { conference, secretariat, kenya, zambia } = await build();
+    const { id: roundTableId, recommendationId } = await openRoundTable(conference);
+    const post = async (client: Client, body: string, parentId?: string): Promise<string> =>
+      (await expectSuccess(client.mutate("postComment", { recommendationId, body, parentId }, "comment { id }")))
+        .comment.id;
+    const rapporteur = await conference.as("rapporteur-africa");
+    const question = await post(kenya, "Who has tried this?");
+    const commentId = await post(zambia, "@Kenya: we have, @Zambia and @Canada.", question);
+    const expected = { "head-ke": ["REPLY"], "adviser1-ke": ["MENTION"], "head-zm": [], "head-ng": [], "head-ca": [] };
+    expect(await kindsOf(conference, Object.keys(expected))).toEqual(expected);
+    expect(await noticesOf(kenya)).toMatchObject([{ comment: { id: commentId }, roundTable: { id: roundTableId } }]);
+    await expectSuccess(zambia.mutate("withdrawComment", { commentId }));
+    expect(await kindsOf(conference, ["head-ke", "adviser1-ke"])).toEqual({ "head-ke": [], "adviser1-ke": [] });
+
+    await step("a rapporteur who becomes an observer loses the notice, and gets no further one", async () => {
+      const own = await post(rapporteur, "Is this wording right?");
+      await post(zambia, "Yes.", own);
+      expect(await noticesOf(rapporteur)).toHaveLength(1);
+      const [{ id: appointmentId, participation_id: participationId }] = await server.sql(
+        "SELECT id, participation_id FROM appointment WHERE round_table_id = $1 AND role = 'RAPPORTEUR'",
+        [roundTableId],
+      );
+      await expectSuccess(secretariat.mutate("appoint", { roundTableId, participationId, role: "OBSERVER" }));
+      await expectSuccess(secretariat.mutate("endAppointment", { appointmentId }));
+      await post(kenya, "No.", own);
+      expect(await noticesOf(rapporteur)).toEqual([]);
+      expect(await server.sql("SELECT FROM notice WHERE participation_id = $1", [participationId])).toHaveLength(1);
+    });
+  });
+
   it("tell the sponsors of a text about an amendment, as long as they may see it", async () => {
     const { conference, secretariat, kenya, zambia } = await build();
     const africa = await openRoundTable(conference);

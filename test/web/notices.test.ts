@@ -121,12 +121,16 @@ describeInBrowser("notices", () => {
   });
 
   it("neither cover nor move a ballot, and stay off the hall screen", async () => {
+    await announce(await secretariat(), conferenceId, "Please take your seats.");
     const { page, context } = await visit("demo-delegate-ng", path);
     const chair = await visit("demo-facilitator-africa", path, { width: 1440 });
     const hall = await environment.visit("demo-facilitator-africa", path.replace("table", "hall"));
-    await page.locator(".bell").click();
-    await page.getByRole("button", { name: "Mark all as read" }).click();
-    await expectCount(page.locator(".bell-count"), 0);
+    for (const one of [page, chair.page]) {
+      await one.locator(".bell").click();
+      await one.getByRole("button", { name: "Mark all as read" }).click();
+      await expectCount(one.locator(".bell-count"), 0);
+    }
+    await chair.page.keyboard.press("Escape");
     const ballotId = await roundTable.openBallot();
     const choice = page.locator(".choice[data-mark=FOR]");
     await choice.waitFor();
@@ -135,7 +139,7 @@ describeInBrowser("notices", () => {
     await announce(await secretariat(), conferenceId, "Lunch is served.");
     await expectText(page.locator(".bell-count"), "1");
     expect([await choice.boundingBox(), await page.locator(".latest-notice").count()]).toEqual([before, 0]);
-    await expectText(chair.page.locator(".bell-count"), "2");
+    await expectText(chair.page.locator(".bell-count"), "1");
     await takePicture(chair.page, "notices-chair");
     await takePicture(page, "notices-ballot");
     await expectCount(hall.page.locator(".bell-place"), 0);

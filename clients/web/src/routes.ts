@@ -50,3 +50,6 @@ export function takeProviderResponse(): void {
   tryToStore(sessionStorage, RESPONSE_KEY, location.search);
   history.replaceState(null, "", sessionStorage.getItem(RETURN_PATH_KEY) ?? "/");
 }
+
+/** The `state` of a link to a text. The text then opens also if the user already reads something else at that round table. */
+export const OPENS_TEXT = "opensText";

@@ -3,7 +3,7 @@ import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
-import { NoticesButton } from "../../parts/notices-button.js";
+import { NoticesButton } from "../../parts/notices.js";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";

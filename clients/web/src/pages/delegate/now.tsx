@@ -5,7 +5,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
-import { useNotices } from "../../parts/use-notices.js";
+import { useNotices } from "../../parts/notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";

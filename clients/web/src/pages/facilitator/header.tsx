@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
-import { NoticesButton } from "../../parts/notices-button.js";
+import { NoticesButton } from "../../parts/notices.js";
 import { t } from "../../messages/messages.js";
 import type { RoundTable } from "./round-table-context.js";
 

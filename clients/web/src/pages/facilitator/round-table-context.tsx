@@ -6,7 +6,7 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
-import { useTextLink } from "../../parts/use-text-link.js";
+import { useTextLink } from "../../parts/notices.js";
 
 export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
 export type Item = RoundTable["agendaItems"][number];

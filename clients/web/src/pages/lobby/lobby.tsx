@@ -13,7 +13,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { causeOf } from "../../parts/failure.js";
 import { lazy } from "../../parts/lazy.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
-import { NoticesButton } from "../../parts/notices-button.js";
+import { NoticesButton } from "../../parts/notices.js";
 import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 

@@ -2,7 +2,7 @@ import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
-import { OPENS_TEXT } from "../../parts/use-text-link.js";
+import { OPENS_TEXT } from "../../routes.js";
 import type { Notice } from "./notice-list.js";
 
 interface NoticeContentProps {

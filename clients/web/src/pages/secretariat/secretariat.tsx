@@ -6,7 +6,7 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { NoticesButton } from "../../parts/notices-button.js";
+import { NoticesButton } from "../../parts/notices.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { type Key, t, withMessages } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
