@@ -9,19 +9,9 @@ export class CreateBreakout1764000170000 implements MigrationInterface {
     await createIdeas(runner);
     await createRankings(runner);
     await createReports(runner);
-    await runner.query("ALTER TABLE agenda_item ADD shows_priority_table boolean NOT NULL DEFAULT false");
-    await runner.query("ALTER TABLE recommendation ADD topic_id uuid");
-    await runner.query(
-      "CREATE INDEX recommendation_topic_id_idx ON recommendation (topic_id) WHERE topic_id IS NOT NULL",
-    );
-    await runner.query(
-      "ALTER TABLE recommendation ADD CONSTRAINT recommendation_topic_id_fk FOREIGN KEY (topic_id) REFERENCES idea_topic (id)",
-    );
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    await runner.query("ALTER TABLE recommendation DROP topic_id");
-    await runner.query("ALTER TABLE agenda_item DROP shows_priority_table");
     await runner.query(
       "DROP TABLE reported_topic, arranged_row, priority_report, ranking_answer, ranking, idea_support, idea_wording, idea, idea_topic, breakout",
     );

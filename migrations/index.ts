@@ -51,8 +51,11 @@ import { LinkIdentities1764000140000 } from "./1764000140000-LinkIdentities.js";
 import { AddQuotas1764000150000 } from "./1764000150000-AddQuotas.js";
 import { PublishCounts1764000160000 } from "./1764000160000-PublishCounts.js";
 import { CreateBreakout1764000170000 } from "./1764000170000-CreateBreakout.js";
+import { ShowPriorityTable1764000170100 } from "./1764000170100-ShowPriorityTable.js";
+import { DraftFromTopic1764000170200 } from "./1764000170200-DraftFromTopic.js";
 import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
 import { CreateNotice1764000172000 } from "./1764000172000-CreateNotice.js";
+import { IndexForSearch1764000174000 } from "./1764000174000-IndexForSearch.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -109,6 +112,9 @@ export const MIGRATIONS = [
   AddQuotas1764000150000,
   PublishCounts1764000160000,
   CreateBreakout1764000170000,
+  ShowPriorityTable1764000170100,
+  DraftFromTopic1764000170200,
   ExtendComments1764000171000,
   CreateNotice1764000172000,
+  IndexForSearch1764000174000,
 ];

@@ -24,6 +24,7 @@ const TITLES = {
   consultation: ["Consultations", "Questions to the bureaus before a conference, their answers and themes."],
   bilaterals: ["Bilateral meetings", "Requests for meetings of two delegations, and their arrangement."],
   "follow-up": ["Follow-up", "What countries do at home about the conclusions."],
+  search: ["Search", "Finding texts, amendments, ideas, comments and earlier conclusions by their words."],
   documents: ["Documents", "Notes for the summary record."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
   "single-sign-on": ["Single sign-on", "Links between participants and their identities at a provider."],

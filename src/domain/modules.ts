@@ -19,6 +19,7 @@ import { programmeModule } from "./programme/module.js";
 import { recommendationModule } from "./recommendation/module.js";
 import { rehearsalModule } from "./rehearsal/module.js";
 import { roundTableModule } from "./round-table/module.js";
+import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
 import { webhooksModule } from "./webhooks/module.js";
@@ -38,6 +39,7 @@ export const MODULES: readonly DomainModule[] = [
   recommendationModule,
   breakoutModule,
   followUpModule,
+  searchModule,
   conferenceImportModule,
   ballotModule,
   speakersListModule,

@@ -1,0 +1,101 @@
+import type { Reader } from "../../platform/database/database.js";
+import { type Context, joinKey } from "../../platform/graphql/context.js";
+import { languageTag, Locale } from "../../platform/graphql/locale.js";
+import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { wordingOf } from "../breakout/breakout.loaders.js";
+import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/amendment.loaders.js";
+import { commentById, latestEditOf } from "../recommendation/comments/comment.loaders.js";
+import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
+import { excerptOf, wordsOf } from "./excerpt.rules.js";
+import { type Match, type SearchHit, SearchKind } from "./search.types.js";
+
+interface Wording {
+  readonly text: string;
+  readonly locale: Locale | null;
+}
+
+/** Reads what was found and marks the matches. PostgreSQL decides which words match, by the same rules as for the search. */
+export async function readHits(
+  context: Context,
+  matches: readonly Match[],
+  terms: readonly string[],
+): Promise<SearchHit[]> {
+  const wordings = await Promise.all(matches.map((match) => wordingsOf(context, match)));
+  const matching = await matchingWords(context.reader, wordings.flat(), terms);
+  return matches.map(({ id, kind, paragraphId }, index) => {
+    const countIn = ({ text, locale }: Wording): number =>
+      wordsOf(text).filter((word) => matching(locale).has(word)).length;
+    const { text, locale } = wordings[index]!.reduce((best, one) => (countIn(one) > countIn(best) ? one : best));
+    return { id, kind, paragraphId, locale, excerpt: excerptOf(text, matching(locale)) };
+  });
+}
+
+const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
+  join: "JOIN recommendation r ON r.id = recommendation_version.recommendation_id",
+  where: "recommendation_version.number = r.current_version",
+});
+
+/** Returns the wordings from which the excerpt can be taken: one, or for a title one for each language. */
+async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: Match): Promise<Wording[]> {
+  if (kind === SearchKind.IDEA) {
+    const wording = (await context.load(wordingOf, id))!;
+    return [{ text: wording.body, locale: wording.locale }];
+  }
+  if (kind === SearchKind.COMMENT) {
+    const comment = (await context.load(commentById, id))!;
+    return [
+      { text: comment.editedAt ? (await context.load(latestEditOf, id))!.body : comment.body, locale: comment.locale },
+    ];
+  }
+  if (kind === SearchKind.AMENDMENT) {
+    const { amendedText, text } = (await context.load(amendmentById, id))!;
+    const translation = locale && (await context.load(amendmentTextsOf, id)).find((one) => one.locale === locale);
+    return [translation || { text: amendedText ?? text ?? "", locale: null }];
+  }
+  const version = (await context.load(currentVersionOf, id))!;
+  if (!paragraphId) return titlesOf(context, version, kind === SearchKind.CONCLUSION);
+  return [{ text: await context.load(paragraphTexts, joinKey(version.id, paragraphId, locale!)), locale }];
+}
+
+/** Conclusions do not show the titles of draft translations. */
+async function titlesOf(context: Context, version: RecommendationVersion, isConclusion: boolean): Promise<Wording[]> {
+  const { title, titleTranslations } = (await context.load(recommendationById, version.recommendationId))!;
+  const conformed = (await context.load(textsOf, version.id)).filter(
+    ({ conformity }) => conformity !== Conformity.DRAFT,
+  );
+  const locales = isConclusion ? conformed.map(({ locale }) => locale) : Object.values(Locale);
+  const translations = locales.map((locale) => ({ text: titleTranslations[languageTag(locale)] ?? "", locale }));
+  return [{ text: title, locale: version.originalLocale }, ...translations];
+}
+
+/** A key has the version, the paragraph and the language. The text is empty if a revision has removed it since the search. */
+async function paragraphTexts(reader: Reader, keys: readonly string[]): Promise<string[]> {
+  const rows: { text: string | null }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT (SELECT text FROM paragraph_text WHERE (version_id, paragraph_id, locale) = (k[1]::uuid, k[2]::uuid, k[3]))
+       FROM unnest($1::text[]) WITH ORDINALITY keys(key, n), string_to_array(key, ' ') k ORDER BY n`,
+      [keys],
+    ),
+  );
+  return rows.map(({ text }) => text ?? "");
+}
+
+/** Returns the words of the wordings that match a term, by language. */
+async function matchingWords(
+  reader: Reader,
+  wordings: readonly Wording[],
+  terms: readonly string[],
+): Promise<(locale: Locale | null) => ReadonlySet<string>> {
+  const words = wordings.flatMap(({ text, locale }) => wordsOf(text).map((word) => ({ word, locale })));
+  const rows: { word: string; locale: Locale | null }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT * FROM (SELECT DISTINCT * FROM unnest($1::text[], $2::text[]) w(word, locale) OFFSET 0) different
+       WHERE search_vector(word, locale) @@ $3::tsquery`,
+      [words.map(({ word }) => word), words.map(({ locale }) => locale), terms.join(" | ")],
+    ),
+  );
+  const sets = new Map([...Object.values(Locale), null].map((locale) => [locale, new Set<string>()]));
+  for (const { word, locale } of rows) sets.get(locale)!.add(word);
+  return (locale) => sets.get(locale)!;
+}

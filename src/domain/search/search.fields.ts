@@ -1,0 +1,144 @@
+import { Arg, Args, ArgsType, Ctx, Field, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
+import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { guard, signedIn } from "../../platform/graphql/policy.js";
+import { isUuid } from "../../platform/kernel/ids.js";
+import { normalizeText, textProblem } from "../../platform/kernel/text.js";
+import { shownIdeaById } from "../breakout/breakout.loaders.js";
+import { Idea } from "../breakout/idea.entity.js";
+import { participationIn } from "../conference/conference.loaders.js";
+import { mayRead } from "../conference/conference.policy.js";
+import { earlierConclusionsOf } from "../follow-up/earlier-conclusions.js";
+import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { amendmentById } from "../recommendation/amendments/amendment.loaders.js";
+import { Comment } from "../recommendation/comments/comment.entity.js";
+import { commentById } from "../recommendation/comments/comment.loaders.js";
+import { Conclusion } from "../recommendation/conclusions/conclusions.fields.js";
+import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { admittedRoundTables } from "../round-table/round-table.loaders.js";
+import { wordsOf } from "./excerpt.rules.js";
+import { findMatches, MAX_HITS, type Scope, termsOf } from "./find-matches.js";
+import { readHits } from "./read-hits.js";
+import { type Match, Search, SearchCount, SearchHit, SearchKind } from "./search.types.js";
+
+const MAX_LENGTH = 200;
+const MAX_WORDS = 12;
+const KINDS = Object.values(SearchKind);
+
+const SearchHitConnection = connectionOf(SearchHit, "SearchHit");
+
+@ArgsType()
+class SearchHitArgs extends PageArgs {
+  @Field(() => SearchKind, { nullable: true, description: "Only results of this kind; all if omitted." })
+  kind?: SearchKind | null;
+}
+
+@Resolver(() => Search)
+export class SearchResolver {
+  @guard(signedIn)
+  @Query(() => Search, {
+    nullable: true,
+    description:
+      "Searches what the viewer may read of a conference, and the conclusions of earlier ones; null if the viewer does not take part. A result has all words, in any order. Capitals, accents and endings do not matter, and a word of four letters or more also finds longer ones. Names of authors are not searched.",
+  })
+  async search(
+    @Arg("conferenceId", () => ID, { description: "The conference." }) id: string,
+    @Arg("text", () => String, { description: `Up to ${MAX_WORDS} words and ${MAX_LENGTH} characters.` }) text: string,
+    @Arg("locale", () => Locale, { nullable: true, description: "The language to prefer for excerpts." })
+    locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<Search | null> {
+    const words = requireWords(text);
+    const conferenceId = id.toLowerCase();
+    if (!isUuid(id) || !mayRead(await participationIn(context, conferenceId))) return null;
+    const scope = await scopeOf(context, conferenceId);
+    return context.reader.read(async (tx) => {
+      const terms = await termsOf(tx, words);
+      return { terms, matches: terms.length === 0 ? [] : await findMatches(tx, terms, scope, locale ?? null) };
+    });
+  }
+
+  @FieldResolver(() => [SearchCount], { description: "The number of results for each kind, also if it is 0." })
+  counts(@Root() { matches }: Search): SearchCount[] {
+    return KINDS.map((kind) => ({ kind, count: matches.find((match) => match.kind === kind)?.total ?? 0 }));
+  }
+
+  @FieldResolver(() => SearchHitConnection, {
+    description: `The results: texts, amendments, ideas, comments and conclusions, each the newest first. The pages have at most ${MAX_HITS} of each kind; \`totalCount\` counts all.`,
+  })
+  async hits(
+    @Root() search: Search,
+    @Args(() => SearchHitArgs) { kind, ...args }: SearchHitArgs,
+    @Ctx() context: Context,
+  ): Promise<Page<SearchHit>> {
+    const request = pageRequest(args, "Search.hits", (key) => /^\d /.test(key) && isUuid(key.slice(2)));
+    const { after, before, fromEnd, limit } = request;
+    const matches = search.matches.filter(
+      (match) =>
+        (!kind || match.kind === kind) && (!after || keyOf(match) < after) && (!before || keyOf(match) > before),
+    );
+    const hits = await readHits(context, (fromEnd ? matches.reverse() : matches).slice(0, limit), search.terms);
+    const total = this.counts(search).reduce((sum, one) => sum + (!kind || one.kind === kind ? one.count : 0), 0);
+    return pageOf(hits, request, keyOf, () => Promise.resolve(total));
+  }
+}
+
+@Resolver(() => SearchHit)
+export class SearchHitResolver {
+  @FieldResolver(() => Recommendation, { nullable: true, description: "What was found, if it is a TEXT." })
+  recommendation(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Recommendation | null> | null {
+    return kind === SearchKind.TEXT ? context.load(recommendationById, id) : null;
+  }
+
+  @FieldResolver(() => Amendment, { nullable: true, description: "What was found, if it is an AMENDMENT." })
+  amendment(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Amendment | null> | null {
+    return kind === SearchKind.AMENDMENT ? context.load(amendmentById, id) : null;
+  }
+
+  @FieldResolver(() => Idea, { nullable: true, description: "What was found, if it is an IDEA." })
+  idea(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Idea | null> | null {
+    return kind === SearchKind.IDEA ? context.load(shownIdeaById, id) : null;
+  }
+
+  @FieldResolver(() => Comment, { nullable: true, description: "What was found, if it is a COMMENT." })
+  comment(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Comment | null> | null {
+    return kind === SearchKind.COMMENT ? context.load(commentById, id) : null;
+  }
+
+  @FieldResolver(() => Conclusion, { nullable: true, description: "What was found, if it is a CONCLUSION." })
+  conclusion(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Recommendation | null> | null {
+    return kind === SearchKind.CONCLUSION ? context.load(recommendationById, id) : null;
+  }
+}
+
+/** The keys of the results descend. */
+function keyOf({ kind, id }: Pick<Match, "kind" | "id">): string {
+  return `${KINDS.length - KINDS.indexOf(kind)} ${id}`;
+}
+
+function requireWords(value: string): string[] {
+  const text = normalizeText(value);
+  const problem = textProblem(text, MAX_LENGTH);
+  if (problem) rejectArgument("text", problem);
+  const words = wordsOf(text);
+  if (words.length > MAX_WORDS) rejectArgument("text", `A search can have at most ${MAX_WORDS} words.`);
+  return words;
+}
+
+async function scopeOf(context: Context, conferenceId: string): Promise<Scope> {
+  const roundTableIds = (await admittedRoundTables(context, conferenceId)).map(({ id }) => id);
+  const roles = await Promise.all(roundTableIds.map((id) => viewerRoleIn(context, id)));
+  const conclusions = await Promise.all(
+    [conclusionsOf, earlierConclusionsOf].map((load) => context.load(load, conferenceId)),
+  );
+  return {
+    roundTableIds,
+    memberOfIds: roundTableIds.filter((_id, index) => roles[index] === "STAFF" || roles[index] === "DELEGATE"),
+    conclusionIds: conclusions.flat().map(({ id }) => id),
+  };
+}
