@@ -31,8 +31,10 @@ export const readsComment = (roundTableId: string, audience: string): string =>
 /**
  * SQL for FROM and WHERE: the notices that people may see now, as `item`. Callers append a condition that selects `me`. Lists,
  * counts, read marks and the subscription all use it, so they agree. Nothing has to be changed when somebody loses a right.
+ * OFFSET 0 makes PostgreSQL use the index. With a join, it can read the whole table for each person while its statistics are old.
  */
-export const VISIBLE_NOTICES = `${PEOPLE} JOIN notice item ON item.participation_id = me.id
+export const VISIBLE_NOTICES = `${PEOPLE}
+  CROSS JOIN LATERAL (SELECT * FROM notice WHERE participation_id = me.id OFFSET 0) item
   WHERE ${isConcernedBy("item.round_table_id")}
     AND (item.delegation_id IS NULL OR item.delegation_id = rights.delegation_id)
     AND CASE
