@@ -18,6 +18,7 @@ export class Device {
   private socket: WebSocket | undefined;
   private pingTimer: NodeJS.Timeout | undefined;
   private lastId = 0;
+  private readonly listeners = new Map<string, (message: string) => void>();
 
   constructor(
     private readonly port: number,
@@ -57,6 +58,7 @@ export class Device {
       const message = String(data);
       if (message.includes('"errors":') || message.includes('"type":"error"')) this.failure ??= message;
       else if (message.startsWith('{"id":"1"')) this.onEvent(message);
+      else this.listeners.get(message.slice('{"id":"'.length, message.indexOf('",')))?.(message);
     });
     const ping = (): void => {
       socket.send('{"type":"ping"}');
@@ -65,9 +67,10 @@ export class Device {
     this.pingTimer = setTimeout(ping, Math.random() * PING_MS);
   }
 
-  subscribe(name: string, variables: object): void {
+  subscribe(name: string, variables: object, onMessage?: (message: string) => void): void {
     const { query, operationName } = webRequest(name, variables);
     const id = String((this.lastId += 1));
+    if (onMessage) this.listeners.set(id, onMessage);
     this.socket!.send(JSON.stringify({ id, type: "subscribe", payload: { query, operationName, variables } }));
   }
 

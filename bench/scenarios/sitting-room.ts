@@ -116,6 +116,7 @@ export class Room extends Crowd {
     for (const phone of phones) {
       const after = await room.follow(phone, "DelegateRoundTable", { withOutlook: false, withVoters: false });
       phone.subscribe("DelegateOwnEvents", { roundTableId: id, after });
+      phone.subscribe("OwnNoticeChanges", { locale: phone.locale });
     }
     return room;
   }

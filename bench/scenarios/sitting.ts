@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { withDemoDatabase } from "../demo-database.js";
+import { DemoClient } from "../demo-client.js";
 import { Device } from "../device.js";
 import { Failures } from "../failures.js";
 import type { Usage } from "../messages.js";
@@ -11,7 +12,8 @@ import type { DataLocation } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { FloorOptions } from "../servers/requests/floor.js";
 import type { Settings } from "../settings.js";
-import { alternateOrder, medianRows, percentile, ratio, roundTo } from "../statistics.js";
+import { alternateOrder, medianRows, percentile, ratio, roundTo, type Row } from "../statistics.js";
+import { BreakoutRun, type BreakoutSize } from "./sitting-breakout.js";
 import { Crowd, Room } from "./sitting-room.js";
 
 interface Plan {
@@ -21,6 +23,8 @@ interface Plan {
   readonly readers: number;
   readonly comments: number;
   readonly commentMilliseconds: number;
+  /** The last two have the same pace, so that they differ only in size. */
+  readonly breakouts: readonly BreakoutSize[];
 }
 
 const FULL: Plan = {
@@ -30,6 +34,11 @@ const FULL: Plan = {
   readers: 49,
   comments: 60,
   commentMilliseconds: 60_000,
+  breakouts: [
+    { ideas: 300, supports: 2_000, milliseconds: 120_000 },
+    { ideas: 300, supports: 2_000, milliseconds: 24_000 },
+    { ideas: 3_000, supports: 20_000, milliseconds: 240_000 },
+  ],
 };
 const SHORT: Plan = {
   rounds: 1,
@@ -38,6 +47,7 @@ const SHORT: Plan = {
   readers: 10,
   comments: 10,
   commentMilliseconds: 300,
+  breakouts: [{ ideas: 10, supports: 40, milliseconds: 300 }],
 };
 
 /** What a room does, on Rotunda and on the floor. */
@@ -97,6 +107,7 @@ async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
   const failures = new Failures();
   const samples: Sample[] = [];
+  const breakouts: Row[] = [];
   await withDemoDatabase(async (location) => {
     const postgres = await PostgresCpu.connect(location.databaseUrl!);
     for (const job of jobsOf(plan))
@@ -108,7 +119,38 @@ async function run(settings: Settings): Promise<Outcome> {
       );
     await postgres.close();
   });
-  return { plan, tables: tablesOf(samples), failures: failures.errors };
+  await failures.run("breakouts", async () => void breakouts.push(...(await measureBreakouts(plan))));
+  const tables = {
+    ...tablesOf(samples),
+    "Breakouts: CPU time, and the delay from a request to the facilitator, in ms": breakouts,
+  };
+  return { plan, tables, failures: failures.errors };
+}
+
+/** Runs once, whatever the number of rounds, because it takes minutes. Each breakout has an agenda item of its own. */
+async function measureBreakouts({ readers, breakouts }: Plan): Promise<Row[]> {
+  const rows: Row[] = [];
+  await withDemoDatabase((location) =>
+    withChild("servers/requests/rotunda.js", { ...location, metrics: true }, async (server) => {
+      const postgres = await PostgresCpu.connect(location.databaseUrl!);
+      const room = await Room.open(server.port, "africa", readers);
+      const { agendaItems } = await new DemoClient(server.port).roundTable("africa");
+      try {
+        for (const [index, size] of breakouts.entries()) {
+          const breakout = await BreakoutRun.open(room, agendaItems[index]!.id, size);
+          const cpu = await cpuOf(server, postgres, "rotunda", () => breakout.play());
+          const perChange = roundTo((cpu.server + cpu.postgres) / (size.ideas + size.supports), 2);
+          const [delayP95, delayMax] = [95, 100].map((share) => roundTo(percentile(breakout.delays, share)!, 0));
+          rows.push({ ...size, ...cpu, perChange, delayP95: delayP95!, delayMax: delayMax! });
+          logProgress(JSON.stringify(rows.at(-1)));
+        }
+      } finally {
+        room.close();
+        await postgres.close();
+      }
+    }),
+  );
+  return rows;
 }
 
 interface Environment {
@@ -207,6 +249,7 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
 export const sitting: Scenario = {
   name: "sitting",
   group: "sitting",
-  description: "CPU time of a plenary vote and of comments as the web app sends them, beside bare ws with one INSERT",
+  description:
+    "CPU time of a plenary vote, comments and breakouts as the web app sends them; the first two beside bare ws",
   run,
 };

@@ -1,0 +1,117 @@
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Device } from "../device.js";
+import type { Room } from "./sitting-room.js";
+
+export interface BreakoutSize {
+  readonly ideas: number;
+  readonly supports: number;
+  readonly milliseconds: number;
+}
+
+const IDEA = "Many of our land posts cannot query the databases. They telephone the bureau, and travellers wait.";
+
+interface BreakoutEvent {
+  readonly idea?: { readonly body: string };
+  readonly ideas?: readonly { readonly id: string; readonly supportCount: number }[];
+  readonly changes?: readonly { readonly ideaId: string }[];
+}
+
+/** A breakout in which the phones of a room post and support ideas, at even intervals. */
+export class BreakoutRun {
+  /** From sending each request until its event reaches the facilitator, in milliseconds. */
+  readonly delays: number[] = [];
+  private readonly ideaIds: Promise<string>[] = [];
+  /** When the requests were sent whose events have not arrived: an idea by its text, and support by the idea's id. */
+  private readonly waiting = new Map<string, number[]>();
+  private readonly supportCounts = new Map<string, number>();
+  private readonly messageCounts = new Map<Device, number>();
+
+  private constructor(
+    private readonly room: Room,
+    private readonly breakoutId: string,
+    private readonly size: BreakoutSize,
+  ) {}
+
+  /** Opens a breakout, which every device loads and follows. */
+  static async open(room: Room, agendaItemId: string, size: BreakoutSize): Promise<BreakoutRun> {
+    const chair = room.screens[0]!;
+    const { breakout } = await chair.send<{ breakout: { id: string } }>("BoardOpenBreakout", {
+      input: { agendaItemId },
+    });
+    const run = new BreakoutRun(room, breakout.id, size);
+    for (const device of room.devices) {
+      const { agendaItem } = await device.send<{ agendaItem: { roundTable: { liveCursor: string } } }>("Breakout", {
+        id: breakout.id,
+      });
+      const variables = { roundTableId: room.id, agendaItemId, after: agendaItem.roundTable.liveCursor };
+      device.subscribe("BreakoutEvents", variables, (message) => {
+        run.messageCounts.set(device, (run.messageCounts.get(device) ?? 0) + 1);
+        if (device === chair) run.receive(message);
+      });
+    }
+    return run;
+  }
+
+  /** Throws unless every device has received every event, and each idea and each support was counted once. */
+  async play(): Promise<void> {
+    const { ideas, supports, milliseconds } = this.size;
+    const expected = new Map<string, number>();
+    const requests: Promise<unknown>[] = [];
+    const start = performance.now();
+    const waitFor = (share: number): Promise<void> => sleep(start + share * milliseconds - performance.now());
+    const supportsBefore = (idea: number): number => Math.floor((idea * supports) / ideas);
+    for (let idea = 0; idea < ideas; idea += 1) {
+      await waitFor(idea / ideas);
+      this.ideaIds.push(this.post(idea));
+      const count = supportsBefore(idea + 1) - supportsBefore(idea);
+      for (let n = 1; n <= count; n += 1) {
+        const supported = waitFor((idea + 1 + n / count) / ideas).then(async () => {
+          const ideaId = await this.ideaIds[idea]!;
+          expected.set(ideaId, count);
+          await this.send(idea + n, ideaId, "BreakoutSupportIdea", { ideaId, isSupported: true });
+        });
+        supported.catch(() => undefined); // thrown below
+        requests.push(supported);
+      }
+    }
+    await Promise.all([...this.ideaIds, ...requests]);
+    await this.check(expected);
+  }
+
+  private post(index: number): Promise<string> {
+    const body = `${index}: ${IDEA}`;
+    const input = { breakoutId: this.breakoutId, kind: "CHALLENGE", body, locale: "EN", idempotencyKey: randomUUID() };
+    const id = this.send(index, body, "BreakoutPostIdea", input).then(({ idea }) => idea.id);
+    id.catch(() => undefined); // thrown by play()
+    return id;
+  }
+
+  private send(phone: number, key: string, name: string, input: object): Promise<{ idea: { id: string } }> {
+    const { phones } = this.room;
+    this.waiting.set(key, [...(this.waiting.get(key) ?? []), performance.now()]);
+    return phones[phone % phones.length]!.send(name, { input });
+  }
+
+  private receive(message: string): void {
+    const { payload } = JSON.parse(message) as { payload: { data: { roundTableEvents: BreakoutEvent } } };
+    const { idea, ideas = [], changes = [] } = payload.data.roundTableEvents;
+    for (const { id, supportCount } of ideas) this.supportCounts.set(id, supportCount);
+    for (const key of idea ? [idea.body] : changes.map(({ ideaId }) => ideaId))
+      this.delays.push(performance.now() - (this.waiting.get(key)?.shift() ?? NaN));
+  }
+
+  private async check(expected: ReadonlyMap<string, number>): Promise<void> {
+    const { devices } = this.room;
+    const total = this.size.ideas + this.size.supports;
+    const isComplete = (): boolean =>
+      this.delays.length === total && new Set(devices.map((device) => this.messageCounts.get(device))).size === 1;
+    for (let waited = 0; !isComplete() && waited < 10_000; waited += 20) await sleep(20);
+    const failure = devices.find((device) => device.failure)?.failure;
+    if (failure || !isComplete())
+      throw new Error(failure ?? `Of ${total} changes, ${this.delays.length} have arrived.`);
+    for (const [id, count] of expected)
+      if (this.supportCounts.get(id) !== count)
+        throw new Error(`An idea shows ${this.supportCounts.get(id)} supporters instead of ${count}.`);
+  }
+}
