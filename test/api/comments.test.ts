@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
+import { noticesOf } from "../support/notices.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
@@ -232,7 +233,64 @@ describe("mentions", () => {
   });
 });
 
+describe("notices about a comment", () => {
+  /** Returns the kinds of the notices about a comment that Zambia, Kenya, its adviser and Nigeria have. */
+  const noticesAbout = (commentId: string): Promise<string[]> =>
+    Promise.all(
+      [zambia!, kenya!, kenyanAdviser!, nigeria!].map(async (client) =>
+        (await noticesOf(client)).flatMap(({ kind, comment }) => (comment?.id === commentId ? kind : [])).join(),
+      ),
+    );
+
+  it("reach the people of a mentioned delegation once, however often the comment is edited", async () => {
+    const commentId = await post(zambia!, await newText(), { body: "@Kenya, @Kenya and @Zambia?" });
+    expect(await noticesAbout(commentId)).toEqual(["", "MENTION", "MENTION", ""]);
+    for (const body of ["@Nigeria?", "@Nigeria and @Kenya?"])
+      await expectSuccess(zambia!.mutate("editComment", { commentId, body }));
+    expect(await noticesAbout(commentId)).toEqual(["", "MENTION", "MENTION", "MENTION"]);
+  });
+
+  it("tell those who have written in a thread of a reply", async () => {
+    const text = await newText();
+    const parentId = await post(kenya!, text);
+    expect(await noticesAbout(await post(zambia!, text, { parentId }))).toEqual(["", "REPLY", "", ""]);
+    expect(await noticesAbout(await post(kenya!, text, { parentId }))).toEqual(["REPLY", "", "", ""]);
+  });
+});
+
 describe("read marks", () => {
+  it("count the ideas of other delegations, and with the comments for the agenda item", async () => {
+    const { agendaItemId } = africa;
+    const opening = africa.chair.mutate("openBreakout", { agendaItemId, hidesNames: true }, "breakout { id }");
+    const breakoutId = (await expectSuccess(opening)).breakout.id;
+    const query = `query ($id: ID!) { node(id: $id) { ... on AgendaItem {
+      unreadCount breakout { unreadIdeaCount unreadIdeaIds } recommendations { unreadCommentCount } } } }`;
+    const expectUnread = async (client: Client, ids: string[]): Promise<void> => {
+      const { unreadCount, breakout, recommendations } = (await client.send(query, { id: agendaItemId })).data.node;
+      const comments = recommendations.reduce((sum: number, text: any) => sum + text.unreadCommentCount, 0);
+      expect(breakout).toEqual({ unreadIdeaCount: ids.length, unreadIdeaIds: ids });
+      expect(comments).toBeGreaterThan(0);
+      expect(unreadCount).toBe(comments + ids.length);
+    };
+    await post(zambia!, await newText());
+    const ids: string[] = [];
+    const postIdeas = async (): Promise<void> => {
+      const input = { breakoutId, kind: "CHALLENGE", body: "Slow links.", locale: "EN" };
+      for (const client of [zambia!, kenyanAdviser!, nigeria!, zambia!])
+        ids.push((await expectSuccess(client.mutate("postIdea", input, "idea { id }"))).idea.id);
+    };
+    const events = await eventsDuring(africa, postIdeas, "... on IdeaEvent { agendaItemId delegationId }", kenya);
+    expect(events).toEqual(ids.map(() => ({ __typename: "IdeaPostedEvent", agendaItemId, delegationId: null })));
+    const [first, own, third, withdrawn] = ids as [string, string, string, string];
+    await expectSuccess(zambia!.mutate("withdrawIdea", { ideaId: withdrawn }));
+    await expectUnread(kenya!, [third, first]);
+    for (const ideaId of [own, first]) await expectSuccess(kenya!.mutate("markIdeasRead", { ideaId }));
+    await expectUnread(kenya!, [third]);
+    await expectUnread(secretariat!, [third, own, first]);
+    const stranger = await conference.as("head-ca");
+    expect(await stranger.mutate("markIdeasRead", { ideaId: first })).toMatchObject({ code: "NOT_FOUND" });
+  });
+
   it("belong to a person, only move forward, and count only what the person can still read", async () => {
     const text = await newText();
     const first = await post(zambia!, text);

@@ -22,10 +22,19 @@ const comment = (id: string) => ({
   id,
   body: id,
   postedAt: "2026-11-27T10:00:00Z",
-  withdrawnAt: null,
+  locale: null,
+  editedAt: null,
+  resolvedAt: null,
+  parentId: null,
+  paragraphId: null,
+  quote: null,
+  quoteLocale: null,
+  quoteStart: null,
+  anchorState: null,
+  supporterIds: [],
+  mentions: [],
   author: { __typename: "Participation", id: "p1", displayName: "Ana", delegation: null },
-  parent: null,
-  recommendation: text("r1"),
+  recommendationId: "r1",
 });
 const posted = (id: string) => ({ __typename: "CommentPostedEvent", comment: comment(id) });
 const page = (ids: readonly string[], hasNextPage = false) => ({

@@ -87,7 +87,6 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await thread.locator(".remark").getByText("The States.").waitFor();
     await expectCount(thread.getByRole("textbox"), 0);
 
-    await chair.page.locator("#comments > summary").click();
     const seen = chair.page.locator(".remark").filter({ hasText: "Who pays?" });
     await seen.locator(".remark").getByText("The States.").waitFor();
     await seen.getByRole("button", { name: "Reply" }).click();

@@ -48,10 +48,7 @@ describeInBrowser("devices that are set to other time zones than the conference"
     const lyon = COMMENTS.map(([, time]) => time);
     const comments = (page: Page) => page.getByText(`Comment ${COMMENTS.length}`).waitFor();
     const delegate = await timesOn("demo-delegate-ke", roundTable.path, comments);
-    const chair = await timesOn("demo-facilitator-africa", roundTable.path, async (page) => {
-      await page.locator("#comments summary").click();
-      await comments(page);
-    });
+    const chair = await timesOn("demo-facilitator-africa", roundTable.path, comments);
     for (const [paris, seoul, bogota, lagos] of [delegate, chair].map((pages) =>
       pages.map((times) => times.toSorted()),
     )) {

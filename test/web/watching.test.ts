@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
-import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
 /** Longer than any delay with which a page repeats a query after an event. */
 const AFTER_ALL_DELAYS = 2_500;
@@ -43,7 +43,7 @@ describeInBrowser("pages that only watch", () => {
     const phone = await watch("demo-delegate-zm", 360);
     const chair = await watch("demo-facilitator-africa", 1280);
     await phone.page.getByRole("button", { name: "Read the text" }).click();
-    await chair.page.locator("#comments > summary").click();
+    await chair.page.locator("ul.remarks").waitFor();
     await phone.page.locator("ul.remarks").waitFor();
     await requestsOf(phone, chair);
 
@@ -54,7 +54,8 @@ describeInBrowser("pages that only watch", () => {
     await post("The States.", await post("Who pays?"));
     await kenya.mutate("withdrawComment", { commentId: await post("Never mind.") });
     for (const { page } of [phone, chair]) await shows(page, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
-    await expectText(chair.page.locator("#comments > summary"), "3");
+    await expectCount(chair.page.locator("#comments .comment"), 3);
+    await expectText(chair.page.locator(".agenda .unread"), "2 new");
 
     const agendaItemId = roundTable.itemId;
     const text = { title: "On wells", text: "Urges to dig." };

@@ -54,6 +54,17 @@ abstract class IdeaEvent<More extends Payload = NoPayload> extends BreakoutEvent
     return this.payload.ideaId;
   }
 
+  @Field(() => ID, { description: "The id of the agenda item." })
+  get agendaItemId(): string {
+    return this.payload.agendaItemId;
+  }
+
+  @Field(() => ID, { nullable: true, description: "The id of `idea.delegation`; null where that or `idea` is null." })
+  async delegationId(@Ctx() context: Context): Promise<string | null> {
+    const idea = await this.idea(context);
+    return idea && (await maySeeNames(context, idea)) ? idea.delegationId : null;
+  }
+
   @Field(() => Idea, { nullable: true, description: "The idea in its current state; null once it is withdrawn." })
   idea(@Ctx() context: Context): Promise<Idea | null> {
     return context.load(shownIdeaById, this.payload.ideaId);

@@ -10,6 +10,8 @@ import {
 } from "./breakout.fields.js";
 import { BreakoutMutations } from "./breakout.mutations.js";
 import { BreakoutService, closeBreakoutsOf, pauseBreakoutOf, resumeBreakoutOf } from "./breakout.service.js";
+import { IdeaReadingMutations } from "./idea-reading.mutations.js";
+import { IdeaReadingService } from "./idea-reading.service.js";
 import { IdeaSupportService } from "./idea-support.service.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { IdeaTopicMutations } from "./idea-topic.mutations.js";
@@ -33,6 +35,7 @@ import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import { RankedTopicResolver, RankingResolver } from "./ranking.fields.js";
 import { RankingMutations } from "./ranking.mutations.js";
 import { RankingService } from "./ranking.service.js";
+import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
 
 export const breakoutModule: DomainModule = {
   entities: [
@@ -62,6 +65,9 @@ export const breakoutModule: DomainModule = {
       new IdeaTopicMutations(new IdeaTopicService(transactions)),
       new RankingMutations(new RankingService(transactions), new PriorityReportService(transactions)),
       new PriorityTableMutations(new PriorityTableService(transactions)),
+      new IdeaReadingMutations(new IdeaReadingService(transactions)),
+      new UnreadIdeasResolver(),
+      new AgendaItemUnreadResolver(),
       new AgendaItemBreakoutResolver(),
       new BreakoutResolver(),
       new IdeaResolver(),

@@ -46,8 +46,9 @@ export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, round
   if ("presidingOfficer" in event) cache.link(roundTable, "presidingOfficer", event.presidingOfficer);
   if ("recommendation" in event && ADDS_TEXT.test(event.__typename))
     append(cache, event.recommendation.agendaItem, "recommendations", `Recommendation:${event.recommendation.id}`);
+  if ("recommendationId" in event) removeText(cache, event);
   if (event.__typename === "CommentPostedEvent" && event.comment)
-    addComment(cache, event.comment.recommendation.id, event.comment.id);
+    addComment(cache, event.comment.recommendationId, event.comment.id);
 }
 
 /** Adds a comment to the last page of the comments on its text, if that page is loaded. */
@@ -69,6 +70,11 @@ const listOf = (cache: Cache, owner: Data | string, field: string) =>
 function append(cache: Cache, owner: Data | string, field: string, key: string): void {
   const list = listOf(cache, owner, field);
   if (list && !list.includes(key)) cache.link(owner, field, [...list, key]);
+}
+
+function removeText(cache: Cache, { agendaItem, recommendationId }: EventWith<"recommendationId">): void {
+  const others = listOf(cache, agendaItem, "recommendations")?.filter((key) => !key.endsWith(recommendationId));
+  if (others) cache.link(agendaItem, "recommendations", others);
 }
 
 /** Only one agenda item is under discussion at a time, so the previous one becomes pending. */

@@ -1,6 +1,7 @@
 import { i18n } from "@lingui/core";
 import type tokens from "../../messages/tokens/en.json";
 import type breakout from "../../messages/breakout/en.json";
+import type comments from "../../messages/comments/en.json";
 import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
@@ -36,6 +37,7 @@ export type Part =
   | "tokens"
   | "webhooks"
   | "breakout"
+  | "comments"
   | "conclusions"
   | "conference"
   | "consultation"
@@ -56,6 +58,7 @@ export type Key = keyof (typeof shell &
   typeof tokens &
   typeof webhooks &
   typeof breakout &
+  typeof comments &
   typeof conclusions &
   typeof conference &
   typeof consultation &

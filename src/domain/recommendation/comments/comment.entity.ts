@@ -43,6 +43,7 @@ export class Comment {
   @Column({ type: "uuid" })
   roundTableId!: string;
 
+  @Field(() => ID, { description: "The id of `recommendation`." })
   @Column({ type: "uuid" })
   recommendationId!: string;
 

@@ -1,4 +1,4 @@
-import { Args, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
+import { Args, Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../../platform/graphql/connection.js";
 import type { Context } from "../../../platform/graphql/context.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -92,6 +92,12 @@ export class CommentResolver {
     const parent = comment.parentId ? await context.load(commentById, comment.parentId) : null;
     if (!parent) return null;
     return mayReadComment(await viewerRoleIn(context, parent.roundTableId), parent) ? parent : null;
+  }
+
+  @shareable
+  @FieldResolver(() => ID, { nullable: true, description: "The id of `parent`; null where that is null." })
+  async parentId(@Root() comment: Comment, @Ctx() context: Context): Promise<string | null> {
+    return (await this.parent(comment, context))?.id ?? null;
   }
 
   @shareable

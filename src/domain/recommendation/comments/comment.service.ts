@@ -8,6 +8,7 @@ import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { notifyAboutComment } from "../../notices/notify.js";
 import { refuseViewer } from "../../refusals.js";
 import { shownRecommendationById } from "../recommendation.loaders.js";
 import { viewerRoleOf } from "../../round-table/admission.policy.js";
@@ -19,7 +20,7 @@ import { latestEditOf } from "./comment.loaders.js";
 import type { EditCommentInput, PostCommentInput } from "./comment.mutations.js";
 import { mayComment, mayEditComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "./comment.audit.js";
-import { checkAnchor, delegationIdsIn, readAnchor, readMentions } from "./comment-references.js";
+import { authorsInThread, checkAnchor, delegationIdsIn, readAnchor, readMentions } from "./comment-references.js";
 import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
 
 const MAX_BODY_LENGTH = 5_000;
@@ -76,6 +77,8 @@ export class CommentService {
         mentions: await readMentions(tx, roundTable.id, body),
       });
       await tx.audit(COMMENT_ROWS, { id });
+      const repliedToIds = comment.parentId ? await authorsInThread(tx, recommendationId, comment.parentId) : [];
+      await notify(tx, comment, comment.notifiedDelegationIds, repliedToIds);
       tx.publish(CommentPostedEvent, roundTable.id, aboutComment(comment));
       return comment;
     });
@@ -112,6 +115,7 @@ export class CommentService {
         [id, editId, (latest?.number ?? 0) + 1, body, locale, JSON.stringify(mentions), newlyMentioned],
       );
       await tx.audit(COMMENT_EDIT_ROWS, { id: editId });
+      await notify(tx, comment, newlyMentioned, []);
       tx.publish(CommentEditedEvent, roundTable.id, aboutComment(comment));
       return tx.findOneByOrFail(Comment, { id });
     });
@@ -133,6 +137,16 @@ export class CommentService {
       return tx.findOneByOrFail(Comment, { id });
     });
   }
+}
+
+/** Costs no statement if there is nobody to tell. */
+function notify(
+  tx: EntityManager,
+  { id: commentId, roundTableId, audience, authorId }: Comment,
+  mentionedDelegationIds: readonly string[],
+  repliedToIds: readonly string[],
+): Promise<void> {
+  return notifyAboutComment(tx, { roundTableId, commentId, audience, authorId, mentionedDelegationIds, repliedToIds });
 }
 
 async function insertComment(

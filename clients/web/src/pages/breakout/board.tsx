@@ -5,6 +5,7 @@ import { useFeedState } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Loading } from "../../parts/loading.js";
+import { useMarkIdeasRead } from "../../parts/unread/use-mark-read.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { type Item, useRoundTable } from "../facilitator/round-table-context.js";
 import { BoardContext, type BoardState } from "./board-context.js";
@@ -21,6 +22,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   const { roundTable, chooseText } = useRoundTable();
   const { phase } = useFeedState();
   const live = useBreakout(item, roundTable.myAdmission.delegation?.id ?? null);
+  useMarkIdeasRead(item.id, live.breakout?.ideas);
   const board = useBoardState(item, live);
   const [part, show] = useState<Part>("topics");
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");

@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
+import { useMarkIdeasRead } from "../../parts/unread/use-mark-read.js";
 import { NewText } from "../delegate/text-form.js";
 import type { Item, Viewer } from "../delegate/viewer.js";
 import type { Topic } from "./breakout-state.js";
@@ -25,6 +26,7 @@ interface PhoneProps {
 export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
   const { breakout, error, reload, change } = useBreakout(item, delegation.id);
+  useMarkIdeasRead(item.id, breakout?.ideas);
   /** The topic from which the user drafts a text. */
   const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
   if (source)

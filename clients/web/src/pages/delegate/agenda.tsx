@@ -3,6 +3,7 @@ import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
 import { enumLabel } from "../../parts/action.js";
 import { ItemOrigin } from "../../parts/item-origin.js";
 import { lazy } from "../../parts/lazy.js";
+import { UnreadCount } from "../../parts/unread/unread-count.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./lazy-breakout.js";
@@ -83,7 +84,7 @@ function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
         <span className="state-mark" data-state={item.state}>
           {enumLabel("itemState", item.state)}
         </span>{" "}
-        {origin && <ItemOrigin item={origin} />}
+        <UnreadCount of={[item, ...item.recommendations]} /> {origin && <ItemOrigin item={origin} />}
       </p>
       {propose && !isItemOver && (
         <button type="button" className="button is-small" onClick={propose}>
@@ -102,6 +103,7 @@ function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
               <bdi dir="ltr">{text.symbol}</bdi>
               <span dir="auto">{text.title}</span>
               <span className="quiet">{enumLabel("textState", text.state)}</span>
+              <UnreadCount of={[text]} />
             </button>
           </li>
         ))}

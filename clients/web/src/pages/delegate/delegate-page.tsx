@@ -1,14 +1,15 @@
 import type { Tab } from "./types.js";
-import { useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { commentDraft } from "../../parts/text/comment-draft.js";
+import { commentDraft } from "../../parts/comments/comment-draft.js";
+import { lazy } from "../../parts/lazy.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useNotices, useTextLink } from "../../parts/notices.js";
-import { t } from "../../messages/messages.js";
+import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
 import { objectionDraft } from "./consensus.js";
 import { useNotifications } from "./notifications.js";
@@ -19,7 +20,9 @@ import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
 import { useOwnEvents } from "./ballot-query.js";
-import { TextPanel } from "./text.js";
+
+const loadText = () => withMessages("comments", import("./text.js"));
+const TextPanel = lazy(loadText);
 
 interface Reading {
   readonly tab: Tab;
@@ -87,6 +90,7 @@ export function DelegatePage({
   const read = (id: string): void => go("text", id);
   useTextLink(linkedText, read);
   const Notices = useNotices();
+  useEffect(preloadText, []);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
   const showsFloor =
@@ -114,7 +118,9 @@ export function DelegatePage({
               )}
               {tab === "text" &&
                 (textId && !isRemoved ? (
-                  <TextPanel id={textId} viewer={viewer} onPropose={() => read(textId)} key={textId} />
+                  <Suspense fallback={<p className="panel">{t("page.loading")}</p>}>
+                    <TextPanel id={textId} viewer={viewer} onPropose={() => read(textId)} key={textId} />
+                  </Suspense>
                 ) : (
                   <NoText isRemoved={isRemoved} />
                 ))}
@@ -138,6 +144,12 @@ export function DelegatePage({
       {!isWide && <Tabs tabs={PHONE_TABS} tab={PARENTS[tab] ?? tab} go={go} />}
     </>
   );
+}
+
+/** A phone shows no text at first, so its code is loaded a moment after the page. Returns a function that cancels this. */
+function preloadText(): () => void {
+  const timer = setTimeout(() => void loadText().catch(() => undefined), 3_000);
+  return () => clearTimeout(timer);
 }
 
 interface TextNoticeProps {

@@ -1,8 +1,11 @@
-import { Suspense, useState } from "react";
+import { Fragment, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { DelegateTextDocument } from "../../api/generated/delegate.js";
 import { textIdOf } from "../../live/event-subjects.js";
 import { enumLabel } from "../../parts/action.js";
+import { Discussion } from "../../parts/comments/discussion.js";
+import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
+import { TextComments } from "../../parts/comments/text-comments.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { lazy } from "../../parts/lazy.js";
 import { linkToText } from "../../routes.js";
@@ -20,13 +23,12 @@ import { isTakingVotes, maySpeakForDelegation, type Viewer } from "./viewer.js";
 
 /** Loaded only when somebody writes an amendment. */
 const AmendmentForm = lazy(() => import("./amendment-form.js"));
-const Comments = lazy(async () => ({ default: (await import("../../parts/text/comments.js")).Comments }));
 const RevisedText = lazy(async () => ({ default: (await import("./text-form.js")).RevisedText }));
 
 type Version = Text["currentVersion"];
 
 /** A text in the current language, with its changes, amendments and comments. */
-export function TextPanel({
+export default function TextPanel({
   id,
   viewer,
   onPropose,
@@ -70,6 +72,7 @@ export function TextPanel({
   const isOpen = text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION";
   const isVoting = text.ballots.some(isTakingVotes);
   const mayPropose = isOpen && !isVoting && maySpeakForDelegation(viewer) && viewer.roundTable.state === "OPEN";
+  const user = { participationId: viewer.participationId, delegationId: viewer.delegation.id, isStaff: false };
   const amend = (paragraphId: string): void => {
     onPropose();
     setAmended(paragraphId);
@@ -79,13 +82,8 @@ export function TextPanel({
     setRevising(true);
   };
   return (
-    <>
-      <News
-        textId={id}
-        amendments={text.amendments}
-        participationId={viewer.participationId}
-        delegationId={viewer.delegation.id}
-      />
+    <Discussion textId={id} version={text.currentVersion} roundTable={viewer.roundTable} user={user}>
+      <News amendments={text.amendments} delegationId={viewer.delegation.id} />
       <article className="panel stack" aria-labelledby="text-title">
         <h2 id="text-title" dir="auto">
           {text.title}
@@ -108,19 +106,10 @@ export function TextPanel({
       </article>
       <Changes text={text} />
       <Amendments text={text} viewer={viewer} proposedId={proposed} />
-      <CommentsPanel textId={id} viewer={viewer} />
-    </>
+      <TextComments className="panel" />
+    </Discussion>
   );
 }
-
-const CommentsPanel = ({ textId, viewer }: { readonly textId: string; readonly viewer: Viewer }) => (
-  <section className="panel stack" aria-labelledby="comments">
-    <h2 id="comments">{t("delegate.comments.title")}</h2>
-    <Suspense fallback={<p>{t("page.loading")}</p>}>
-      <Comments textId={textId} seats={viewer.roundTable.seats} participationId={viewer.participationId} />
-    </Suspense>
-  </section>
-);
 
 /**
  * The paragraphs in the current language. An outdated translation is shown with what has changed in the original since.
@@ -161,38 +150,44 @@ function Paragraphs({
       {!own?.conformity && (
         <p className="notice is-warning">{t(isAbsent ? "delegate.text.absent" : "delegate.text.incomplete")}</p>
       )}
-      <div className="paragraphs">
-        {version.paragraphs.map(({ paragraphId, kind, number, text }) => {
-          const former = text === null && !wantsOriginal ? outdated.get(paragraphId) : undefined;
-          const shown = wantsOriginal ? null : (text ?? former?.text ?? null);
-          const lang = (shown === null ? version.originalLocale : locale()).toLowerCase();
-          return (
-            <div key={paragraphId} data-kind={kind}>
-              <p lang={lang} dir="auto">
-                {number && <bdi className="number">{number}.</bdi>} {shown ?? originals.get(paragraphId)}{" "}
-                {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
-                  <span className="state-mark" lang={language()}>
-                    {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
-                  </span>
-                )}
-              </p>
-              {amend && isChoosing && (
-                <button type="button" className="button is-small" onClick={() => amend(paragraphId)}>
-                  {t("delegate.propose.choose")}
-                </button>
-              )}
-              {former && (
-                <p className="quiet">
-                  {t("delegate.text.changedSince")}{" "}
-                  <bdi lang={version.originalLocale.toLowerCase()}>
-                    <Pieces pieces={former.pieces} />
-                  </bdi>
-                </p>
-              )}
-            </div>
-          );
-        })}
-      </div>
+      <Commented className="paragraphs">
+        {(isBeside) =>
+          version.paragraphs.map(({ paragraphId, kind, number, text }) => {
+            const former = text === null && !wantsOriginal ? outdated.get(paragraphId) : undefined;
+            const shown = wantsOriginal ? null : (text ?? former?.text ?? null);
+            const lang = (shown === null ? version.originalLocale : locale()).toLowerCase();
+            return (
+              <Fragment key={paragraphId}>
+                <div data-kind={kind}>
+                  <p lang={lang} dir="auto">
+                    {number && <bdi className="number">{number}.</bdi>}{" "}
+                    <Words paragraphId={paragraphId} text={shown ?? originals.get(paragraphId) ?? ""} />{" "}
+                    {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
+                      <span className="state-mark" lang={language()}>
+                        {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
+                      </span>
+                    )}
+                  </p>
+                  {amend && isChoosing && (
+                    <button type="button" className="button is-small" onClick={() => amend(paragraphId)}>
+                      {t("delegate.propose.choose")}
+                    </button>
+                  )}
+                  {former && (
+                    <p className="quiet">
+                      {t("delegate.text.changedSince")}{" "}
+                      <bdi lang={version.originalLocale.toLowerCase()}>
+                        <Pieces pieces={former.pieces} />
+                      </bdi>
+                    </p>
+                  )}
+                </div>
+                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside} />
+              </Fragment>
+            );
+          })
+        }
+      </Commented>
       {amend && !isChoosing && (
         <button type="button" className="button is-wide" onClick={() => setChoosing(true)}>
           {t("delegate.propose.begin")}

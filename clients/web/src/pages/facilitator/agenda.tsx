@@ -3,6 +3,7 @@ import { Link } from "wouter";
 import { enumLabel } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
+import { UnreadCount } from "../../parts/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
 import { ChooseItemDialog } from "./choose-dialogs.js";
 import { isDecided, type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
@@ -74,6 +75,7 @@ function ItemRow({ item, hasBegun }: { readonly item: Item; readonly hasBegun: b
           {t("agenda.breakout")}
         </button>
       )}
+      <UnreadCount of={isShown ? [item] : [item, ...item.recommendations]} />
       {isShown && item.recommendations.length > 0 && <Texts item={item} />}
     </li>
   );
@@ -122,6 +124,7 @@ function Texts({ item }: { readonly item: Item }) {
             one.ballots.every(({ state }) => state !== "CLOSED") && (
               <span className="item-state">{enumLabel("textState", one.state)}</span>
             )}
+          <UnreadCount of={[one]} />
           {one.id === currentTextId && <Questions textId={one.id} />}
         </li>
       ))}

@@ -10,7 +10,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf, searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { AllPresentDialog } from "./all-present-dialog.js";
+import { AllPresentDialog } from "./lazy-dialogs.js";
 import { useBallot } from "./ballot-panel.js";
 import { ReadInDialog } from "./read-ins.js";
 import { type RoundTable, type Seat, useRoundTable } from "./round-table-context.js";

@@ -22,17 +22,29 @@ import { Preparation } from "./preparation.js";
 import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from "./round-table-context.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
-import { TextPanel } from "./text-panel.js";
 import { UndoProvider } from "./undo.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const Board = lazy(() => withMessages("breakout", import("../breakout/board.js")));
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
+const loadText = () => withMessages("comments", import("./text-panel.js"));
+const LoadedText = lazy(loadText);
+
+/** The steps of the chair work without the text, also if its code cannot be loaded. */
+const TextPanel = ({ id }: { readonly id: string }) => (
+  <ErrorBoundary>
+    <Suspense fallback={<p>{t("page.loading")}</p>}>
+      <LoadedText id={id} />
+    </Suspense>
+  </ErrorBoundary>
+);
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
   const feed = useRoundTableFeed(FacilitatorRoundTableDocument, id, { withOutlook: true, withVoters: true });
   useEffect(preloadDialogs, []);
+  // The code of the text arrives while the round table loads.
+  useEffect(() => void loadText().catch(() => undefined), []);
   if (!feed) return <p className="first-words">{t("page.loading")}</p>;
   return (
     <FeedProvider value={feed}>

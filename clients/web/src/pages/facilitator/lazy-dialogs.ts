@@ -5,18 +5,29 @@ import { lazy } from "../../parts/lazy.js";
 const loadBallotDialog = () => import("./open-ballot-dialog.js");
 const loadForwardDialog = () => import("../../parts/forward-dialog.js");
 const loadSittingDialogs = () => import("./sitting-dialogs.js");
+const loadHallDialog = () => import("./hall-screen-dialog.js");
+const loadPresenceDialog = () => import("./all-present-dialog.js");
 
 export const OpenBallotDialog = lazy(async () => ({ default: (await loadBallotDialog()).OpenBallotDialog }));
 export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDialog()).ForwardDialog }));
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
 export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CancelBallotDialog }));
+export const HallScreenDialog = lazy(async () => ({ default: (await loadHallDialog()).HallScreenDialog }));
+export const AllPresentDialog = lazy(async () => ({ default: (await loadPresenceDialog()).AllPresentDialog }));
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */
 export function preloadDialogs(): () => void {
   const timer = setTimeout(
-    () => void Promise.all([loadBallotDialog(), loadForwardDialog(), loadSittingDialogs()]).catch(() => undefined),
+    () =>
+      void Promise.all([
+        loadBallotDialog(),
+        loadForwardDialog(),
+        loadSittingDialogs(),
+        loadHallDialog(),
+        loadPresenceDialog(),
+      ]).catch(() => undefined),
     3_000,
   );
   return () => clearTimeout(timer);

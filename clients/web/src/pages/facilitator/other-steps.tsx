@@ -9,16 +9,16 @@ import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Menu } from "../../parts/menu.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { AllPresentDialog } from "./all-present-dialog.js";
 import { ChooseItemDialog, ChooseQuestionDialog } from "./choose-dialogs.js";
 import {
   AskForIdeasDialog,
+  AllPresentDialog,
   CancelBallotDialog,
+  HallScreenDialog,
   EndTodayDialog,
   OpenBallotDialog,
   SuspendDialog,
 } from "./lazy-dialogs.js";
-import { HallScreenDialog } from "./hall-screen-dialog.js";
 import { ReadInDialog } from "./read-ins.js";
 import type { RoundTable } from "./round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";

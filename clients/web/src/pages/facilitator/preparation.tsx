@@ -4,7 +4,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { t } from "../../messages/messages.js";
-import { HallScreenDialog } from "./hall-screen-dialog.js";
+import { HallScreenDialog } from "./lazy-dialogs.js";
 import type { RoundTable } from "./round-table-context.js";
 
 /** What the chair should know before the sitting opens. */

@@ -1,7 +1,9 @@
-import { Fragment, Suspense } from "react";
+import { Fragment } from "react";
 import { enumLabel } from "../../parts/action.js";
+import { Discussion } from "../../parts/comments/discussion.js";
+import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
+import { TextComments } from "../../parts/comments/text-comments.js";
 import { CopyButton } from "../../parts/copy-button.js";
-import { lazy } from "../../parts/lazy.js";
 import { linkToText } from "../../routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../parts/text/news.js";
@@ -16,10 +18,8 @@ import { isOpen, openAmendments, useText } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
 import { Versions } from "./versions.js";
 
-const CommentsPanel = lazy(async () => ({ default: (await import("./comments.js")).CommentsPanel }));
-
 /** The chosen text with its amendments in their places. */
-export function TextPanel({ id }: { readonly id: string }) {
+export default function TextPanel({ id }: { readonly id: string }) {
   const { text, error, refetch } = useText(id);
   const { roundTable } = useRoundTable();
   if (!text)
@@ -31,6 +31,12 @@ export function TextPanel({ id }: { readonly id: string }) {
     );
   const settled = text.amendments.filter((one) => !isOpen(one));
   const lastBallot = text.ballots.findLast(({ state }) => state === "DECLARED" || state === "ANNULLED");
+  const own = roundTable.myAdmission.delegation;
+  const user = {
+    participationId: roundTable.conference.myParticipation?.id,
+    delegationId: own?.kind === "MEMBER" ? own.id : undefined,
+    isStaff: true,
+  };
   return (
     <section className="text-panel" aria-labelledby="text-title">
       <p className="above small">
@@ -43,8 +49,11 @@ export function TextPanel({ id }: { readonly id: string }) {
       <h1 id="text-title" dir="auto">
         {text.title}
       </h1>
-      <News textId={text.id} amendments={text.amendments} participationId={roundTable.conference.myParticipation?.id} />
-      <Resolution text={text} />
+      <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
+        <News amendments={text.amendments} />
+        <Resolution text={text} />
+        <TextComments className="stack" />
+      </Discussion>
       <div className="text-more">
         {lastBallot && (
           <details open={text.state === "ADOPTED" || text.state === "NOT_ADOPTED"}>
@@ -66,9 +75,6 @@ export function TextPanel({ id }: { readonly id: string }) {
         </p>
         <RemoveText id={id} />
         <Versions text={text} />
-        <Suspense>
-          <CommentsPanel textId={text.id} />
-        </Suspense>
       </div>
     </section>
   );
@@ -93,27 +99,34 @@ function Resolution({ text }: { readonly text: TextDetails }) {
     });
   const next = open[0];
   return (
-    <div className="resolution">
-      {changesTo(null)}
-      {paragraphs.map(({ paragraphId, kind, number, text: translated }) => {
-        const isReplaced = next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
-        return (
-          <Fragment key={paragraphId}>
-            {number && <span className="paragraph-number number">{number}</span>}
-            {!isReplaced && (
-              <p
-                dir="auto"
-                lang={translated === null ? originalLocale.toLowerCase() : language()}
-                className={kind === "PREAMBULAR" ? "preamble" : undefined}
-              >
-                {translated ?? words.get(paragraphId)}
-              </p>
-            )}
-            {changesTo(paragraphId)}
-          </Fragment>
-        );
-      })}
-    </div>
+    <Commented className="resolution">
+      {(isBeside) => (
+        <>
+          {changesTo(null)}
+          {paragraphs.map(({ paragraphId, kind, number, text: translated }) => {
+            const isReplaced = next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
+            return (
+              <Fragment key={paragraphId}>
+                {number && <span className="paragraph-number number">{number}</span>}
+                <div className="paragraph">
+                  {!isReplaced && (
+                    <p
+                      dir="auto"
+                      lang={translated === null ? originalLocale.toLowerCase() : language()}
+                      className={kind === "PREAMBULAR" ? "preamble" : undefined}
+                    >
+                      <Words paragraphId={paragraphId} text={translated ?? words.get(paragraphId) ?? ""} />
+                    </p>
+                  )}
+                  {changesTo(paragraphId)}
+                </div>
+                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside} />
+              </Fragment>
+            );
+          })}
+        </>
+      )}
+    </Commented>
   );
 }
 

@@ -1,0 +1,29 @@
+/** Words of a paragraph, and where they begin in it, in Unicode code points. */
+export interface Quotation {
+  readonly quote: string;
+  readonly quoteStart: number;
+}
+
+/** The id of the element that contains the words of a paragraph and nothing else. */
+export const wordsId = (paragraphId: string): string => `words-${paragraphId}`;
+
+/** Returns the part of the selection that lies in a paragraph; null if there is none. */
+export function selectedWords(paragraphId: string): Quotation | null {
+  const element = document.getElementById(wordsId(paragraphId));
+  const selection = getSelection();
+  if (!element || !selection?.rangeCount) return null;
+  const range = selection.getRangeAt(0);
+  const text = element.textContent;
+  const offsetOf = (node: Node, offset: number): number => {
+    const before = new Range();
+    before.selectNodeContents(element);
+    const side = before.comparePoint(node, offset);
+    if (side !== 0) return side < 0 ? 0 : text.length;
+    before.setEnd(node, offset);
+    return before.toString().length;
+  };
+  const start = offsetOf(range.startContainer, range.startOffset);
+  const words = text.slice(start, offsetOf(range.endContainer, range.endOffset));
+  const quote = words.trim();
+  return quote === "" ? null : { quote, quoteStart: [...text.slice(0, start + words.indexOf(quote))].length };
+}

@@ -1,0 +1,28 @@
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Breakout } from "./breakout.entity.js";
+import type { IdeaReadingService } from "./idea-reading.service.js";
+
+@InputType({ description: "Input for marking ideas as read." })
+class MarkIdeasReadInput {
+  @Field(() => ID, { description: "The newest idea that the viewer has read." })
+  ideaId!: string;
+}
+
+const MarkIdeasRead = mutationResult("markIdeasRead", "The ideas are marked as read.", {
+  breakout: [Breakout, "Their breakout."],
+});
+
+@Resolver()
+export class IdeaReadingMutations {
+  constructor(private readonly reading: IdeaReadingService) {}
+
+  @mutation(
+    MarkIdeasRead,
+    "Marks an idea and all earlier ones of its breakout as read by the viewer. The mark only moves forward. It is private and causes no event. Safe to repeat.",
+  )
+  async markIdeasRead(@input(MarkIdeasReadInput) { ideaId }: MarkIdeasReadInput, @currentViewer viewer: Viewer) {
+    return MarkIdeasRead.success({ breakout: await this.reading.markRead(viewer, ideaId) });
+  }
+}
