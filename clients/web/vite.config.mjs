@@ -39,12 +39,15 @@ function chunkFileNames({ facadeModuleId }) {
 
 /**
  * What the sign-in page imports is needed on every page, and what signed-in.tsx imports on every other one. In one file each,
- * it compresses better than in many small ones.
+ * it compresses better than in many small ones. The same holds for the small modules that the pages of a round table share.
  */
 const codeSplitting = {
   groups: [
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
     { name: "signed-in", test: /\/signed-in\.tsx$/ },
+    { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
+    { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
+    { name: "matter", test: /\/(tally-bars|pieces|voting-order|event-subjects|use-new-presentations)\.tsx?$/ },
   ],
 };
 
