@@ -14,6 +14,7 @@ import { language, t, withMessages } from "./messages/messages.js";
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
+const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {
   const page = withMessages("planning", import("./pages/planning/agenda-page.js"));
@@ -52,6 +53,9 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}
+              </Route>
+              <Route path="/search">
+                <Search />
               </Route>
               <Route path="/">
                 <Lobby />

@@ -15,6 +15,7 @@ import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type programme from "../../messages/programme/en.json";
 import type refusals from "../../messages/refusals/en.json";
+import type search from "../../messages/search/en.json";
 import type secretariat from "../../messages/secretariat/en.json";
 import type shell from "../../messages/shell/en.json";
 import type texts from "../../messages/texts/en.json";
@@ -32,6 +33,7 @@ export type Part =
   | "files"
   | "hall"
   | "identity"
+  | "search"
   | "secretariat"
   | "texts"
   | "tokens"
@@ -53,6 +55,7 @@ export type Key = keyof (typeof shell &
   typeof files &
   typeof hall &
   typeof identity &
+  typeof search &
   typeof secretariat &
   typeof texts &
   typeof tokens &

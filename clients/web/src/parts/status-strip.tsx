@@ -44,6 +44,9 @@ export function AccountMenu({ who }: { readonly who: string }) {
   };
   return (
     <Menu label={who}>
+      <Link className="button" href="/search">
+        {t("page.search")}
+      </Link>
       <Languages />
       <ThemeButton />
       <Link className="button" href="/">

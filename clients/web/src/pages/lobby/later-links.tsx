@@ -3,7 +3,7 @@ import { LaterLinksDocument } from "../../api/generated/consultation.js";
 import { t } from "../../messages/messages.js";
 import { useQuery } from "../../parts/use-query.js";
 
-/** The links in the lobby to the files, and to the consultations and the follow-up if there is something to see. */
+/** The links in the lobby to the search and the files, and to the consultations and the follow-up if there is something to see. */
 export default function LaterLinks({ conferenceId }: { readonly conferenceId: string }) {
   const [{ data }] = useQuery({
     query: LaterLinksDocument,
@@ -14,6 +14,12 @@ export default function LaterLinks({ conferenceId }: { readonly conferenceId: st
   const isOpen = consultations.some(({ state }) => state === "OPEN");
   return (
     <>
+      <li>
+        <Link href="/search" className="lobby-table">
+          <strong>{t("page.search")}</strong>
+          <span className="quiet">{t("search.lobby")}</span>
+        </Link>
+      </li>
       <li>
         <Link href={`/conference/${conferenceId}/files`} className="lobby-table">
           <strong>{t("files.title")}</strong>
