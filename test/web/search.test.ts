@@ -71,7 +71,7 @@ describeInBrowser("the search", () => {
     ["ar", "dark", "الحدود", 390],
     ["fr", "light", "base de donnees", 390],
     ["es", "dark", "datos", 1440],
-  ] as const)("is accessible in %s, %s", async (language, context: { colorScheme }, words, width) => {
+  ] as const)("is accessible in %s, %s", async (language, colorScheme, words, width) => {
     const { page } = await environment.visit("demo-delegate-zm", "/search", {
       language,
       context: { colorScheme },
