@@ -113,7 +113,7 @@ describe("the GraphQL operations of the web app", () => {
   });
 
   const subscriptions = operations.filter(({ definition }) => definition.operation === OperationTypeNode.SUBSCRIPTION);
-  // The events of these go to one delegation only, or to the few people who run the polls of a presentation.
+  // The events of these go to one person or delegation only, or to the few people who run the polls of a presentation.
   const shared = subscriptions.filter(
     ({ name }) => !["DelegateOwnEvents", "OwnNoticeChanges", "PresentationPolls"].includes(name),
   );

@@ -55,18 +55,8 @@ export function DelegatePage({
 }) {
   const { roundTable } = viewer;
   const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
-  const [{ tab: chosen, text: chosenText }, setReading] = useState<Reading>(
-    () => reading.get(roundTable.id) ?? { tab: linkedText ? "text" : "now", text: linkedText ?? null },
-  );
+  const { chosen, chosenText, readingDuring, go } = useReading(roundTable, linkedText);
   const hasFloor = roundTable.speaker?.delegation.id === viewer.delegation.id;
-  /** The speech during which the user has opened a tab, for example to read the text aloud. */
-  const [readingDuring, setReadingDuring] = useState<string | null>(null);
-  const go = (tab: Tab, text: string | null = chosenText): void => {
-    setReadingDuring(roundTable.speaker?.id ?? null);
-    reading.set(roundTable.id, { tab, text });
-    setReading({ tab, text });
-    scrollTo(0, 0);
-  };
   const tab = isWide && chosen === "now" ? "text" : chosen;
   const showsNow = isWide || tab === "now";
   const now = useRef<HTMLElement>(null);
@@ -88,7 +78,6 @@ export function DelegatePage({
   const textId = chosenText ?? followed;
   const isRemoved = useIsRemoved(roundTable, textId);
   const read = (id: string): void => go("text", id);
-  useTextLink(linkedText, read);
   const Notices = useNotices();
   useEffect(preloadText, []);
   /** The text that the user has just written. */
@@ -150,6 +139,23 @@ export function DelegatePage({
 function preloadText(): () => void {
   const timer = setTimeout(() => void loadText().catch(() => undefined), 3_000);
   return () => clearTimeout(timer);
+}
+
+/** Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. */
+function useReading(roundTable: Viewer["roundTable"], linkedText: string | undefined) {
+  const [{ tab: chosen, text: chosenText }, setReading] = useState<Reading>(
+    () => reading.get(roundTable.id) ?? { tab: linkedText ? "text" : "now", text: linkedText ?? null },
+  );
+  /** The speech during which the user has opened a tab, for example to read the text aloud. */
+  const [readingDuring, setReadingDuring] = useState<string | null>(null);
+  const go = (tab: Tab, text: string | null = chosenText): void => {
+    setReadingDuring(roundTable.speaker?.id ?? null);
+    reading.set(roundTable.id, { tab, text });
+    setReading({ tab, text });
+    scrollTo(0, 0);
+  };
+  useTextLink(linkedText, (id) => go("text", id));
+  return { chosen, chosenText, readingDuring, go };
 }
 
 interface TextNoticeProps {
