@@ -12,6 +12,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openConsultation, submitAnswer } from "../support/consultation.js";
 import { eventsDuring } from "../support/events.js";
+import { downloadRows } from "../support/files.js";
 import { planAction, report } from "../support/follow-up.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward } from "../support/plenary.js";
@@ -204,6 +205,34 @@ it("the plenary gets a table of the regions' reports, and nothing else of their 
       ["Assets", 0, [null, 2]],
     ]);
     rowId = id;
+  });
+
+  await step("the summary records and a file contain the priorities", async () => {
+    const record = async (client: Client, id: string) =>
+      (
+        await readNode(client, id, "RoundTable", "summaryRecord { sections { sentences { text source { id } } } }")
+      ).summaryRecord.sections.map(({ sentences }: any) => sentences.map(({ text }: any) => text));
+    expect((await record(heads[0]!, africa.id))[1].slice(0, 3)).toEqual([
+      "The chair asked for ideas on “What holds us back?”. Ideas: 1. Topics: 3.",
+      "Delegations that named their priorities, up to 3 each: 3 of 3. CANARY: rank 1, named by 3. Cyber: rank 2, named by 1. Training: rank 3, named by 0.",
+      expect.stringContaining("reported to the plenary"),
+    ]);
+    expect((await record(canada, plenary.id))[0].slice(-4)).toEqual([
+      "Africa reported its priorities on “What holds us back?”. Delegations that answered: 3.",
+      "Americas reported its priorities on “Americas: databases at borders”. Delegations that answered: 2.",
+      "Delegations that named “Cybercrime units” as a priority: 3. Africa: rank 2, named by 1. Americas: rank 1, named by 2.",
+      "Delegations that named “Borders” as a priority: 3. Africa: rank 1, named by 3.",
+    ]);
+    const file = await downloadRows(canada, "priorities", plenary.id, "fr");
+    expect(file.slice(0, 3).map((row: object) => Object.values(row).join("|"))).toEqual([
+      "Cybercrime units|3|Afrique|What holds us back?|Cyber|2|1|3",
+      "Cybercrime units|3|Amériques|Bases de données aux frontières|Cybercrime|1|2|2",
+      "Borders|3|Afrique|What holds us back?|Borders|1|3|3",
+    ]);
+    expect((await readNode(canada, plenary.id, "RoundTable", "files { kind }")).files).toContainEqual({
+      kind: "PRIORITIES",
+    });
+    expect(await downloadRows(canada, "priorities", americas.id)).toBeNull();
   });
 
   await step("a second report replaces the first and keeps its rows", async () => {

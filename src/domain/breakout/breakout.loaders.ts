@@ -43,7 +43,7 @@ export const reportOfRanking = rowBy(PriorityReport, "rankingId");
 export const currentReportOf = rowBy(PriorityReport, "breakoutId", { where: "is_current" });
 export const reportedTopicById = rowBy(ReportedTopic, "id");
 export const reportedTopicsOf = rowsBy(ReportedTopic, "reportId", { orderBy: "position" });
-const reportsTo = rowsBy(PriorityReport, "plenaryId", {
+export const reportsTo = rowsBy(PriorityReport, "plenaryId", {
   join: "JOIN round_table ON round_table.id = priority_report.round_table_id",
   where: "is_current",
   orderBy: "round_table.code, priority_report.breakout_id",

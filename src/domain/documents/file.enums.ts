@@ -7,6 +7,7 @@ export enum FileKind {
   ATTENDANCE = "ATTENDANCE",
   FOLLOW_UP = "FOLLOW_UP",
   CONSULTATION = "CONSULTATION",
+  PRIORITIES = "PRIORITIES",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -18,6 +19,7 @@ registerEnumType(FileKind, {
     ATTENDANCE: { description: "Which delegations attended a round table." },
     FOLLOW_UP: { description: "The actions of countries, each with its newest progress report. Only as CSV." },
     CONSULTATION: { description: "The answers, totals and themes of a consultation. Only as CSV." },
+    PRIORITIES: { description: "The table of the priorities that the regions have reported to the plenary." },
   },
 });
 

@@ -4,6 +4,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Ballot } from "../ballot/ballot.entity.js";
+import { reportsTo } from "../breakout/breakout.loaders.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { Consultation } from "../consultation/consultation.entity.js";
@@ -57,9 +58,21 @@ export class ConferenceFilesResolver {
 @Resolver(() => RoundTable)
 export class RoundTableFilesResolver {
   @shareable
-  @FieldResolver(() => [DocumentFile], { description: "The summary record and the attendance as files." })
-  files(@Root() { id }: RoundTable, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
-    return filesOf([FileKind.SUMMARY_RECORD, FileKind.ATTENDANCE], id, locale);
+  @FieldResolver(() => [DocumentFile], {
+    description:
+      "The summary record and the attendance as files, and in the plenary the priorities once a region has reported.",
+  })
+  async files(
+    @Root() { id }: RoundTable,
+    @Args(() => FilesArgs) { locale }: FilesArgs,
+    @Ctx() context: Context,
+  ): Promise<DocumentFile[]> {
+    const hasReports = (await context.load(reportsTo, id)).length > 0;
+    return filesOf(
+      [FileKind.SUMMARY_RECORD, FileKind.ATTENDANCE, ...(hasReports ? [FileKind.PRIORITIES] : [])],
+      id,
+      locale,
+    );
   }
 }
 

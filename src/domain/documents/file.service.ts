@@ -16,6 +16,7 @@ import { readBallotResult } from "./contents/ballot-result.js";
 import { readConclusions } from "./contents/conclusions.js";
 import { readConsultation } from "./contents/consultation.js";
 import { readFollowUp } from "./contents/follow-up.js";
+import { readPriorities } from "./contents/priorities.js";
 import type { Query } from "./contents/query.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
 import type { Document } from "./document.js";
@@ -29,6 +30,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   ATTENDANCE: readAttendance,
   FOLLOW_UP: readFollowUp,
   CONSULTATION: readConsultation,
+  PRIORITIES: readPriorities,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

@@ -70,6 +70,14 @@ export const es: typeof en = {
   "outcome.NOT_ADOPTED": "No aprobado",
   "outcome.NO_QUORUM": "Sin quórum: no se decidió nada",
   "outcome.ANNULLED": "Anulado",
+  "priorities.title": "Las prioridades de las regiones",
+  "priorities.report":
+    "{name} comunicó sus prioridades sobre «{question}». Delegaciones que respondieron: {answerCount}.",
+  "priorities.legend":
+    "Cada casilla indica el puesto en la región y, entre paréntesis, el número de delegaciones que nombraron el tema. Un guion significa que allí no fue un tema.",
+  "priorities.none": "Ninguna mesa redonda ha comunicado sus prioridades.",
+  "priorities.topic": "Tema",
+  "priorities.total": "Total",
   "record.title": "Acta resumida",
   "record.provisional": "Provisional: la mesa redonda no se ha cerrado.",
   "record.organisation": "Sesiones y asistencia",
@@ -82,6 +90,12 @@ export const es: typeof en = {
   "record.RAPPORTEUR": "La relatoría se confió a {name}.",
   "record.chair": "{name} asumió la presidencia el {at}.",
   "record.presentation": "En el orden del día figuraba una presentación de {names}.",
+  "record.breakout": "La presidencia pidió ideas sobre «{question}». Ideas: {ideas}. Temas: {topics}.",
+  "record.ranking":
+    "Delegaciones que indicaron sus prioridades, hasta {priorityCount} cada una: {answerCount} de {expectedCount}.",
+  "record.place": "{name}: puesto {rank}, nombrado por {count}.",
+  "record.reported": "Las prioridades se comunicaron al pleno el {at}.",
+  "record.priority": "Delegaciones que nombraron «{title}» como prioridad: {total}.",
   "record.withdrawnText": "Se redactó {symbol}, «{title}».",
   "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",
   "record.amendment": "La delegación de {name} propuso la enmienda {symbol}.",

@@ -17,10 +17,11 @@ import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
 import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
+import { breakoutSentences } from "./breakout-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
-/** Returns the sentences about an agenda item: its presentation, then texts, speakers and decisions by time, then what became of them. */
+/** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers and decisions by time, then what became of them. */
 export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {
   const writer = new SentenceWriter(context, wording);
   const speeches = await context.load(speechesOf, item.id);
@@ -33,6 +34,7 @@ export async function itemSentences(context: Context, wording: Wording, item: Ag
   ]);
   return [
     ...(await writer.presentation(item)),
+    ...(await breakoutSentences(context, wording, item)),
     ...timed.flat().sort((a, b) => a.at.getTime() - b.at.getTime()),
     ...texts.flatMap((text) => writer.finalState(text, text.symbol)),
     { source: item, text: wording.text(`item.${item.state}`) },

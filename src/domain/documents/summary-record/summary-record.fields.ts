@@ -7,6 +7,7 @@ import { admissionOf } from "../../round-table/admission.policy.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
 import { agendaOf } from "../../round-table/round-table.loaders.js";
 import { Wording } from "../wording.js";
+import { priorityTableSentences } from "./breakout-sentences.js";
 import { itemSentences } from "./item-sentences.js";
 import { openingSentences } from "./opening-sentences.js";
 import { SummaryNote } from "./summary-note.entity.js";
@@ -53,9 +54,11 @@ export class SummaryRecordResolver {
 export class SummarySectionResolver {
   @shareable
   @FieldResolver(() => [SummarySentence], { description: "The generated sentences, in order." })
-  sentences(@Root() { record, agendaItem }: SummarySection, @Ctx() context: Context): Promise<SummarySentence[]> {
+  async sentences(@Root() { record, agendaItem }: SummarySection, @Ctx() context: Context): Promise<SummarySentence[]> {
     const { roundTable, wording } = record;
-    return agendaItem ? itemSentences(context, wording, agendaItem) : openingSentences(context, wording, roundTable);
+    const priorities = await priorityTableSentences(context, wording, roundTable, agendaItem);
+    if (agendaItem) return [...priorities, ...(await itemSentences(context, wording, agendaItem))];
+    return [...(await openingSentences(context, wording, roundTable)), ...priorities];
   }
 
   @shareable

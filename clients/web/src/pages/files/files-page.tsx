@@ -40,6 +40,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
             </h2>
             <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
             <Downloads kind="ATTENDANCE" files={roundTable.files} />
+            <Downloads kind="PRIORITIES" files={roundTable.files} />
             <p>
               <Link href={`/conference/${id}/record/${roundTable.id}`}>{t("files.openRecord")}</Link>
             </p>

@@ -1,0 +1,72 @@
+import { parse } from "graphql";
+import { NotFound } from "../../../platform/graphql/domain-errors.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { refuse } from "../../../platform/kernel/refusal.js";
+import { type Block, type Document, optionalBlock } from "../document.js";
+import { Wording } from "../wording.js";
+import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData } from "./query.js";
+
+/** More regions continue in a further table, because the page is too narrow. */
+const REGIONS_IN_TABLE = 5;
+
+/** The plenary's table of topics by region. */
+export async function readPriorities(query: Query, locale: Locale): Promise<Document> {
+  const plenary = await query<RoundTable>(PRIORITIES);
+  const table = plenary.priorityTable ?? refuse(new NotFound());
+  const { reports } = table;
+  const rows = table.rows.filter(({ cells }) => cells.some((cell) => cell !== null));
+  const wording = new Wording(locale, plenary.conference.timeZone);
+  const blocks: Block[] = [
+    ...optionalBlock("small", plenary.state !== "CLOSED" && wording.text("record.provisional")),
+    ...reports.map((report): Block => ({ kind: "paragraph", text: wording.text("priorities.report", report) })),
+    { kind: "small", text: wording.text(reports.length > 0 ? "priorities.legend" : "priorities.none") },
+  ];
+  for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)
+    blocks.push(tableOf(wording, { reports, rows }, first));
+  return {
+    reference: referenceOf(plenary.conference),
+    pages: pagesOf(wording, wording.text("priorities.title"), plenary, blocks),
+    data: {
+      columns: ["subject", "total", "region", "question", "topic", "rank", "count", "answer_count"],
+      rows: rows.flatMap(({ title: subject, total, cells }) =>
+        reports.flatMap(({ name: region, question, answerCount }, index) => {
+          const cell = cells[index];
+          return cell ? [{ subject, total, region, question, ...cell, answer_count: answerCount }] : [];
+        }),
+      ),
+    },
+  };
+}
+
+function tableOf(wording: Wording, { reports, rows }: PriorityTable, first: number): Block {
+  const shown = reports.slice(first, first + REGIONS_IN_TABLE);
+  return {
+    kind: "table",
+    widths: [23, ...shown.map(() => 65 / shown.length), 12],
+    header: [wording.text("priorities.topic"), ...shown.map(({ name }) => name), wording.text("priorities.total")],
+    rows: rows.map(({ title, cells, total }) => [
+      title,
+      ...cells.slice(first, first + REGIONS_IN_TABLE).map((cell) => (cell ? `${cell.rank} (${cell.count})` : "–")),
+      String(total),
+    ]),
+  };
+}
+
+const PRIORITIES = parse(`query ($id: ID!, $locale: Locale!) {
+  roundTable(id: $id) {
+    ${ROUND_TABLE}
+    priorityTable {
+      reports { name(locale: $locale) question(locale: $locale) answerCount }
+      rows { title(locale: $locale) total cells { topic: title(locale: $locale) rank count } }
+    }
+  }
+}`);
+
+interface RoundTable extends RoundTableData {
+  priorityTable: PriorityTable | null;
+}
+
+interface PriorityTable {
+  reports: { name: string; question: string; answerCount: number }[];
+  rows: { title: string; total: number; cells: ({ topic: string; rank: number; count: number } | null)[] }[];
+}

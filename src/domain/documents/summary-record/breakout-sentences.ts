@@ -1,0 +1,76 @@
+import type { Context } from "../../../platform/graphql/context.js";
+import { textIn } from "../../../platform/graphql/locale.js";
+import * as load from "../../breakout/breakout.loaders.js";
+import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
+import { agendaOf } from "../../round-table/round-table.loaders.js";
+import type { Wording } from "../wording.js";
+import type { SummarySentence } from "./summary-record.types.js";
+
+/** Returns the sentences about the breakout of an item. They name no delegation, because names may be hidden. */
+export async function breakoutSentences(
+  context: Context,
+  wording: Wording,
+  item: AgendaItem,
+): Promise<SummarySentence[]> {
+  const breakout = await context.load(load.breakoutOfItem, item.id);
+  if (!breakout) return [];
+  const { title, titleTranslations } = breakout.title === null ? item : breakout;
+  const values = {
+    question: textIn(wording.locale, title!, titleTranslations),
+    ideas: await context.load(load.ideaCounts, breakout.id),
+    topics: (await context.load(load.topicsOf, breakout.id)).length,
+  };
+  const sentences: SummarySentence[] = [{ source: breakout, text: wording.text("record.breakout", values) }];
+  const ranking = await context.load(load.latestRankingOf, breakout.id);
+  if (ranking?.result) {
+    const places = await Promise.all(
+      ranking.result.map(async ({ topicId, rank, count }) => {
+        const topic = (await context.load(load.topicById, topicId))!;
+        const title = textIn(wording.locale, topic.title, topic.titleTranslations);
+        return wording.text("record.place", { name: title, rank, count });
+      }),
+    );
+    const answerCount = await context.load(load.answerCounts, ranking.id);
+    const counts = { answerCount, expectedCount: ranking.expectedAtClose!, priorityCount: ranking.priorityCount };
+    sentences.push({ source: ranking, text: [wording.text("record.ranking", counts), ...places].join(" ") });
+  }
+  const report = await context.load(load.currentReportOf, breakout.id);
+  if (report)
+    sentences.push({ source: report, text: wording.text("record.reported", { at: wording.time(report.reportedAt) }) });
+  return sentences;
+}
+
+/**
+ * Returns the plenary's table as sentences if it belongs to this section: that of the first item that shows the table, or
+ * else the first section, whose `item` is null.
+ */
+export async function priorityTableSentences(
+  context: Context,
+  wording: Wording,
+  roundTable: RoundTable,
+  item: AgendaItem | null,
+): Promise<SummarySentence[]> {
+  if (roundTable.kind !== RoundTableKind.PLENARY) return [];
+  const agenda = await context.load(agendaOf, roundTable.id);
+  if (agenda.find(({ showsPriorityTable }) => showsPriorityTable)?.id !== item?.id) return [];
+  const { reports, rows } = await load.loadPriorityTable(context, roundTable.id);
+  const { locale } = wording;
+  const names = reports.map(({ name, nameTranslations }) => textIn(locale, name, nameTranslations));
+  return [
+    ...reports.map((source, index) => {
+      const question = textIn(locale, source.question, source.questionTranslations);
+      const values = { name: names[index]!, question, answerCount: source.answerCount };
+      return { source, text: wording.text("priorities.report", values) };
+    }),
+    ...rows
+      .filter(({ total }) => total > 0)
+      .map(({ title, titleTranslations, total, cells }) => {
+        const places = cells.flatMap((cell, index) =>
+          cell ? [wording.text("record.place", { name: names[index]!, rank: cell.rank, count: cell.count })] : [],
+        );
+        const text = wording.text("record.priority", { title: textIn(locale, title, titleTranslations), total });
+        return { source: roundTable, text: [text, ...places].join(" ") };
+      }),
+  ];
+}
