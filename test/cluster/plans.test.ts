@@ -28,6 +28,8 @@ it("no prepared statement of a sitting reads a whole table when the database has
   }
   await chair.mutate("closeBallot", { ballotId });
   await chair.run("Room", { roundTableId: id });
+  const unread = "query ($id: ID!) { roundTable(id: $id) { agendaItems { unreadCount } } }";
+  expect((await chair.send(unread, { id })).data.roundTable.agendaItems[0].unreadCount).toBe(heads.size);
   await watch.until(2 * heads.size);
   await waitForCompleteTrail(server, conference.id);
   const logged = server.logged.filter((line) => line.includes('"statement"')).map((line) => JSON.parse(line));

@@ -186,7 +186,8 @@ export async function expectCount(locator: Locator, count: number): Promise<void
 
 /** Expects the texts of all elements. Waits for them, because pages change after their data has arrived. */
 export async function expectTexts(locator: Locator, texts: readonly string[]): Promise<void> {
-  const areShown = async (): Promise<boolean> => isDeepStrictEqual(await locator.allInnerTexts(), texts);
+  // The copy has the prototype of this context of Jest. The array of Playwright has another, and would never be equal.
+  const areShown = async (): Promise<boolean> => isDeepStrictEqual([...(await locator.allInnerTexts())], texts);
   await eventually(texts.join(", "), areShown).catch(() => undefined);
   expect(await locator.allInnerTexts()).toEqual(texts);
 }

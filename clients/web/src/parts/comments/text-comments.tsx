@@ -44,8 +44,10 @@ export function TextComments({ className }: { readonly className: string }) {
 /** Says how many comments the user has not read, and leads to the first of them. */
 export function NewComments() {
   const { reading, show, target } = useDiscussion();
-  const { unread } = reading;
-  if (unread.length === 0) return null;
+  const { unread, fresh } = reading;
+  if (fresh.size === 0) return null;
+  // It keeps the place of the button, so that the text does not move while somebody reads it.
+  if (unread.length === 0) return <span className="all-read quiet small">{t("comments.allRead")}</span>;
   // A second press does not wait until the first comment counts as read.
   const next = unread[unread.indexOf(target?.id ?? "") + 1] ?? unread[0]!;
   return (
