@@ -121,6 +121,16 @@ describe("notices", () => {
       ).toEqual([...Array(3).fill("ANNOUNCEMENT_MADE"), "ANNOUNCEMENT_WITHDRAWN"]);
       expect(JSON.stringify(entries)).not.toMatch(new RegExp([first.id, second.id, "headsets"].join("|")));
     });
+    await step("a program needs the scope", async () => {
+      const answerWith = async (scope: string): Promise<string> => {
+        const input = { conferenceId, name: scope, scopes: [scope] };
+        const { token } = await expectSuccess(secretariat.mutate("createApiToken", input, "token"));
+        const query = "mutation($input: MakeAnnouncementInput!) { makeAnnouncement(input: $input) { __typename } }";
+        return JSON.stringify(await server.client(token).send(query, { input: { conferenceId, texts } }));
+      };
+      expect(await answerWith("PROGRAMME")).not.toContain("MakeAnnouncementSuccess");
+      expect(await answerWith("ANNOUNCEMENTS")).toContain("MakeAnnouncementSuccess");
+    });
     await step("bad input is refused with its cause", async () => {
       const make = async (input: object, client = secretariat) =>
         (await client.mutate("makeAnnouncement", { conferenceId, texts, ...input })).reason;
