@@ -55,6 +55,7 @@ import { ShowPriorityTable1764000170100 } from "./1764000170100-ShowPriorityTabl
 import { DraftFromTopic1764000170200 } from "./1764000170200-DraftFromTopic.js";
 import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
 import { CreateNotice1764000172000 } from "./1764000172000-CreateNotice.js";
+import { CreateStrawPoll1764000173000 } from "./1764000173000-CreateStrawPoll.js";
 import { IndexForSearch1764000174000 } from "./1764000174000-IndexForSearch.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -116,5 +117,6 @@ export const MIGRATIONS = [
   DraftFromTopic1764000170200,
   ExtendComments1764000171000,
   CreateNotice1764000172000,
+  CreateStrawPoll1764000173000,
   IndexForSearch1764000174000,
 ];

@@ -14,6 +14,7 @@ const TITLES = {
     "Ideas and priorities",
     "Ideas on an agenda item, their topics, the ranking and the report to the plenary.",
   ],
+  "straw-polls": ["Straw polls", "Questions of the chair to the room, which are neither secret nor binding."],
   ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],

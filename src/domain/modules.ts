@@ -22,6 +22,7 @@ import { roundTableModule } from "./round-table/module.js";
 import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
+import { strawPollsModule } from "./straw-polls/module.js";
 import { webhooksModule } from "./webhooks/module.js";
 
 /** Each module may import only those before it. .dependency-cruiser.cjs reads this list. */
@@ -38,6 +39,7 @@ export const MODULES: readonly DomainModule[] = [
   singleSignOnModule,
   recommendationModule,
   breakoutModule,
+  strawPollsModule,
   followUpModule,
   searchModule,
   conferenceImportModule,

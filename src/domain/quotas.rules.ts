@@ -17,6 +17,7 @@ export const QUOTAS = {
   topicsOfBreakout: 50,
   reportsOfRoundTable: 3,
   priorityRows: 100,
+  strawPolls: 200,
   floorRequestsOfDelegation: 30,
   floorRequestsOfRoundTable: 2_000,
   votesOfPerson: 1_000,
@@ -42,6 +43,7 @@ export const RATES = {
   drafting: 300,
   /** Of a delegation: ideas, their changes, support that is taken back, topics, rankings and priorities together. */
   ideas: 300,
+  strawPollAnswers: 100,
   floorRequests: 100,
   /** Of a delegation: supporting, resolving and reopening comments together. */
   commentReactions: 300,

@@ -104,6 +104,7 @@ describe("the query node", () => {
     await presentWithQuestionsAndPolls();
     await consultBureaus();
     await rankIdeas();
+    await expectSuccess(facilitator.mutate("openStrawPoll", { agendaItemId }));
 
     // A former delegate is visible only where she spoke.
     await expectSuccess(facilitator.mutate("openSpeakersList", { agendaItemId }));

@@ -105,6 +105,19 @@ describe("the rates", () => {
       expect(await refused).toMatchObject(TOO_FREQUENT);
   });
 
+  it("count changed answers to straw polls", async () => {
+    const { strawPoll } = await roundTable.chair.mutate(
+      "openStrawPoll",
+      { agendaItemId: roundTable.agendaItemId },
+      "strawPoll { id }",
+    );
+    const answer = (option: number) => head("gh").mutate("answerStrawPoll", { strawPollId: strawPoll.id, option });
+    await expectSuccess(answer(1));
+    await setCount("strawPollAnswers", rateOf("answers") - 1);
+    for (const option of [2, 2]) await expectSuccess(answer(option));
+    expect(await answer(1)).toMatchObject(TOO_FREQUENT);
+  });
+
   it("count requests for the floor, also those that were withdrawn", async () => {
     const input = { agendaItemId: roundTable.agendaItemId, kind: "POINT_OF_ORDER" };
     const raiseAndWithdraw = async () => {

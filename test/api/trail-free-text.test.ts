@@ -161,6 +161,7 @@ describe("free text and the audit trail", () => {
     const title = { title: TEXT, locale: "EN" };
     const wording = { kind: "REQUEST", body: TEXT, locale: "EN" };
     const breakoutId = await send(chair, "openBreakout", { agendaItemId, question: TEXT }, "breakout");
+    await send(chair, "openStrawPoll", { agendaItemId, question: TEXT, options: [TEXT, TEXT] });
     await send(chair, "changeBreakout", { breakoutId, question: TEXT });
     const ideaId = await send(zambia!, "postIdea", { breakoutId, ...wording }, "idea");
     await send(zambia!, "editIdea", { ideaId, ...wording });

@@ -33,7 +33,7 @@ export class RoundTableEventFilter {
 
   @Field(() => [ID], {
     nullable: true,
-    description: `Only events about these agenda items, or about their recommendations, speakers, breakout and presentation. At most ${MAX_FILTER_IDS}.`,
+    description: `Only events about these agenda items, or about their recommendations, speakers, breakout, straw polls and presentation. At most ${MAX_FILTER_IDS}.`,
   })
   agendaItemIds?: string[] | null;
 }

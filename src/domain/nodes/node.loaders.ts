@@ -40,6 +40,7 @@ const TABLES = [
   "seat",
   "series",
   "sitting",
+  "straw_poll",
   "voting_right_record",
 ] as const;
 export type NodeTable = (typeof TABLES)[number];

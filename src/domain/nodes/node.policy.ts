@@ -34,6 +34,7 @@ import { Appointment } from "../round-table/appointment.entity.js";
 import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
 import { agendaItemById, roundTableById, seatById } from "../round-table/round-table.loaders.js";
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
+import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
 import { type Mention, mentionsOf, type NodeTable } from "./node.loaders.js";
 
 type Find = (context: Context, id: string) => Promise<object | null>;
@@ -106,6 +107,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   sitting: reachable(sittingById, (context, { conferenceId, roundTableId }) =>
     roundTableId === null ? takesPart(context, { conferenceId }) : isAdmitted(context, { roundTableId }),
   ),
+  straw_poll: reachable(strawPollById, isAdmitted),
   voting_right_record: reachable(rowBy(VotingRightRecord, "id"), mayReadReasonsOf),
 };
 

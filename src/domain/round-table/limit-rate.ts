@@ -10,6 +10,7 @@ const KINDS = {
   commentReactions: "reactions to comments",
   drafting: "texts, versions, amendments and sponsorships",
   ideas: "ideas, topics, priorities and changes of them",
+  strawPollAnswers: "answers to straw polls",
   floorRequests: "requests for the floor",
 } as const;
 

@@ -192,6 +192,21 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   ...BREAKOUT_FILLS,
+  "straw polls of a round table": {
+    pages: [...ROOM, "record"],
+    async fill({ server, chair, plenary }, limit) {
+      const open = async () => {
+        const result = await chair.mutate("openStrawPoll", { agendaItemId: plenary.agendaItemId }, "strawPoll { id }");
+        if (result.strawPoll) await expectSuccess(chair.mutate("closeStrawPoll", { strawPollId: result.strawPoll.id }));
+        return result;
+      };
+      await copyRows(server, "straw_poll", `r.id = '${(await open()).strawPoll.id}'`, [2, limit - 1], NEW_ID);
+      await server.sql(
+        "INSERT INTO straw_poll_answer SELECT p.id, s.delegation_id, 1 FROM straw_poll p JOIN seat s USING (round_table_id)",
+      );
+      return open;
+    },
+  },
   "ballots of a round table": {
     pages: [...ROOM, "overview", "record"],
     async fill({ server, plenary, chair, ids }, limit) {

@@ -16,21 +16,26 @@ import { recommendationsOfItem } from "../../recommendation/recommendation.loade
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
 import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
+import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
+import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";
+import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
-/** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers and decisions by time, then what became of them. */
+/** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {
   const writer = new SentenceWriter(context, wording);
   const speeches = await context.load(speechesOf, item.id);
+  const polls = await context.load(strawPollsOf, item.id);
   const texts = (await context.load(recommendationsOfItem, item.id)).filter(
     ({ state }) => state !== RecommendationState.DRAFT,
   );
   const timed = await Promise.all([
     ...texts.map((one) => writer.text(one)),
     ...speeches.map((one) => writer.speech(one)),
+    ...polls.filter(({ closedAt }) => closedAt).map((one) => writer.strawPoll(one)),
   ]);
   return [
     ...(await writer.presentation(item)),
@@ -74,6 +79,27 @@ class SentenceWriter {
   async speech(source: Intervention): Promise<TimedSentence> {
     const text = this.wording.text(SPEECHES[source.kind], { name: await this.nameOf(source.delegationId) });
     return { source, text, at: source.startedAt ?? source.requestedAt };
+  }
+
+  async strawPoll(source: StrawPoll): Promise<TimedSentence> {
+    const { context, wording } = this;
+    const [counts, subject] = await Promise.all([loadCounts(context, source), loadSubject(context, source)]);
+    const { number } = subject?.paragraph ?? {};
+    const parts = [
+      wording.text("record.strawPoll", { question: questionOf(source, wording.locale) }),
+      ...(subject
+        ? [
+            wording.text(number ? "record.onParagraph" : "record.onPreamble", {
+              symbol: subject.text.symbol,
+              number: number ?? "",
+            }),
+          ]
+        : []),
+      ...optionsOf(source, wording.locale).map((name, index) =>
+        wording.text("record.option", { name, count: counts[index]! }),
+      ),
+    ];
+    return { source, text: parts.join(" "), at: source.openedAt };
   }
 
   async text(source: Recommendation): Promise<TimedSentence[]> {

@@ -1,0 +1,77 @@
+import { Field, ID, ObjectType } from "type-graphql";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
+import type { Locale } from "../../platform/graphql/locale.js";
+import { Node } from "../../platform/graphql/node.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+
+@ObjectType({
+  implements: Node,
+  description:
+    "A question of the chair to the room, with one answer for each delegation. It is neither secret nor binding: everybody admitted to the round table sees at once who answered what, and it decides nothing. Say so wherever you show it.",
+})
+@guard(inherited)
+@shareable
+@Entity("straw_poll")
+@Index(["agendaItemId"])
+@Index(["roundTableId"])
+@Index("straw_poll_one_open", ["roundTableId"], { unique: true, where: "closed_at IS NULL" })
+@ForeignKey(() => AgendaItem, ["agendaItemId", "roundTableId"], ["id", "roundTableId"])
+export class StrawPoll {
+  @Field(() => ID, { description: "Identifier." })
+  @PrimaryColumn({ type: "uuid" })
+  id!: string;
+
+  @Column({ type: "uuid" })
+  roundTableId!: string;
+
+  @Column({ type: "uuid" })
+  agendaItemId!: string;
+
+  /** The version that has the wording asked about; null if the question is about the agenda item. */
+  @ForeignKey(() => RecommendationVersion)
+  @Column({ type: "uuid", nullable: true })
+  versionId!: string | null;
+
+  @Field(() => ID, { nullable: true, description: "The paragraph that the question is about; null if there is none." })
+  @Column({ type: "uuid", nullable: true })
+  paragraphId!: string | null;
+
+  /** Null for the standard question. */
+  @Column({ type: "text", nullable: true })
+  ownQuestion!: string | null;
+
+  /** Null for the standard options. */
+  @Column({ type: "text", array: true, nullable: true })
+  ownOptions!: string[] | null;
+
+  /** The language of the chair's own words. */
+  @Column({ type: "text" })
+  locale!: Locale;
+
+  @Field(() => Date, { description: "When the chair asked." })
+  @Column({ type: "timestamptz", default: () => "now()" })
+  openedAt!: Date;
+
+  @Field(() => Date, { nullable: true, description: "When it was closed; null while it is open." })
+  @Column({ type: "timestamptz", nullable: true })
+  closedAt!: Date | null;
+}
+
+@Entity("straw_poll_answer")
+export class StrawPollAnswer {
+  @ForeignKey(() => StrawPoll)
+  @PrimaryColumn({ type: "uuid" })
+  strawPollId!: string;
+
+  @ForeignKey(() => Delegation)
+  @PrimaryColumn({ type: "uuid" })
+  delegationId!: string;
+
+  /** The number of the option, starting at 1. */
+  @Column({ type: "integer" })
+  option!: number;
+}

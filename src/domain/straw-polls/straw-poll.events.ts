@@ -1,0 +1,50 @@
+import { Ctx, Field, Int } from "type-graphql";
+import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { StrawPoll } from "./straw-poll.entity.js";
+import { strawPollById } from "./straw-poll.loaders.js";
+
+@eventInterface("An event about a straw poll.")
+abstract class StrawPollEvent<More extends Payload = NoPayload> extends RoundTableEvent<
+  { strawPollId: string; agendaItemId: string } & More
+> {
+  @Field(() => StrawPoll, { description: "The straw poll in its current state." })
+  strawPoll(@Ctx() context: Context): Promise<StrawPoll> {
+    return this.load(context, strawPollById, this.payload.strawPollId);
+  }
+}
+
+/** For the audit trail, `options` has the chair's own options as JSON. */
+@roundTableEvent("STRAW_POLL_OPENED", actorForEveryone, "The chair has asked the room.", {
+  freeText: ["question", "options"],
+})
+export class StrawPollOpenedEvent extends StrawPollEvent<{
+  question: string | null;
+  options: string | null;
+  versionId: string | null;
+  paragraphId: string | null;
+}> {}
+
+@roundTableEvent(
+  "STRAW_POLL_ANSWERED",
+  actorForNobody,
+  "A delegation has answered a straw poll, or has changed its answer.",
+)
+export class StrawPollAnsweredEvent extends StrawPollEvent<{ delegationId: string; option: number }> {
+  @Field(() => Delegation, { description: "The delegation." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
+  }
+
+  @Field(() => Int, { description: "The number of the option that it chose, starting at 1." })
+  get option(): number {
+    return this.payload.option;
+  }
+}
+
+@roundTableEvent("STRAW_POLL_CLOSED", actorForEveryone, "A straw poll takes no more answers.")
+export class StrawPollClosedEvent extends StrawPollEvent {}

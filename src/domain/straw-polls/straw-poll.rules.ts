@@ -1,0 +1,35 @@
+import type { Locale } from "../../platform/graphql/locale.js";
+import type { StrawPoll } from "./straw-poll.entity.js";
+
+/** Returns the question. The standard ones exist in all languages; the chair's own words stay as they are. */
+export function questionOf({ ownQuestion, paragraphId }: StrawPoll, locale: Locale): string {
+  return ownQuestion ?? STANDARD[locale][paragraphId === null ? "item" : "paragraph"];
+}
+
+/** The same for the options. */
+export function optionsOf({ ownOptions }: StrawPoll, locale: Locale): readonly string[] {
+  return ownOptions ?? STANDARD[locale].options;
+}
+
+const STANDARD = {
+  AR: {
+    item: "من يمكنه قبول ما اقتُرح للتو؟",
+    paragraph: "من يمكنه قبول هذه الصيغة؟",
+    options: ["نعم", "لا", "لم نقرر"],
+  },
+  EN: {
+    item: "Who can live with what was just proposed?",
+    paragraph: "Who can live with this wording?",
+    options: ["Yes", "No", "Undecided"],
+  },
+  ES: {
+    item: "¿Quién puede aceptar lo que se acaba de proponer?",
+    paragraph: "¿Quién puede aceptar esta redacción?",
+    options: ["Sí", "No", "Sin decidir"],
+  },
+  FR: {
+    item: "Qui peut accepter ce qui vient d’être proposé\u00a0?",
+    paragraph: "Qui peut accepter cette formulation\u00a0?",
+    options: ["Oui", "Non", "Indécis"],
+  },
+} as const;

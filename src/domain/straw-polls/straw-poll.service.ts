@@ -1,0 +1,147 @@
+import { IsNull } from "typeorm";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
+import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { QUOTAS, RATES } from "../quotas.rules.js";
+import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { RecommendationParagraph } from "../recommendation/paragraph.entity.js";
+import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { lockRoundTable, lockRow, requireChair, requireItemNotOver, requireOpen } from "../round-table/access.js";
+import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { limitRate } from "../round-table/limit-rate.js";
+import { StrawPoll } from "./straw-poll.entity.js";
+import { StrawPollAnsweredEvent, StrawPollClosedEvent, StrawPollOpenedEvent } from "./straw-poll.events.js";
+import { strawPollById } from "./straw-poll.loaders.js";
+import type { OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.mutations.js";
+import { optionsOf } from "./straw-poll.rules.js";
+
+const MAX_QUESTION_LENGTH = 300;
+const MAX_OPTIONS = 6;
+const MAX_OPTION_LENGTH = 100;
+
+/** Opening and closing take the exclusive lock of the round table and answers the shared one, so no answer comes after the close. */
+export class StrawPollService {
+  constructor(private readonly transactions: Transactions) {}
+
+  /** Closes the straw poll that is open, because the screens show one. */
+  open(viewer: Viewer, input: OpenStrawPollInput): Promise<StrawPoll> {
+    const agendaItemId = requireId(input.agendaItemId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
+      const words = requireWords(input);
+      const id = uuidv7();
+      const values = { agendaItemId, ...words, paragraphId: input.paragraph?.paragraphId ?? null };
+      const earlierId = await claimIdempotencyKey(tx, viewer, "openStrawPoll", key, values, id);
+      if (earlierId) return tx.findOneByOrFail(StrawPoll, { id: earlierId });
+      requireChair(admission, "Asking the room");
+      requireOpen(roundTable);
+      requireItemNotOver(item);
+      const { id: roundTableId } = roundTable;
+      const subject = input.paragraph
+        ? await findParagraph(tx, item, input.paragraph)
+        : { versionId: null, paragraphId: null };
+      const count = await tx.countBy(StrawPoll, { roundTableId });
+      requireRoom("QUOTA_REACHED", count, QUOTAS.strawPolls, "A round table can have {quota} straw polls.");
+
+      await closeStrawPollOf(tx, { roundTableId });
+      await tx.insert(StrawPoll, { id, roundTableId, agendaItemId, ...subject, ...words });
+      tx.publish(StrawPollOpenedEvent, roundTableId, {
+        strawPollId: id,
+        agendaItemId,
+        ...subject,
+        question: words.ownQuestion,
+        options: words.ownOptions && JSON.stringify(words.ownOptions),
+      });
+      return tx.findOneByOrFail(StrawPoll, { id });
+    });
+  }
+
+  /** Replaces the earlier answer of the delegation. Safe to repeat. */
+  answer(viewer: Viewer, id: string, option: number): Promise<StrawPoll> {
+    const strawPollId = requireId(id);
+    return this.transactions.run(viewer, async (tx) => {
+      const seen = (await findIn(tx, strawPollById, strawPollId)) ?? refuse(new NotFound());
+      const { admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
+      if (!maySpeakForDelegation(admission))
+        refuseViewer("DELEGATION_OFFICE", "A member delegation with a seat answers, but not through an adviser.");
+      const poll = (await findIn(tx, strawPollById, strawPollId))!;
+      const count = optionsOf(poll, Locale.EN).length;
+      if (option < 1 || option > count)
+        refuseInput("VALUE_OUT_OF_RANGE", "option", `Choose an option from 1 to ${count}.`);
+      const { delegationId } = admission.seat!;
+      const changed = await queryPrepared(tx, "answer_straw_poll", ANSWER, [strawPollId, delegationId, option]);
+      if (changed.length === 0) return poll; // also a retry after the close
+      if (poll.closedAt) refuseState("POLL_STATE", "CLOSED", "The straw poll is closed.", [poll]);
+      await limitRate(tx, admission, "strawPollAnswers", RATES.strawPollAnswers);
+
+      const payload = { strawPollId, agendaItemId: poll.agendaItemId, delegationId, option };
+      tx.publish(StrawPollAnsweredEvent, poll.roundTableId, payload);
+      return poll;
+    });
+  }
+
+  /** Safe to repeat. */
+  close(viewer: Viewer, strawPollId: string): Promise<StrawPoll> {
+    const id = requireId(strawPollId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { admission } = await lockRow(tx, viewer, StrawPoll, id, "write");
+      requireChair(admission, "Closing a straw poll");
+      await closeStrawPollOf(tx, { id });
+      return tx.findOneByOrFail(StrawPoll, { id });
+    });
+  }
+}
+
+const ANSWER = `
+  INSERT INTO straw_poll_answer AS a (straw_poll_id, delegation_id, option) VALUES ($1, $2, $3)
+  ON CONFLICT (straw_poll_id, delegation_id) DO UPDATE SET option = $3 WHERE a.option <> $3 RETURNING 1`;
+
+/** Closes the open straw poll if it matches. The caller must have the exclusive lock of the round table. */
+export async function closeStrawPollOf(
+  tx: Transaction,
+  where: { id: string } | { agendaItemId: string } | { roundTableId: string },
+): Promise<void> {
+  const poll = await tx.findOneBy(StrawPoll, { ...where, closedAt: IsNull() });
+  if (!poll) return;
+  await tx.update(StrawPoll, { id: poll.id }, { closedAt: () => "clock_timestamp()" });
+  tx.publish(StrawPollClosedEvent, poll.roundTableId, { strawPollId: poll.id, agendaItemId: poll.agendaItemId });
+}
+
+function requireWords({
+  question,
+  options,
+  locale,
+}: OpenStrawPollInput): Pick<StrawPoll, "ownQuestion" | "ownOptions" | "locale"> {
+  if (options && (options.length < 2 || options.length > MAX_OPTIONS))
+    refuseInput("VALUE_OUT_OF_RANGE", "options", `A straw poll has 2 to ${MAX_OPTIONS} options.`);
+  if (options && question == null) refuseInput("VALUE_MISSING", "question", "Your own options need your own question.");
+  const ownOptions = options?.map((option) => requireText("options", option, MAX_OPTION_LENGTH)) ?? null;
+  requireDistinct("options", ownOptions ?? [], "Two options have the same words.");
+  const ownQuestion = question == null ? null : requireText("question", question, MAX_QUESTION_LENGTH);
+  return { ownQuestion, ownOptions, locale: locale ?? Locale.EN };
+}
+
+async function findParagraph(
+  tx: Transaction,
+  { id: agendaItemId }: AgendaItem,
+  input: StrawPollParagraphInput,
+): Promise<{ versionId: string; paragraphId: string }> {
+  const [recommendationId, paragraphId] = [requireId(input.recommendationId), requireId(input.paragraphId)];
+  const text = (await tx.findOneBy(Recommendation, { id: recommendationId, agendaItemId })) ?? refuse(new NotFound());
+  const number = text.currentVersion;
+  if (input.expectedVersion !== number) refuse(new StaleVersion(number));
+  const { id: versionId } = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
+  if (!(await tx.existsBy(RecommendationParagraph, { versionId, paragraphId })))
+    refuseInput("VALUE_UNKNOWN", "paragraph", "The text has no such paragraph.");
+  return { versionId, paragraphId };
+}
