@@ -1,7 +1,7 @@
 import "./board.css";
 import { useMemo, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { useFeedState } from "../../parts/app-context.js";
+import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Loading } from "../../parts/loading.js";
@@ -21,6 +21,8 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   const { Header, Steps } = page;
   const { roundTable, chooseText } = useRoundTable();
   const { phase } = useFeedState();
+  const { clock } = useApp();
+  const times = useTimes();
   const live = useBreakout(item, roundTable.myAdmission.delegation?.id ?? null);
   useMarkIdeasRead(item.id, live.breakout?.ideas);
   const board = useBoardState(item, live);
@@ -37,6 +39,9 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
           {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
           <ErrorBoundary>{board && <Ungrouped />}</ErrorBoundary>
           <main className="board-main">
+            {roundTable.resumesAt && (
+              <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
+            )}
             {!isUnderWay && (
               <p className="notice board-notice">
                 {t(item.breakout!.isOpen ? "board.elsewhere" : "board.ended")}

@@ -22,9 +22,10 @@ const PORTION = 30;
 /** The name of the draft of a new idea. */
 export const ideaDraft = (breakoutId: string): string => `idea ${breakoutId}`;
 
-function isScrolled(element: Element | null): boolean {
-  return element !== null && (element.scrollTop > 0 || isScrolled(element.parentElement));
-}
+const STRIP_HEIGHT = 56;
+
+/** Phones scroll a little by themselves when the keyboard opens, so it counts only if the top of the list is out of sight. */
+const isScrolled = (list: HTMLElement): boolean => list.getBoundingClientRect().top < STRIP_HEIGHT;
 
 /** The ideas for a delegation, newest first. */
 export function IdeaList({ participant }: { readonly participant: Participant }) {

@@ -69,8 +69,8 @@ function useView(id: string, ranking: Ranking | null) {
   const isWriting = useIsWriting();
   const section = useRef<HTMLElement>(null);
   const step = ranking && `${ranking.id} ${ranking.isOpen}`;
-  const [view, setView] = useState({ step, showsIdeas: false });
-  const showsIdeas = !step || (view.step === step ? view.showsIdeas : isWriting(ideaDraft(id)));
+  const [view, setView] = useState({ step, showsIdeas: !step });
+  const showsIdeas = !step || (view.showsIdeas && (view.step === step || isWriting(ideaDraft(id))));
   const isOpen = ranking?.isOpen;
   useEffect(() => {
     if (view.step === step) return;

@@ -116,7 +116,9 @@ function TopicChoice({ topic, ideas, authorOf, isChosen, toggle }: TopicChoicePr
     <div className="pick" data-chosen={isChosen || undefined}>
       <label>
         <input type="checkbox" checked={isChosen} disabled={!toggle} onChange={onChange} />
-        <TopicTitle topic={topic} />
+        <span>
+          <TopicTitle topic={topic} />
+        </span>
       </label>
       {ideas.length > 0 && (
         <button

@@ -34,6 +34,8 @@ export function useSteadyList(
     if (!isHeld) return;
     // While the focus moves, it is nowhere.
     const check = (): void => void setTimeout(() => isInUse() || draw({}));
+    // The user may have left between the drawing and this effect.
+    check();
     for (const type of LEAVING) addEventListener(type, check, { capture: true, passive: true });
     return () => LEAVING.forEach((type) => removeEventListener(type, check, { capture: true }));
   });

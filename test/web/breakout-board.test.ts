@@ -1,0 +1,294 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
+import type { Locator, Page } from "playwright-core";
+import { openRanking } from "../support/breakout.js";
+import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  expectTexts,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+const CHAIR = "demo-facilitator-africa";
+const LAPTOP = { width: 1440, height: 900 };
+
+const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
+const list = (page: Page, name: string): Locator => page.getByRole("list", { name, exact: true });
+const wordsIn = (page: Page, name = "Not grouped yet"): Locator => list(page, name).locator(".idea-words");
+const step = (page: Page): Locator => page.locator(".track [data-now]");
+const expectFocus = (page: Page, text: string) => expectText(page.locator(":focus"), text);
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+/** Opens the menu of the idea that has the focus, filters it, and takes the first choice. */
+async function moveByKeys(page: Page, letters: string): Promise<void> {
+  await press(page, "Enter");
+  await page.getByRole("combobox", { name: "Find or name a topic" }).waitFor();
+  await page.keyboard.type(letters);
+  await press(page, "Enter");
+}
+
+async function chooseOther(page: Page, name: string): Promise<void> {
+  await page.getByText("Other steps").click();
+  await button(page.locator(".other-steps"), name).click();
+}
+
+describeInBrowser("the board of a breakout", () => {
+  let environment: TestEnvironment;
+  let table: BreakoutRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    table = await BreakoutRoundTable.open(environment, AFRICAN_COUNTRIES.slice(0, 30));
+  });
+  beforeEach(() => table.nextItem());
+  afterEach(() => expect(environment.errors).toEqual([]));
+  afterAll(() => environment?.close());
+
+  it("leads the chair from an item without a text to the report, without asking the server again", async () => {
+    const { page, queries } = await table.visit(CHAIR, LAPTOP);
+    await button(page.getByRole("main"), "Ask for ideas …").click();
+    await page.getByLabel("Question (optional)").fill("What holds us back?");
+    await press(page, "Enter");
+    await page.getByRole("heading", { name: "What holds us back?" }).waitFor();
+    await expectText(step(page), "Waiting for ideas");
+    await button(page, "Hide names").click();
+    await page.getByText("Only staff see names").waitFor();
+    table.breakoutId = (await table.read("id")).id;
+    await expectValue(async () => queries.includes("AgendaBreakouts"), true);
+    queries.length = 0;
+
+    const ideaId = await table.post("ke", "Posts are offline");
+    await table.asDelegate("gh", "supportIdea", { ideaId, isSupported: true });
+    await expectText(list(page, "Not grouped yet"), /Kenya[^]*Posts are offline[^]*1 has this too/);
+    await expectCount(button(page, "Show names"), 0);
+    for (const title of ["Borders", "Training"]) {
+      await button(step(page), "New topic").click();
+      await expectValue(() => page.locator(":focus").getAttribute("aria-label"), "Title of the new topic");
+      await page.keyboard.type(`${title}\n`);
+      await page.getByRole("heading", { name: title }).waitFor();
+    }
+    await button(step(page), "Ask for priorities").click();
+    await page.getByText("1 idea is in no topic").waitFor();
+    await button(page.getByRole("dialog"), "Ask for priorities").click();
+    await page.getByText("0 of 30 have answered").waitFor();
+    const { ranking, topics } = await table.read("ranking { id } topics { id }");
+    await table.asDelegate("ke", "namePriorities", { rankingId: ranking.id, topicIds: [topics[1].id] });
+    await button(step(page), "Close the ranking …").click();
+    await expectText(page.getByRole("dialog"), "1 of 30 have answered");
+    await button(page.getByRole("dialog"), "Close the ranking").click();
+    await expectText(page.locator(".ranked"), /1\s+Training\s+1 of 1\s+2\s+Borders\s+0 of 1/);
+    await button(step(page), "Report to the plenary").click();
+    await expectText(step(page), "Next: item");
+    expect(await table.read("hidesNames report { answerCount }")).toEqual({
+      hidesNames: true,
+      report: { answerCount: 1 },
+    });
+    await chooseOther(page, "Rank again …");
+    await button(page.getByRole("dialog"), "Ask for priorities").click();
+    await expectText(step(page), "Close the ranking …");
+    expect(queries).toEqual([]);
+  });
+
+  it("groups with the keyboard alone, and undoes a move", async () => {
+    await table.openBreakout();
+    for (const words of ["Third", "Second", "First"]) await table.post("ke", words);
+    await table.createTopic("Borders");
+    await table.createTopic("Éducation");
+    const { page } = await table.visit(CHAIR, LAPTOP);
+    await expectTexts(wordsIn(page), ["First", "Second", "Third"]);
+    for (let tabs = 0; tabs < 12 && (await page.locator(".idea:focus").count()) === 0; tabs += 1)
+      await press(page, "Tab");
+    await press(page, "ArrowDown", "Enter");
+    await expectTexts(page.getByRole("option"), ["Borders", "Éducation", "New topic", "Withdraw the idea …"]);
+    await press(page, "Escape");
+    await expectFocus(page, "Second");
+    await moveByKeys(page, "edu");
+    await expectTexts(wordsIn(page, "Éducation"), ["Second"]);
+    await expectFocus(page, "Third");
+    await expectText(page.locator(".last-change"), "The idea of Kenya was moved to “Éducation”.");
+    await button(page, "Undo").press("Enter");
+    await expectTexts(wordsIn(page), ["First", "Second", "Third"]);
+
+    await list(page, "Not grouped yet").getByRole("listitem").first().focus();
+    await moveByKeys(page, "Money");
+    await expectTexts(wordsIn(page, "Money"), ["First"]);
+    await expectFocus(page, "Second");
+    await press(page, "Tab");
+    await expectFocus(page, "Enter an idea said aloud");
+    await press(page, "a", "Enter");
+    await page.getByRole("navigation", { name: "Agenda" }).waitFor();
+    await press(page, "Escape", "Tab", "Enter");
+    await page.getByRole("heading", { name: "Speakers" }).waitFor();
+  });
+
+  it("lets two people group at once, and never overwrites the move of the other", async () => {
+    await table.openBreakout();
+    for (const words of ["Three", "Two", "One"]) await table.post("gh", words);
+    for (const title of ["Borders", "Training"]) await table.createTopic(title);
+    const { page: chair } = await table.visit(CHAIR, LAPTOP);
+    const { page: rapporteur } = await table.visit("demo-rapporteur-africa", LAPTOP);
+    for (const page of [chair, rapporteur]) await page.getByText("One", { exact: true }).click();
+    await rapporteur.getByRole("option", { name: "Borders" }).click();
+    await expectTexts(wordsIn(chair, "Borders"), ["One"]);
+    await chair.getByRole("option", { name: "Training" }).click();
+    await chair.getByText("Somebody has just moved this idea.").waitFor();
+
+    await rapporteur.getByText("Three", { exact: true }).hover();
+    await rapporteur.mouse.down();
+    await wordsIn(rapporteur, "Borders").hover();
+    await chair.getByText("Two", { exact: true }).click();
+    await chair.getByRole("option", { name: "Training" }).click();
+    await expectTexts(wordsIn(rapporteur, "Training"), ["Two"]);
+    await rapporteur.getByRole("heading", { name: "Borders" }).hover();
+    await rapporteur.mouse.up();
+    for (const page of [chair, rapporteur]) {
+      await page.mouse.move(0, 0);
+      await expectTexts(wordsIn(page, "Borders"), ["Three", "One"]);
+      await expectTexts(wordsIn(page, "Training"), ["Two"]);
+    }
+    await expectCount(rapporteur.locator(".track"), 0);
+    await button(rapporteur, "Undo").click();
+    await expectTexts(wordsIn(chair), ["Three"]);
+  });
+
+  it("moves nothing under the pointer, and draws long lists in portions", async () => {
+    await table.openBreakout();
+    const ideaIds: string[] = [];
+    for (let number = 1; number <= 104; number += 1)
+      ideaIds.push(await table.post(number % 2 ? "ao" : "bj", `Idea ${number}`));
+    await table.createTopic("Borders", ideaIds.slice(0, 3));
+    const { page, queries } = await table.visit(CHAIR, LAPTOP);
+    await page.getByText("101 ideas").waitFor();
+    expect(queries.filter((name) => name.startsWith("Breakout"))).toEqual(["Breakout", "BreakoutIdeas"]);
+    await expectCount(wordsIn(page), 30);
+    await wordsIn(page).first().hover();
+    for (const words of ["Late", "Later"]) await table.post("gh", words);
+    await button(page, "2 new").waitFor();
+    await expectText(wordsIn(page).first(), "Idea 104");
+    await wordsIn(page, "Borders").first().hover();
+    await expectText(wordsIn(page).first(), "Later");
+
+    for (const ideaId of [ideaIds[2], ideaIds[1]])
+      await table.asDelegate("gh", "supportIdea", { ideaId, isSupported: true });
+    await list(page, "Borders").getByRole("img", { name: "1 has this too" }).waitFor();
+    await expectTexts(wordsIn(page, "Borders"), ["Idea 1", "Idea 2"]);
+    await page.mouse.move(0, 0);
+    await expectTexts(wordsIn(page, "Borders"), ["Idea 2", "Idea 3"]);
+    await button(page, "Show 1 more").click();
+    await button(page, "Show 30 more").click();
+    await expectCount(page.locator(".idea"), 63);
+  });
+
+  it("enters, corrects and withdraws an idea, and renames, splits, merges and deletes topics", async () => {
+    await table.openBreakout();
+    await table.createTopic("Borders", [
+      await table.post("ke", "Offline posts"),
+      await table.post("ke", "Old passports"),
+    ]);
+    const { page } = await table.visit(CHAIR, LAPTOP);
+    const dialog = page.getByRole("dialog");
+    const topicMenu = async (title: string, choice: string): Promise<void> => {
+      await page.getByRole("region", { name: title }).locator("summary").click();
+      await button(page, choice).click();
+    };
+    await topicMenu("Borders", "Rename or translate …");
+    await dialog.getByLabel("French").fill("Frontières");
+    await dialog.getByLabel("English").fill("Land borders");
+    await button(dialog, "Save the change").click();
+    await topicMenu("Land borders", "Split …");
+    expect(await table.read("topics { title(locale: FR) }")).toEqual({ topics: [{ title: "Frontières" }] });
+    await dialog.getByLabel("Title of the new topic").fill("Documents");
+    await dialog.getByLabel("Old passports").check();
+    await button(dialog, "Split the topic").click();
+    await expectTexts(wordsIn(page, "Documents"), ["Old passports"]);
+    await topicMenu("Land borders", "Merge into another topic …");
+    await button(dialog, "Merge the topics").click();
+    await expectTexts(wordsIn(page, "Documents"), ["Offline posts", "Old passports"]);
+    await topicMenu("Documents", "Delete …");
+    await button(dialog, "Delete the topic").click();
+    await expectTexts(wordsIn(page), ["Old passports", "Offline posts"]);
+
+    await button(page, "Enter an idea said aloud").click();
+    await dialog.getByLabel("Delegation that said it").selectOption({ label: "Ghana" });
+    await dialog.getByLabel("Request").check();
+    await dialog.getByRole("textbox").fill("A lab");
+    await button(dialog, "Enter the idea").click();
+    await expectText(list(page, "Not grouped yet"), /^Ghana\s+Request[^]*A lab/);
+    await wordsIn(page).first().click();
+    await page.getByRole("option", { name: "Correct the idea …" }).click();
+    await dialog.getByRole("textbox").fill("A laboratory");
+    await button(dialog, "Save the change").click();
+    await page.getByText("Old passports").click();
+    await page.getByRole("option", { name: "Withdraw the idea …" }).click();
+    await button(dialog, "Withdraw the idea").click();
+    await expectTexts(wordsIn(page), ["A laboratory", "Offline posts"]);
+  });
+
+  it("gives way to a ballot, and can be read from the agenda after its end", async () => {
+    await table.openBreakout();
+    await table.post("ke", "Offline posts");
+    const textId = await table.demo.propose(table.itemId, "ke", "Connect the posts");
+    const { page } = await table.visit(CHAIR, LAPTOP);
+    await expectText(step(page), "New topic");
+    const ballotId = await table.demo.openBallot(textId);
+    await expectText(step(page), "Close the vote");
+    await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
+    await expectTexts(wordsIn(page), ["Offline posts"]);
+
+    await chooseOther(page, "End the breakout");
+    await expectText(step(page), "Vote on the text");
+    await button(page, "Undo").click();
+    await expectText(step(page), "New topic");
+    await chooseOther(page, "End the breakout");
+    await page.locator(".item[data-current]").getByRole("button", { name: "Ideas and priorities" }).click();
+    await expectTexts(wordsIn(page), ["Offline posts"]);
+    await expectCount(button(page, "Enter an idea said aloud"), 0);
+    await page.getByRole("button", { name: /^Back to item/ }).click();
+    await page.getByRole("heading", { name: "Connect the posts" }).waitFor();
+  });
+
+  it("lets a member of staff with a seat take part for the delegation", async () => {
+    const { data } = await (await table.demo.delegate("ao")).send("{ viewer { participations { id } } }");
+    const participationId = data.viewer.participations[0].id;
+    const secretariat = await environment.client("demo-secretariat");
+    await secretariat.mutate("appoint", { roundTableId: table.demo.id, participationId, role: "RAPPORTEUR" });
+    await table.openBreakout();
+    for (const title of ["Borders", "Training"]) await table.createTopic(title);
+    const { page } = await table.visit("demo-delegate-ao", LAPTOP);
+    await button(page, "Take part for Angola").click();
+    await page.getByRole("textbox").fill("Offline posts");
+    await button(page, "Post this challenge").click();
+    await page.getByText("Our idea", { exact: true }).waitFor();
+    await openRanking(table.demo.chair, table.breakoutId);
+    await page.getByRole("checkbox", { name: "Training" }).check();
+    await button(page, "Send 1 priority").click();
+    await expectText(page.getByRole("dialog"), "1 of 30 have answered");
+  });
+
+  it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s", async (language) => {
+    await table.openBreakout({ hidesNames: true });
+    await table.createTopic("Borders", [await table.post("ke", "Offline posts")]);
+    await table.createTopic("Training");
+    await table.post("sd", "ينقطع الاتصال", { locale: "AR", kind: "REQUEST" });
+    await table.asChair("closeRanking", { rankingId: await openRanking(table.demo.chair, table.breakoutId) });
+    const { page } = await table.visit(CHAIR, { language, ...LAPTOP });
+    await page.locator(".to-speakers").click();
+    await page.locator(".ranked").waitFor();
+    await expectUsable(page, "the board");
+    await page.locator(".ungrouped .idea").click();
+    await page.getByRole("listbox").waitFor();
+    await expectUsable(page, "the menu");
+    await press(page, "Escape");
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.locator(".tabs button").nth(1).click();
+    await page.locator(".board-side > .button").click();
+    await page.getByRole("textbox").waitFor();
+    await expectUsable(page, "an idea said aloud");
+  });
+});

@@ -1,0 +1,208 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
+import type { Locator, Page } from "playwright-core";
+import { openRanking } from "../support/breakout.js";
+import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  expectTexts,
+  expectValue,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+const ZAMBIA = "demo-delegate-zm";
+const PHONE = { width: 360, height: 640, context: { hasTouch: true, isMobile: true } };
+
+const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
+const field = (page: Page): Locator => page.locator(".breakout-bottom textarea");
+const idea = (page: Page, words: string): Locator => page.getByRole("listitem").filter({ hasText: words });
+const words = (page: Page): Locator => page.locator(".idea-words");
+
+describeInBrowser("a breakout on a phone", () => {
+  let environment: TestEnvironment;
+  let table: BreakoutRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    table = await BreakoutRoundTable.open(environment, [...AFRICAN_COUNTRIES.slice(0, 29), "zm"]);
+  });
+  beforeEach(() => table.nextItem());
+  afterEach(() => expect(environment.errors).toEqual([]));
+  afterAll(() => environment?.close());
+
+  it("appears by itself, takes an idea with two touches, and follows the others without asking again", async () => {
+    const { page, queries } = await table.visit(ZAMBIA, PHONE);
+    await page.getByText("When the chair asks for ideas or opens a vote, it appears here.").waitFor();
+    await table.openBreakout({ question: "What holds us back?" });
+    await page.getByRole("heading", { name: "What holds us back?" }).waitFor();
+    await field(page).tap();
+    await page.keyboard.type("Nobody answers at night");
+    queries.length = 0;
+    await button(page, "Post this challenge").tap();
+    await expectText(idea(page, "Nobody answers"), /Zambia\s+Challenge\s+Our idea/);
+    await expectValue(() => field(page).inputValue(), "");
+
+    const ideaId = await table.post("sd", "I-24/7 ينقطع", { locale: "AR" });
+    await expectValue(() => words(page).first().getAttribute("dir"), "rtl");
+    await table.asDelegate("ke", "supportIdea", { ideaId, isSupported: true });
+    await button(page, "We have this too").tap();
+    await page.getByText("You and 1 other").waitFor();
+    await page.getByRole("button", { name: "We have this too", pressed: true }).tap();
+    await page.getByText("1 has this too").waitFor();
+
+    await button(page, "Edit").tap();
+    await page.locator(".idea-feed textarea").fill("Nobody answers on Sundays");
+    await button(page, "Save the change").tap();
+    await expectText(idea(page, "on Sundays"), "edited");
+    await button(page, "Withdraw").tap();
+    await button(page, "Withdraw the idea").tap();
+    await expectTexts(words(page), ["I-24/7 ينقطع"]);
+    expect(queries).toEqual([]);
+  });
+
+  it("keeps a draft, cuts nothing, and posts once although a response was lost", async () => {
+    await table.openBreakout();
+    const { page } = await table.visit(ZAMBIA, PHONE);
+    await field(page).fill("a".repeat(501));
+    await page.getByLabel("Request").tap();
+    await page.getByLabel("The language of the idea").selectOption("FR");
+    await page.reload();
+    await page.getByText("501 of 500").waitFor();
+    await page.getByText("An idea has at most 500 characters.").waitFor();
+    await field(page).fill("Un laboratoire");
+    await page.route("**/graphql", async (route) => {
+      if (!route.request().postData()?.includes("postIdea")) return route.continue();
+      await route.fetch();
+      await route.abort("connectionreset");
+    });
+    await button(page, "Post this request").tap();
+    await page.getByText("No answer from the server.").waitFor();
+    await page.unroute("**/graphql");
+    await page.reload();
+    await button(page, "Post this request").tap();
+    await page.locator("legend", { hasText: "Posted." }).waitFor();
+    expect(await table.readIdeas("kind body locale")).toEqual([
+      { kind: "REQUEST", body: "Un laboratoire", locale: "FR" },
+    ]);
+  });
+
+  it("lets new ideas wait while it is scrolled, and catches up after another tab without loading again", async () => {
+    await table.openBreakout();
+    for (let number = 1; number <= 8; number += 1) await table.post("ke", `Idea ${number}`);
+    const { page, queries } = await table.visit(ZAMBIA, PHONE);
+    await expectCount(words(page), 8);
+    await page.evaluate("scrollTo(0, 300)");
+    for (const late of ["Late", "Later"]) await table.post("gh", late);
+    await button(page, "2 new").waitFor();
+    await expectCount(words(page), 8);
+    await button(page, "2 new").tap();
+    await expectText(words(page).first(), "Later");
+    await expectValue(() => page.evaluate("scrollY"), 0);
+
+    await button(page, "Speakers").tap();
+    await table.post("gh", "Meanwhile");
+    await button(page, "Now").tap();
+    await expectText(words(page).first(), "Meanwhile");
+    expect(queries.filter((name) => name.startsWith("Breakout"))).toEqual(["Breakout"]);
+  });
+
+  it("gets no name while names are hidden, and learns which ideas are its own", async () => {
+    await table.openBreakout({ hidesNames: true });
+    const { page, frames } = await table.visit(ZAMBIA, PHONE);
+    await page.getByText("Wording and language can still give you away.").waitFor();
+    await field(page).fill("From this device");
+    await button(page, "Post this challenge").tap();
+    await expectText(idea(page, "From this device"), "Our idea");
+    const colleague = await environment.client("demo-adviser-zm");
+    await colleague.mutate("postIdea", {
+      breakoutId: table.breakoutId,
+      kind: "REQUEST",
+      body: "From a colleague",
+      locale: "EN",
+    });
+    await table.post("ke", "From elsewhere");
+    await expectCount(words(page), 3);
+    for (const one of ["From elsewhere", "From a colleague"]) await button(idea(page, one), "We have this too").tap();
+    await expectText(idea(page, "From a colleague"), "Our idea");
+    await expectCount(page.locator(".problem, .idea-author"), 0);
+    await page.getByText("You have this too").waitFor();
+    const [, , { delegation: kenya }] = await table.readIdeas("delegation { id }");
+    expect(frames.filter((frame) => frame.includes("From elsewhere"))).toHaveLength(1);
+    expect(frames.filter((frame) => frame.includes(kenya.id))).toEqual([]);
+    await page.reload();
+    await expectCount(page.getByText("Our idea", { exact: true }), 2);
+    await page.getByText("You have this too").waitFor();
+  });
+
+  it("names priorities, shows the result, and starts a text from a topic", async () => {
+    await table.openBreakout();
+    await table.createTopic("Borders", [await table.post("ke", "Offline posts")]);
+    for (const title of ["Training", "Money", "Cybercrime"]) await table.createTopic(title);
+    const { page, queries } = await table.visit(ZAMBIA, PHONE);
+    await field(page).fill("Half a thou");
+    queries.length = 0;
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await button(page, "Choose your priorities").tap();
+    await page.getByRole("heading", { name: "Which three topics matter most to Zambia?" }).waitFor();
+    await button(page, "1 idea: Borders").tap();
+    await expectTexts(words(page), ["Offline posts"]);
+    const tap = (name: string) => page.getByRole("checkbox", { name }).tap();
+    for (const title of ["Borders", "Training", "Money", "Cybercrime", "Cybercrime"]) await tap(title);
+    await page.getByText("Take one away first.").waitFor();
+    await expectCount(page.getByRole("checkbox", { checked: true }), 3);
+    await button(page, "Send 3 priorities").tap();
+    await page.getByText("1 of 30 have answered").waitFor();
+    await button(page, "Recorded").waitFor();
+    await tap("Borders");
+    await tap("Training");
+    await button(page, "Send 1 priority").tap();
+    await button(page, "Recorded").waitFor();
+    await table.asChair("closeRanking", { rankingId });
+    await expectText(page.locator(".ranked"), /^1\s+Money\s+1 of 1[^]*2\s+Borders\s+0 of 1/);
+    expect(queries).toEqual([]);
+
+    await button(page, "Draft a text from this topic: Money").tap();
+    await page.getByRole("textbox", { name: "Text" }).fill("Recommends a common fund.");
+    await page.locator("form [type=submit]").tap();
+    await page.getByRole("heading", { name: "Money" }).waitFor();
+    expect((await table.read("topics { recommendations { title } }")).topics[2]).toEqual({
+      recommendations: [{ title: "Money" }],
+    });
+  });
+
+  it("gives way to a ballot, and can be read from the agenda after its end", async () => {
+    await table.openBreakout();
+    await table.post("ke", "Offline posts");
+    const { page } = await table.visit(ZAMBIA, PHONE);
+    await field(page).fill("Half a thou");
+    const ballotId = await table.demo.openBallot(await table.demo.propose(table.itemId, "ke", "Connect the posts"));
+    await page.locator(".ballot h2").waitFor();
+    await expectCount(field(page), 0);
+    await table.asChair("cancelBallot", { ballotId, reason: "Too early." });
+    await expectValue(() => field(page).inputValue(), "Half a thou");
+    await table.asChair("closeBreakout", { breakoutId: table.breakoutId });
+    await expectCount(page.locator(".participation"), 0);
+    await button(page, "Agenda").tap();
+    await button(page.locator(".agenda > [aria-current]"), "Ideas and priorities").tap();
+    await expectTexts(words(page), ["Offline posts"]);
+    await expectCount(page.locator(".participation").locator("button, textarea"), 0);
+  });
+
+  it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s", async (language) => {
+    await table.openBreakout({ hidesNames: language === "fr" });
+    await table.createTopic("Borders", [await table.post("sd", "ينقطع الاتصال", { locale: "AR", kind: "REQUEST" })]);
+    await table.createTopic("Training", [await table.post("zm", "One class", { kind: "GOOD_PRACTICE" })]);
+    const { page } = await table.visit(ZAMBIA, { language, ...PHONE, height: 800 });
+    await expectCount(words(page), 2);
+    await expectUsable(page, "the ideas");
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await page.getByRole("checkbox", { name: "Borders" }).tap();
+    await page.locator(".pick .button").first().tap();
+    await expectUsable(page, "the priorities");
+    await table.asChair("closeRanking", { rankingId });
+    await page.locator(".ranked").waitFor();
+    await expectUsable(page, "the result");
+  });
+});
