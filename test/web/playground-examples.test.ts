@@ -52,6 +52,16 @@ describe("the examples of the playground, run in order", () => {
       await succeed(CHAIR, "CallAttendance");
     });
 
+    await step("comment on a paragraph, and support, resolve and read the comment", async () => {
+      await run(CHAIR, "Room");
+      await run("zm", "Text");
+      await succeed("zm", "CommentOnParagraph");
+      for (const name of ["EditComment", "ResolveComment", "ReopenComment"]) await succeed("zm", name);
+      expect((await succeed("ke", "SupportComment")).comment.supportCount).toBe(1);
+      expect((await succeed("ke", "MarkCommentsRead")).recommendation.unreadCommentCount).toBe(0);
+      expect((await run("ng", "CommentThreads")).unreadCommentCount).toBeGreaterThan(0);
+    });
+
     await step("propose an amendment and vote on it", async () => {
       await run(CHAIR, "Room");
       await run("zm", "Text");
