@@ -15,7 +15,7 @@ import { Idea } from "./idea.entity.js";
 import { PriorityReport } from "./priority-report.entity.js";
 import { Ranking } from "./ranking.entity.js";
 import { titleLocale } from "./title-locale.js";
-import { writtenTitle } from "./titles.rules.js";
+import { writtenTitle } from "./titles.js";
 
 const IdeaConnection = connectionOf(Idea, "Idea");
 

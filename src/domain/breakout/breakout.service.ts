@@ -11,7 +11,7 @@ import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "
 import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.mutations.js";
 import { keysOf, lockBreakout, lockBreakoutRow } from "./lock-breakout.js";
 import { closeOpenRanking } from "./ranking.service.js";
-import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.rules.js";
+import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** What the chair does with a breakout as a whole. Each method is safe to repeat. */
 export class BreakoutService {

@@ -18,7 +18,7 @@ import { IdeaTopic } from "./idea-topic.entity.js";
 import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.mutations.js";
 import { Idea } from "./idea.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
-import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.rules.js";
+import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /**
  * Groups ideas. Several people do this at once, so each method changes one thing, and the id of a topic that was merged

@@ -18,7 +18,7 @@ import { reportById, reportedTopicById } from "./breakout.loaders.js";
 import { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
 import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.mutations.js";
-import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.rules.js";
+import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** Arranges the plenary's table of all regions. The methods that change its rows return the id of the plenary. */
 export class PriorityTableService {
