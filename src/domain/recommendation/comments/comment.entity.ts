@@ -6,7 +6,6 @@ import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Participation } from "../../conference/participation.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
-import type { CommentMention } from "./comment.types.js";
 
 export enum CommentAudience {
   BODY = "BODY",
@@ -109,9 +108,9 @@ export class Comment {
   @Column({ type: "integer", nullable: true })
   quoteStart!: number | null;
 
-  /** Those of the latest wording. */
+  /** Those of the latest wording, with the fields of `CommentMention`. */
   @Column({ type: "jsonb", default: () => "'[]'" })
-  mentions!: CommentMention[];
+  mentions!: { delegationId: string; start: number; end: number }[];
 
   /** The delegations that any wording has mentioned. Each of them is notified once. */
   @Column({ type: "uuid", array: true, default: () => "'{}'" })
