@@ -1,4 +1,5 @@
 import "./breakout.css";
+import "./ranking.css";
 import { type ReactNode, useEffect, useState } from "react";
 import type { IdeaKind, Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";

@@ -1,3 +1,4 @@
+import "./move-menu.css";
 import { type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { isRightToLeft, t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";

@@ -29,8 +29,14 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onC
   useMarkIdeasRead(item.id, breakout?.ideas);
   /** The topic from which the user drafts a text. */
   const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
+  const onSent = (textId: string): void => {
+    setSource(null);
+    read(textId);
+  };
   if (source)
-    return <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={read} />;
+    return (
+      <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={onSent} />
+    );
   const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
   const isOpen = !isItemOver && breakout?.isOpen === true;
   const draftButton = (topic: Topic) => (

@@ -114,6 +114,10 @@ export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps)
       () => openDialog((close) => <CloseSittingDialog roundTable={roundTable} onClose={close} />),
     ],
   ];
+  return <StepsMenu steps={steps} problem={simple.problem} />;
+}
+
+function StepsMenu({ steps, problem }: { readonly steps: readonly OtherStep[]; readonly problem: string | null }) {
   return (
     <div className="other-steps">
       <Menu label={t("other.title")}>
@@ -125,7 +129,7 @@ export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps)
             </button>
           ))}
       </Menu>
-      <Problem message={simple.problem} />
+      <Problem message={problem} />
     </div>
   );
 }
