@@ -137,7 +137,7 @@ async function measureBreakouts({ readers, breakouts }: Plan): Promise<Row[]> {
       const { agendaItems } = await new DemoClient(server.port).roundTable("africa");
       try {
         for (const [index, size] of breakouts.entries()) {
-          const breakout = await BreakoutRun.open(room, agendaItems[index]!.id, size);
+          const breakout = await BreakoutRun.open(room, agendaItems.at(-1 - index)!.id, size);
           const cpu = await cpuOf(server, postgres, "rotunda", () => breakout.play());
           const perChange = roundTo((cpu.server + cpu.postgres) / (size.ideas + size.supports), 2);
           const [delayP95, delayMax] = [95, 100].map((share) => roundTo(percentile(breakout.delays, share)!, 0));

@@ -6,6 +6,7 @@ import { openConsultation, prepareConsultation, submitAnswer, writeAnswer } from
 import { delegationsOf, participationOf } from "../support/delegations.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
 import { closeWithConclusion, planAction, report } from "../support/follow-up.js";
+import { announce } from "../support/notices.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { leafFields, publishedSchema, type RootField, rootFields, SOME_UUID } from "../support/published-schema.js";
@@ -104,6 +105,7 @@ describe("the query node", () => {
     await presentWithQuestionsAndPolls();
     await consultBureaus();
     await rankIdeas();
+    await announce(secretariat, viewers.conference.id, "Photo at noon.");
     await expectSuccess(facilitator.mutate("openStrawPoll", { agendaItemId }));
 
     // A former delegate is visible only where she spoke.

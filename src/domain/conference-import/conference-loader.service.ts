@@ -47,6 +47,7 @@ export interface LoadedConference {
 
 /** Functions that load several files in one transaction. */
 interface LoadTransaction {
+  readonly tx: Transaction;
   readonly load: Load;
   /** Creates an administrator of the server with the given access code. Only for demo data, whose codes are public. */
   readonly createAdministrator: (name: string, code: string, expiresAt: Date) => Promise<void>;
@@ -81,6 +82,7 @@ export class ConferenceLoader {
   async loadTogether<T>(work: (loading: LoadTransaction) => Promise<T>): Promise<T> {
     return this.transactions.run(null, (tx) =>
       work({
+        tx,
         load: (file, options) => this.loadInto(tx, file, options),
         createAdministrator: async (displayName, code, expiresAt) => {
           const id = uuidv7();

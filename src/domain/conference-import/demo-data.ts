@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Database } from "../../platform/database/database.js";
 import { type ConferenceFile, readConferenceFile } from "./conference-file.rules.js";
+import { type DemoDiscussions, loadDemoDiscussions } from "./demo-discussions.js";
 import type { Person } from "./import-participants.js";
 import type { ConferenceLoader } from "./conference-loader.service.js";
 
@@ -23,12 +24,14 @@ export async function loadDemo(loader: ConferenceLoader, root: URL | string): Pr
   const twelfth = await readDemoFile(join(directory, "hncb-12.json"));
   const fifteenth = await readDemoFile(join(directory, "hncb-15.json"));
   const rehearsal = await readDemoFile(join(directory, "rehearsal-1.json"));
-  await loader.loadTogether(async ({ load, createAdministrator }) => {
+  const discussions = await readFile(join(directory, "hncb-15-discussions.json"), "utf8");
+  await loader.loadTogether(async ({ tx, load, createAdministrator }) => {
     await load(keepConsultationsOpen(twelfth), { expiresAt: EXPIRES_AT, demoCode: twelfthCode });
-    await load(fifteenth, {
+    const { conferenceId } = await load(fifteenth, {
       expiresAt: EXPIRES_AT,
       demoCode: (person) => staffCode(person) ?? headCode(person) ?? delegateCode(person),
     });
+    await loadDemoDiscussions(tx, conferenceId, JSON.parse(discussions) as DemoDiscussions);
     await load(rehearsal, { expiresAt: EXPIRES_AT, demoCode: rehearsalCode });
     // Last, so that a second run fails with the clear error that the conferences exist.
     await createAdministrator(ADMINISTRATOR.name, ADMINISTRATOR.code, EXPIRES_AT);

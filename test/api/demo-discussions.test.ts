@@ -1,0 +1,27 @@
+import { expect, it } from "@jest/globals";
+import { useServer } from "../support/server.js";
+import { verifiedTrail } from "../support/verified-trail.js";
+
+const server = useServer({ DEMO: "on" });
+
+it("the demo has an open breakout, comments on paragraphs, and the reports of four regions", async () => {
+  const zambia = await server.signIn("demo-delegate-zm");
+  const { data, errors } = await zambia.send(`{ conferences { nodes { id roundTables {
+    priorityTable { reports { name answerCount } rows { title total } }
+    agendaItems { showsPriorityTable breakout { isOpen ideas { nodes { supportCount } } topics { ideaCount } }
+      recommendations { comments { nodes { quote anchorState } } } } } } } }`);
+  expect(errors).toBeUndefined();
+  const [{ id, roundTables }] = data.conferences.nodes;
+  const [africa, plenary] = roundTables;
+  const { isOpen, ideas, topics } = africa.agendaItems[1].breakout;
+  expect([isOpen, ideas.nodes.length, ideas.nodes[0], topics.length]).toEqual([true, 12, { supportCount: 16 }, 4]);
+  expect(africa.agendaItems[4].recommendations[0].comments.nodes[0]).toEqual({
+    quote: "at any hour",
+    anchorState: "PRESENT",
+  });
+  expect(plenary.agendaItems[5].showsPriorityTable).toBe(true);
+  expect(plenary.priorityTable.reports.map(({ answerCount }: any) => answerCount)).toEqual([30, 33, 42, 14]);
+  expect(plenary.priorityTable.rows[0]).toEqual({ title: "Cybercrime units", total: 83 });
+  expect(await server.sql("SELECT FROM ranking_answer WHERE cardinality(topic_ids) NOT BETWEEN 1 AND 3")).toEqual([]);
+  expect((await verifiedTrail(server, id)).findings).toEqual([]);
+});
