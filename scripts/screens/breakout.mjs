@@ -70,6 +70,7 @@ export async function takeBreakout(camera, sitting) {
 
   const topicIds = await gather(sitting, breakout.id);
   await camera.take("breakout-1-board", board);
+  await camera.take("breakout-1-hall", sitting.hall);
   await camera.take("breakout-1-menu", { ...board, act: (page) => page.click(".ungrouped .idea") });
   const words = "At night, nobody at the border can confirm a match with the bureau.";
   await camera.take("breakout-2-idea", { ...phone, act: (page) => page.fill(".idea-form textarea", words) });

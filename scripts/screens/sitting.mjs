@@ -1,6 +1,7 @@
 import { takeBreakout } from "./breakout.mjs";
 import { Camera } from "./camera.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
+import { takePriorities } from "./priorities.mjs";
 import { planSittings } from "./programme.mjs";
 
 const CHAIR = "demo-facilitator-africa";
@@ -25,6 +26,7 @@ export async function takeScreens(browser, url, directory) {
   await takeBreakout(camera, sitting);
   await takeSecretariat(camera, sitting);
   await takeProgramme(camera, sitting, url);
+  await takePriorities(camera, sitting, url);
   await takeBreak(camera, sitting);
   camera.writePaintTimes();
 }

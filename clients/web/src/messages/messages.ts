@@ -13,6 +13,7 @@ import type identity from "../../messages/identity/en.json";
 import type notices from "../../messages/notices/en.json";
 import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
+import type priorities from "../../messages/priorities/en.json";
 import type programme from "../../messages/programme/en.json";
 import type refusals from "../../messages/refusals/en.json";
 import type search from "../../messages/search/en.json";
@@ -46,6 +47,7 @@ export type Part =
   | "notices"
   | "planning"
   | "presentation"
+  | "priorities"
   | "programme"
   | "refusals";
 /** The key of a message. The texts are in clients/web/messages/PART/LANGUAGE.json. */
@@ -68,6 +70,7 @@ export type Key = keyof (typeof shell &
   typeof notices &
   typeof planning &
   typeof presentation &
+  typeof priorities &
   typeof programme &
   typeof refusals);
 export type Language = "ar" | "en" | "fr" | "es";

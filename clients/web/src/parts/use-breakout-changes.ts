@@ -4,8 +4,8 @@ import { useApp, useFeed } from "./app-context.js";
 import { loadAfter } from "./reload-after-events.js";
 
 /**
- * Loads which agenda items have a breakout after one was opened or closed. The main subscription has only the type of these
- * events.
+ * Loads which agenda items have a breakout or show the table of all regions, after that has changed. The main subscription has
+ * only the type of these events.
  */
 export function useBreakoutChanges(): void {
   const { urql } = useApp().api;
@@ -17,6 +17,6 @@ export function useBreakoutChanges(): void {
       // The feed repeats its query until it has an answer.
       if (error) feed.restart();
     };
-    return loadAfter(feed, ["BreakoutOpenedEvent", "BreakoutClosedEvent"], load);
+    return loadAfter(feed, ["BreakoutOpenedEvent", "BreakoutClosedEvent", "PriorityTableShownEvent"], load);
   }, [urql, feed]);
 }

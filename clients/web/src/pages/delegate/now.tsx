@@ -7,6 +7,7 @@ import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
 import { useNotices } from "../../parts/notices.js";
 import { t, withMessages } from "../../messages/messages.js";
+import { PriorityTable } from "../priority-table/lazy-table.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";
 import { Breakout } from "./lazy-breakout.js";
@@ -64,7 +65,10 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
         </ErrorBoundary>
       ))}
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
-      {ballots.length === 0 && !mustCheckIn && !asking && <Discussion viewer={viewer} read={read} />}
+      {item?.showsPriorityTable && <PriorityTable heading="h2" />}
+      {ballots.length === 0 && !mustCheckIn && !asking && !item?.showsPriorityTable && (
+        <Discussion viewer={viewer} read={read} />
+      )}
       {asking && <Breakout viewer={viewer} item={asking} read={read} />}
       {item?.presentation && !asking && (
         <ErrorBoundary>

@@ -11,6 +11,7 @@ import { Problem } from "../../parts/problem.js";
 import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
+import { PriorityTable } from "../priority-table/lazy-table.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
 import { BallotPanel } from "./ballot-panel.js";
@@ -173,15 +174,19 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
       </>
     );
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const arrangeIn = roundTable.conference.myParticipation?.isSecretariat ? roundTable.conference.id : undefined;
+  const table = current?.showsPriorityTable && <PriorityTable heading="h1" arrangeIn={arrangeIn} />;
   if (textId)
     return (
       <>
+        {!isReadingOn && table}
         {current && current.recommendations.every(({ id }) => id !== textId) && (
           <OtherItem roundTable={roundTable} textId={textId} current={current} />
         )}
         <TextPanel id={textId} key={textId} />
       </>
     );
+  if (table) return table;
   if (roundTable.state === "SCHEDULED") return <Preparation roundTable={roundTable} />;
   if (current?.presentation)
     return (

@@ -2,6 +2,7 @@ import {
   FacilitatorCloseRoundTableDocument,
   FacilitatorDeferAgendaItemDocument,
   FacilitatorReopenAgendaItemDocument,
+  FacilitatorShowPriorityTableDocument,
   FacilitatorTakeChairDocument,
 } from "../../api/generated/facilitator-actions.js";
 import { useAction } from "../../parts/action.js";
@@ -70,6 +71,11 @@ export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps)
       isFree && item !== undefined && !item.breakout?.isOpen,
       t("other.askForIdeas"),
       () => openDialog((close) => <AskForIdeasDialog item={item!} onClose={close} />),
+    ],
+    [
+      isFree && item !== undefined && roundTable.kind === "PLENARY",
+      t(item?.showsPriorityTable ? "other.hidePriorities" : "other.showPriorities"),
+      () => simple.showPriorities(item!.id, !item!.showsPriorityTable),
     ],
     [
       isFree,
@@ -146,6 +152,7 @@ function useSimpleSteps(roundTable: RoundTable) {
   const chair = useAction(FacilitatorTakeChairDocument);
   const defer = useAction(FacilitatorDeferAgendaItemDocument);
   const reopen = useAction(FacilitatorReopenAgendaItemDocument);
+  const show = useAction(FacilitatorShowPriorityTableDocument);
   const report = useReportChange();
   const input = { roundTableId: roundTable.id };
   return {
@@ -154,7 +161,8 @@ function useSimpleSteps(roundTable: RoundTable) {
       if ((await defer.run({ input: { agendaItemId } }))?.kind === "done")
         report(t("other.deferred", { number }), () => reopen.run({ input: { agendaItemId } }));
     },
-    problem: chair.problem ?? defer.problem,
+    showPriorities: (agendaItemId: string, isShown: boolean) => show.run({ input: { agendaItemId, isShown } }),
+    problem: show.problem ?? chair.problem ?? defer.problem,
   };
 }
 

@@ -3,7 +3,7 @@ import { createContext, type CSSProperties, use, useEffect, useState } from "rea
 import type { Key } from "../../parts/action.js";
 import { CATALOGUES } from "../../messages/catalogues.js";
 import { nameOf } from "../../parts/names.js";
-import { isRightToLeft, type Language, language, TAGS, type Values } from "../../messages/messages.js";
+import { isRightToLeft, type Language, language, type Part, TAGS, type Values } from "../../messages/messages.js";
 import type { HallRoundTable } from "./scene.js";
 
 /** One of the languages that the hall screen shows at the same time. */
@@ -18,24 +18,27 @@ export interface HallLanguage {
  * Loads the language of the URL and the working languages of the conference, in this order. Returns null until their
  * messages have loaded.
  */
-export function useLoadedLanguages(working: readonly string[] | undefined): readonly HallLanguage[] | null {
+export function useLoadedLanguages(
+  working: readonly string[] | undefined,
+  part: Part = "hall",
+): readonly HallLanguage[] | null {
   const [languages, setLanguages] = useState<readonly HallLanguage[] | null>(null);
   const wanted = [...new Set([language(), ...(working ?? []).map((one) => one.toLowerCase() as Language)])].join(" ");
   useEffect(() => {
     if (!working) return;
     let isWanted = true;
-    void Promise.all((wanted.split(" ") as Language[]).map(loadLanguage)).then(
+    void Promise.all((wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part))).then(
       (loaded) => isWanted && setLanguages(loaded),
     );
     return () => void (isWanted = false);
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `wanted` contains everything from `working`
-  }, [wanted]);
+  }, [wanted, part]);
   return languages;
 }
 
-async function loadLanguage(of: Language): Promise<HallLanguage> {
-  const parts = await Promise.all(["shell", "hall"].map((part) => CATALOGUES[`../../messages/${part}/${of}.json`]!()));
-  const messages = Object.assign({}, ...parts.map((part) => part.default)) as Record<string, string>;
+async function loadLanguage(of: Language, part: Part): Promise<HallLanguage> {
+  const parts = await Promise.all(["shell", part].map((one) => CATALOGUES[`../../messages/${one}/${of}.json`]!()));
+  const messages = Object.assign({}, ...parts.map((one) => one.default)) as Record<string, string>;
   const i18n: I18n = setupI18n({ locale: of, locales: TAGS[of], messages: { [of]: messages } });
   const t = (key: Key, values: Values = {}): string => i18n._(key, isolated(values));
   return {

@@ -28,7 +28,7 @@ export function Header(content: HallContent) {
 function Fact({ scene, roundTable, ballot }: HallContent) {
   const times = useTimes();
   const { quorum, presentCount, speaker } = roundTable;
-  if (scene.kind === "ballot" && speaker)
+  if ((scene.kind === "ballot" || scene.kind === "regions") && speaker)
     return (
       <>
         {t(kindKey(speaker))}: <bdi>{speakerName(roundTable)}</bdi> <SpeakerClock speaker={speaker} />

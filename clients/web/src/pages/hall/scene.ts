@@ -6,9 +6,10 @@ type Item = HallRoundTable["agendaItems"][number];
 
 /** What the hall screen shows. It depends only on the state of the round table, so a reloaded screen shows the same. */
 export type Scene =
-  | { readonly kind: "welcome" | "idle" | "speaker" }
+  | { readonly kind: "welcome" | "idle" | "speaker" | "regions" }
   | { readonly kind: "closed" | "cancelled" | "suspended" }
   | { readonly kind: "item"; readonly item: Item }
+  | { readonly kind: "breakout"; readonly item: Item }
   | { readonly kind: "text"; readonly textId: string }
   | { readonly kind: "presentation"; readonly presentationId: string }
   | { readonly kind: "ballot"; readonly ballotId: string };
@@ -40,6 +41,8 @@ export function sceneOf(
   const declared = over?.state === "DECLARED" ? declaredAt(over.id) : null;
   const isNew = over && (declared === null || now - Date.parse(declared) < RESULT_DURATION);
   if (isNew) return { kind: "ballot", ballotId: over.id };
+  if (item?.showsPriorityTable) return { kind: "regions" };
+  if (item?.breakout?.isOpen) return { kind: "breakout", item };
   if (item?.presentation) return { kind: "presentation", presentationId: item.presentation.id };
   if (roundTable.speaker) return { kind: "speaker" };
   if (!item) return { kind: "idle" };

@@ -13,6 +13,8 @@ import { SpeakerScene } from "./speaker-scene.js";
 import { TextScene } from "./text-scene.js";
 
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
+const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
+const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
 
 /** A scene with all data that it needs. */
 export interface HallContent {
@@ -49,6 +51,18 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return (
         <Suspense>
           <PresentationScene id={scene.presentationId} roundTable={roundTable} />
+        </Suspense>
+      );
+    case "breakout":
+      return (
+        <Suspense>
+          <BreakoutScene item={scene.item} roundTable={roundTable} key={scene.item.id} />
+        </Suspense>
+      );
+    case "regions":
+      return (
+        <Suspense>
+          <RegionsScene roundTable={roundTable} />
         </Suspense>
       );
     case "text":

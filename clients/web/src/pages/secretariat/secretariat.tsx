@@ -30,6 +30,7 @@ const ConsultationDesk = lazy(() =>
 );
 const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
 const Announcements = lazy(() => withMessages("notices", import("../notices/announcements.js")));
+const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("../priority-table/desk.js"))));
 const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
@@ -40,6 +41,7 @@ const PAGES = {
   programme: "lobby.programme",
   announcements: "desk.announcements",
   consultation: "desk.consultation",
+  priorities: "desk.priorities",
   texts: "desk.texts",
   "follow-up": "desk.followUp",
   delegations: "desk.delegations",
@@ -56,6 +58,7 @@ type Page = keyof typeof PAGES;
 const SECRETARIAT_ONLY: readonly string[] = [
   "announcements",
   "consultation",
+  "priorities",
   "texts",
   "follow-up",
   "api-tokens",
@@ -147,6 +150,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
             {current === "announcements" && isSecretariat && <Announcements id={id} />}
             {current === "consultation" && isSecretariat && <ConsultationDesk id={id} />}
+            {current === "priorities" && isSecretariat && <PriorityDesk id={id} />}
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}

@@ -1,0 +1,56 @@
+import { PriorityTableDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
+import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
+import { number } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { causeOf } from "../../parts/failure.js";
+import { filledRows, Place, regionCount, Regions, type Table } from "../priority-table/regions.js";
+import { useLiveTable } from "../priority-table/use-live-table.js";
+import { Head, pagesOf, usePage } from "./breakout-parts.js";
+import { type HallLanguage, useLoadedLanguages } from "./hall-languages.js";
+import { PageNumber } from "./pagination.js";
+import type { HallRoundTable } from "./scene.js";
+
+const ROWS_ON_PAGE = 6;
+const REPORTS_ON_PAGE = 8;
+
+/** The plenary's table of all regions. It stays while somebody speaks, because the speeches are about it. */
+export default function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
+  const { plenary, error } = useLiveTable<PriorityTableFieldsFragment>(
+    roundTable.id,
+    PriorityTableDocument,
+    PriorityTableEventsDocument,
+  );
+  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "priorities");
+  const table = plenary?.priorityTable;
+  if (!table || !languages) return error ? <p>{causeOf(error)}</p> : null;
+  if (table.reports.length === 0) return <p className="hall-headline">{t("priorities.none")}</p>;
+  return <Pages table={table} languages={languages} />;
+}
+
+function Pages({ table, languages }: { readonly table: Table; readonly languages: readonly HallLanguage[] }) {
+  const pages = pagesOf(filledRows(table), ROWS_ON_PAGE).flatMap((rows) =>
+    pagesOf(table.reports, REPORTS_ON_PAGE).map((reports) => ({ rows, reports })),
+  );
+  const page = usePage(pages.length);
+  const count = regionCount(table);
+  return (
+    <>
+      <Head title={languages.map(({ t, language }) => ({ text: t("priorities.ofRegions", { count }), language }))}>
+        <b>{number(table.answerCount)}</b>
+        <br />
+        {t("priorities.answered", { count: table.answerCount })}
+      </Head>
+      <div className="hall-regions">
+        <Regions table={table} {...pages[page]!} />
+      </div>
+      <ul className="hall-key">
+        <li>
+          <Place rank={1} isTop /> {t("priorities.key.rank")}
+        </li>
+        <li>{t("priorities.key.size")}</li>
+        <li>– {t("priorities.noTopic")}</li>
+      </ul>
+      <PageNumber page={page} pages={pages.length} />
+    </>
+  );
+}

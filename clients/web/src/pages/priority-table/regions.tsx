@@ -1,0 +1,144 @@
+import "./regions.css";
+import type { CSSProperties } from "react";
+import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
+import { number } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+
+export type Table = NonNullable<PriorityTableFieldsFragment["priorityTable"]>;
+type Row = Table["rows"][number];
+type Report = Table["reports"][number];
+
+/** Ranks up to this one have a filled disc. */
+const TOP_RANKS = 3;
+
+/** Returns the rows that have a topic. The secretariat can prepare others. */
+export const filledRows = ({ rows }: Table): Row[] => rows.filter(({ cells }) => cells.some(Boolean));
+
+/** A region can report on several questions. */
+export const regionCount = ({ reports }: Table): number => new Set(reports.map(({ name }) => name)).size;
+
+interface RegionsProps {
+  readonly table: Table;
+  readonly rows?: readonly Row[];
+  /** The columns; all reports if omitted. */
+  readonly reports?: readonly Report[];
+}
+
+/** The topics by region. The roles keep it a table for screen readers where the style sheet lays it out as a grid. */
+export function Regions({ table, rows = filledRows(table), reports = table.reports }: RegionsProps) {
+  return (
+    <table
+      className="regions"
+      role="table"
+      aria-label={t("priorities.title")}
+      style={varsOf({ columns: reports.length })}
+    >
+      <thead>
+        <tr role="row">
+          <th scope="col" role="columnheader">
+            <span className="unseen">{t("priorities.topic")}</span>
+          </th>
+          {reports.map((report) => (
+            <th key={report.id} scope="col" role="columnheader">
+              <ReportName table={table} report={report} />
+            </th>
+          ))}
+          <th scope="col" role="columnheader">
+            <b>{t("priorities.together")}</b>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <TableRow key={row.id} table={table} row={row} reports={reports} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function TableRow({
+  table,
+  row,
+  reports,
+}: {
+  readonly table: Table;
+  readonly row: Row;
+  readonly reports: readonly Report[];
+}) {
+  const isShared = row.cells.length > 1 && row.cells.every((cell) => cell && isTop(cell));
+  return (
+    <tr role="row" data-shared={isShared || undefined}>
+      <th scope="row" role="rowheader">
+        <b style={varsOf({ letters: row.title.length })}>
+          <bdi>{row.title}</bdi>
+        </b>
+        {isShared && <small>{t("priorities.everywhere")}</small>}
+      </th>
+      {reports.map((report) => (
+        <td key={report.id} role="cell">
+          <span className="regions-label" aria-hidden="true">
+            <ReportName table={table} report={report} />
+          </span>
+          <div className="regions-cell">
+            <Cell cell={row.cells[table.reports.indexOf(report)]} of={report.answerCount} />
+          </div>
+        </td>
+      ))}
+      <td role="cell" className="regions-sum">
+        <span className="regions-label" aria-hidden="true">
+          {t("priorities.together")}
+        </span>
+        <b className="number">{number(row.total)}</b>
+      </td>
+    </tr>
+  );
+}
+
+function ReportName({ table, report }: { readonly table: Table; readonly report: Report }) {
+  const isAmbiguous = table.reports.some(({ id, name }) => id !== report.id && name === report.name);
+  return (
+    <>
+      <b dir="auto">{report.name}</b>
+      {isAmbiguous && <small dir="auto">{report.question}</small>}
+    </>
+  );
+}
+
+function Cell({ cell, of }: { readonly cell: Row["cells"][number] | undefined; readonly of: number }) {
+  if (!cell)
+    return (
+      <p>
+        <span className="quiet" aria-hidden="true">
+          –
+        </span>
+        <span className="unseen">{t("priorities.noTopic")}</span>
+      </p>
+    );
+  return (
+    <p style={varsOf({ diameter: Math.sqrt(cell.count / Math.max(1, of)) })}>
+      <Place rank={cell.rank} isTop={isTop(cell)} />{" "}
+      <span className="regions-count">
+        <b>{number(cell.count)}</b> {t("priorities.of", { of })}
+      </span>
+    </p>
+  );
+}
+
+/** A topic that nobody has named can still have one of the first ranks. */
+const isTop = ({ rank, count }: { readonly rank: number; readonly count: number }): boolean =>
+  rank <= TOP_RANKS && count > 0;
+
+/** A rank in a disc: filled for the first ones, and with the gold ring for the very first. */
+export function Place({ rank, isTop }: { readonly rank: number; readonly isTop: boolean }) {
+  return (
+    <span className="rank-disc" data-top={isTop || undefined} data-first={(isTop && rank === 1) || undefined}>
+      <span className="unseen">{t("priorities.rank")} </span>
+      {number(rank)}
+    </span>
+  );
+}
+
+/** Returns custom properties for the style sheet. */
+export const varsOf = (values: Readonly<Record<string, number>>): CSSProperties =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [`--${name}`, value]));

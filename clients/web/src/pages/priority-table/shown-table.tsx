@@ -1,0 +1,51 @@
+import { Link } from "wouter";
+import { PriorityTableDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
+import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
+import { Loading } from "../../parts/loading.js";
+import { regionCount, Regions, type Table } from "./regions.js";
+import { useLiveTable } from "./use-live-table.js";
+
+interface ShownTableProps {
+  readonly heading: "h1" | "h2";
+  /** The id of the conference, if the user may arrange its table. */
+  readonly arrangeIn?: string | undefined;
+}
+
+/** The table of all regions on the delegate page and the facilitator page of the plenary. */
+export default function ShownTable({ heading: Heading, arrangeIn }: ShownTableProps) {
+  const { plenary, error, reload } = useLiveTable<PriorityTableFieldsFragment>(
+    useFeed().roundTableId,
+    PriorityTableDocument,
+    PriorityTableEventsDocument,
+  );
+  const table = plenary?.priorityTable;
+  if (!table) return <Loading error={error} retry={reload} />;
+  return (
+    <section className="regions-part">
+      <Heading>{t("priorities.ofRegions", { count: regionCount(table) })}</Heading>
+      <PageTable table={table} />
+      {arrangeIn && (
+        <p>
+          <Link className="button is-small" href={`/conference/${arrangeIn}/priorities`}>
+            {t("priorities.arrange")}
+          </Link>
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** The whole table with its key, in the width that the page has for it. */
+export function PageTable({ table }: { readonly table: Table }) {
+  if (table.reports.length === 0) return <p className="quiet">{t("priorities.none")}</p>;
+  return (
+    <div className="regions-frame">
+      <p className="small quiet">
+        {table.answerCount} {t("priorities.answered", { count: table.answerCount })}. {t("priorities.key.rank")}.
+      </p>
+      <Regions table={table} />
+    </div>
+  );
+}
