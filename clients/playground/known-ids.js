@@ -14,7 +14,15 @@ const SOURCES = {
   amendments: "amendmentId",
   comment: "commentId",
   comments: "commentId",
+  breakout: "breakoutId",
   ideas: "ideaId",
+  idea: "ideaId",
+  topics: "topicId",
+  topic: "topicId",
+  ranking: "rankingId",
+  reportedTopics: "reportedTopicId",
+  rows: "rowId",
+  strawPoll: "strawPollId",
   amendment: "amendmentId",
   ballots: "ballotId",
   ballot: "ballotId",
@@ -61,7 +69,14 @@ export const SOURCE_OF = {
   paragraphId: "Text",
   amendmentId: "ProposeAmendment or VotingOrder",
   commentId: "PostComment or CommentThreads",
-  ideaId: "UnreadInAgenda",
+  breakoutId: "OpenBreakout or Breakouts",
+  ideaId: "PostIdea or Breakouts",
+  topicId: "CreateIdeaTopic or Breakouts",
+  otherTopicId: "CreateIdeaTopic",
+  rankingId: "OpenRanking or Breakouts",
+  reportedTopicId: "PriorityTable",
+  rowId: "CreatePriorityRow or PriorityTable",
+  strawPollId: "OpenStrawPoll or StrawPollNow",
   ballotId: "Room",
   noticeId: "Notices",
   announcementId: "MakeAnnouncement",
@@ -112,11 +127,13 @@ export function rememberIds(value) {
   }
 }
 
-/** The previous recommendation and question are kept too, for operations that need two. */
+/** The previous recommendation, question and topic are kept too, for operations that need two. */
 function remember(name, id) {
   if (typeof id !== "string") return;
   const before = known.get(name);
-  const other = { recommendationId: "otherRecommendationId", questionId: "otherQuestionId" }[name];
+  const other = { recommendationId: "otherRecommendationId", questionId: "otherQuestionId", topicId: "otherTopicId" }[
+    name
+  ];
   if (other && before && before !== id) known.set(other, before);
   known.set(name, id);
 }
@@ -124,7 +141,11 @@ function remember(name, id) {
 /** Returns the entry of a list that is in progress, else one that the next examples can use, else the first. */
 function preferredOf(entries) {
   const useful = (one) =>
-    one?.isPresent || one?.wasPresentAtOpen || one?.kind === "OPERATIVE" || one?.recommendations?.length > 0;
+    one?.isArranged ||
+    one?.isPresent ||
+    one?.wasPresentAtOpen ||
+    one?.kind === "OPERATIVE" ||
+    one?.recommendations?.length > 0;
   return entries.find(isInProgress) ?? entries.find(useful) ?? entries[0];
 }
 

@@ -1,4 +1,5 @@
 import { agendaTitle } from "./phrases.js";
+import { PRIORITIES_ITEM } from "./script-breakout.js";
 import { PRESENTATION } from "./script-presentation.js";
 import { REGIONS } from "./regions.js";
 import type { RoundTableScript, Script } from "./script-types.js";
@@ -95,7 +96,11 @@ function roundTablesOf(script: Script) {
       kind: "PLENARY",
       title: "Plenary",
       seats: "ALL",
-      agenda: [PRESENTATION_ITEM, ...agendaOf(script.plenary)],
+      agenda: [
+        PRESENTATION_ITEM,
+        { title: PRIORITIES_ITEM, kind: "DISCUSSION", minutes: 10 },
+        ...agendaOf(script.plenary),
+      ],
     },
   ];
 }

@@ -23,6 +23,12 @@ query FacilitatedRoundTables {
 query AmendmentStates($recommendationId: ID!) {
   recommendation(id: $recommendationId) { amendments { id state } }
 }
+query ParagraphsToDiscuss($recommendationId: ID!) {
+  recommendation(id: $recommendationId) { proposedBy { country { name } } currentVersion { number paragraphs { paragraphId text } } }
+}
+mutation RenamePriorityRow($input: RenamePriorityRowInput!) {
+  renamePriorityRow(input: $input) { __typename ... on DomainError { code message } }
+}
 query RecommendationsOfRoundTable($roundTableId: ID!) {
   roundTable(id: $roundTableId) { agendaItems { id recommendations { id symbol state proposedBy { country { code } } } } }
 }

@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { Api, ApiError } from "./api.js";
 import { arrangeMeetings, requestMeetings } from "./bilaterals.js";
+import { announcePlenary } from "./discussion.js";
 import { publishConclusions } from "./conclusions.js";
 import { playConsultation } from "./consultation.js";
 import { playFollowUp } from "./follow-up.js";
@@ -123,10 +124,13 @@ class Rehearsal {
     if (options.only === "all") await this.playBefore(simulation);
     if (options.only !== "plenary")
       await waitForAll(
-        tables.map((roundTable, at) => playRegionalRoundTable(roundTable, script.tables[at]!, plenary.items)),
+        tables.map((roundTable, at) =>
+          playRegionalRoundTable(roundTable, script.tables[at]!, script.breakouts[at]!, plenary.items),
+        ),
       );
     await accreditation;
     if (options.only === "tables") return;
+    await announcePlenary(simulation, this.conference.conferenceId);
     await playPlenary(plenary, script.plenary, script.presentation);
     await publishConclusions(plenary, this.conference.conferenceId);
     if (options.only === "all") await playFollowUp(simulation, this.conference, script.year.actions);

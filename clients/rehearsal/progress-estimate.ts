@@ -1,6 +1,7 @@
 import type {
   AgendaItemScript,
   BallotScript,
+  BreakoutScript,
   PresentationScript,
   RecommendationScript,
   RoundTableScript,
@@ -10,13 +11,16 @@ import type {
 
 /** Estimates the number of mutations in a script. The real number depends on the decisions. */
 export function estimateMutations(
-  { tables, plenary, presentation, year }: Script,
+  { tables, plenary, presentation, breakouts, year }: Script,
   only: "all" | "tables" | "plenary",
 ): number {
   const regional =
     only === "plenary"
       ? []
-      : tables.map((roundTable) => inRoundTable(roundTable, (item) => inRecommendation(item.text)));
+      : tables.map(
+          (roundTable, at) =>
+            inBreakout(breakouts[at]!) + inRoundTable(roundTable, (item) => inRecommendation(item.text)),
+        );
   const inPlenary =
     only === "tables"
       ? 0
@@ -28,6 +32,11 @@ export function estimateMutations(
 function beforeAndAfter({ answers, meetings, actions }: YearScript): number {
   const reports = actions.reduce((sum, one) => sum + one.reports.length, 0);
   return answers.length * 2 + meetings.length * 2 + actions.length + reports;
+}
+
+/** The chair needs about 35 mutations, most of them for the titles of the topics. */
+function inBreakout({ ideas, priorities, answers }: BreakoutScript): number {
+  return ideas.reduce((sum, { supporters }) => sum + supporters.length + 2, priorities.length + answers.length + 35);
 }
 
 function inPresentation({ questions, answers }: PresentationScript): number {

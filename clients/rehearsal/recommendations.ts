@@ -34,6 +34,7 @@ export async function proposeText(
   roundTable: RoundTable,
   agendaItemId: string,
   text: RecommendationScript,
+  topicId: string | null = null,
 ): Promise<TextReference | null> {
   const { simulation } = roundTable;
   const proposer = simulation.head(text.proposer);
@@ -42,6 +43,7 @@ export async function proposeText(
   const { locale } = text;
   const input = {
     agendaItemId,
+    topicId,
     locale,
     title: textIn(text.title, locale),
     paragraphs,

@@ -14,6 +14,8 @@ export interface Script {
   readonly plenary: RoundTableScript;
   /** What happens during the presentation with which the plenary begins. */
   readonly presentation: PresentationScript;
+  /** The breakout on the first agenda item of each regional round table, in the order of `tables`. */
+  readonly breakouts: readonly BreakoutScript[];
   /** What delegations do before and after the sittings. */
   readonly year: YearScript;
 }
@@ -49,6 +51,26 @@ export interface ActionScript {
   readonly place: number;
   readonly words: string;
   readonly reports: readonly ("IN_PROGRESS" | "DONE" | "DROPPED")[];
+}
+
+export interface BreakoutScript {
+  readonly hidesNames: boolean;
+  readonly ideas: readonly IdeaScript[];
+  /** What each delegation names. The numbers are indexes of `TOPICS`. */
+  readonly priorities: readonly { readonly who: string; readonly topics: readonly number[]; readonly after: number }[];
+  /** The number of the option that each delegation chooses in the straw poll on the text. */
+  readonly answers: readonly { readonly who: string; readonly option: number; readonly after: number }[];
+}
+
+/** `after` is in seconds. */
+export interface IdeaScript {
+  readonly who: string;
+  readonly after: number;
+  readonly kind: "CHALLENGE" | "GOOD_PRACTICE" | "REQUEST";
+  readonly locale: Locale;
+  readonly words: string;
+  readonly topic: number;
+  readonly supporters: readonly string[];
 }
 
 export interface PresentationScript {

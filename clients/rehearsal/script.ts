@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { SeededRandom } from "./random.js";
 import { SUBJECTS } from "./phrases.js";
 import { REGIONS, regionSizes } from "./regions.js";
+import { writeBreakoutScript } from "./script-breakout.js";
 import { writePresentationScript } from "./script-presentation.js";
 import { writeRoundTableScript } from "./script-round-table.js";
 import { writeYearScript } from "./script-year.js";
@@ -52,7 +53,13 @@ export function writeScript({ seed, delegations: count, rounds }: ScriptOptions)
   });
   const presentation = writePresentationScript(seated, SeededRandom.forPart(seed, "presentation"));
   const year = writeYearScript(seated, plenarySubjects.length, SeededRandom.forPart(seed, "year"));
-  return { seed, delegations, pending, tables, plenary, presentation, year };
+  const breakouts = tables.map(({ code, arrivals }) =>
+    writeBreakoutScript(
+      arrivals.map(({ who }) => who),
+      SeededRandom.forPart(seed, `breakout ${code}`),
+    ),
+  );
+  return { seed, delegations, pending, tables, plenary, presentation, breakouts, year };
 }
 
 /** Returns a short hash of a script, to compare two runs. */

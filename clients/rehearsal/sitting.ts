@@ -1,7 +1,15 @@
+import { playBreakout, playPriorityTable } from "./breakout.js";
 import { playDebate } from "./debate.js";
+import { discussText } from "./discussion.js";
 import { agendaTitle } from "./phrases.js";
 import { playPresentation } from "./presentation.js";
-import type { AgendaItemScript, BallotScript, PresentationScript, RoundTableScript } from "./script-types.js";
+import type {
+  AgendaItemScript,
+  BallotScript,
+  BreakoutScript,
+  PresentationScript,
+  RoundTableScript,
+} from "./script-types.js";
 import type { RoundTable } from "./simulation.js";
 import { fileTranslations, playAmendments, proposeText, type TextReference } from "./recommendations.js";
 import { describeDecision, playBallot } from "./votes.js";
@@ -16,12 +24,21 @@ const ARRIVAL_SECONDS = 120;
 export async function playRegionalRoundTable(
   roundTable: RoundTable,
   script: RoundTableScript,
+  breakout: BreakoutScript,
   plenary: ReadonlyMap<string, string>,
 ): Promise<void> {
   await playSitting(roundTable, script, null, async (agendaItemId, item) => {
+    const isFirst = item === script.items[0];
+    const topicId = isFirst ? await playBreakout(roundTable, agendaItemId, breakout) : null;
     await playDebate(roundTable, agendaItemId, item.speakers);
-    const text = await proposeText(roundTable, agendaItemId, item.text);
+    const text = await proposeText(roundTable, agendaItemId, item.text, topicId);
     if (!text) return;
+    if (isFirst)
+      await discussText(
+        roundTable,
+        { agendaItemId, recommendationId: text.id, proposer: item.text.proposer },
+        breakout.answers,
+      );
     await playAmendments(roundTable, item.text, text);
     if (!(await decideText(roundTable, text, item.text.votes))) return;
     const target = plenary.get(agendaTitle(item.subject));
@@ -38,7 +55,10 @@ export async function playPlenary(
   script: RoundTableScript,
   presentation: PresentationScript,
 ): Promise<void> {
-  const begin = (): Promise<void> => playPresentation(roundTable, presentation);
+  const begin = async (): Promise<void> => {
+    await playPresentation(roundTable, presentation);
+    await playPriorityTable(roundTable);
+  };
   await playSitting(roundTable, script, begin, async (agendaItemId, item) => {
     const { simulation } = roundTable;
     const forwarded = await forwardedTexts(roundTable, agendaItemId);

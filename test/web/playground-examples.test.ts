@@ -52,6 +52,42 @@ describe("the examples of the playground, run in order", () => {
       await succeed(CHAIR, "CallAttendance");
     });
 
+    await step("gather ideas, rank their topics, report them, and ask the room", async () => {
+      for (const name of ["OpenBreakout", "ChangeBreakout"]) await succeed(CHAIR, name);
+      for (const name of ["PostIdea", "WithdrawIdea", "PostIdea", "EditIdea"]) await succeed("zm", name);
+      for (const name of ["SupportIdea", "MarkIdeasRead"]) await succeed("ke", name);
+      const create = "CreateIdeaTopic";
+      for (const name of [
+        create,
+        "DeleteIdeaTopic",
+        create,
+        create,
+        "MergeIdeaTopics",
+        create,
+        "RenameIdeaTopic",
+        "MoveIdea",
+        "OpenRanking",
+      ])
+        await succeed(CHAIR, name);
+      await succeed("zm", "NamePriorities");
+      for (const name of ["CloseRanking", "ReportPriorities", "CloseBreakout", "OpenStrawPoll"])
+        await succeed(CHAIR, name);
+      await succeed("ke", "AnswerStrawPoll");
+      expect((await run("zm", "StrawPollNow")).strawPoll.counts).toEqual([1, 0, 0]);
+      await succeed(CHAIR, "CloseStrawPoll");
+      expect((await run("ng", "Search")).counts).toContainEqual({ kind: "IDEA", count: 1 });
+
+      for (const name of ["Me", "Room"]) await run("facilitator-plenary", name);
+      await succeed("facilitator-plenary", "ShowPriorityTable");
+      for (const name of ["CreatePriorityRow", "PlaceReportedTopic"]) await succeed("secretariat", name);
+      expect((await run("zm", "PriorityTable")).priorityTable.rows[0]).toMatchObject({
+        title: "Access to databases",
+        total: 1,
+      });
+      await run(CHAIR, "Me");
+      expect((await run("ke", "Breakouts")).agendaItems[0].breakout.ranking.answerCount).toBe(1);
+    });
+
     await step("comment on a paragraph, and support, resolve and read the comment", async () => {
       await run(CHAIR, "Room");
       await run("zm", "Text");
