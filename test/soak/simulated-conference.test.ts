@@ -109,6 +109,21 @@ describe("a simulated conference of ten delegations", () => {
     expect(actions.map(({ status }) => status)).toEqual(["DONE", "DROPPED", "IN_PROGRESS", "PLANNED", "PLANNED"]);
   });
 
+  it("plays a breakout and a straw poll in each region, and shows the priorities in the plenary", async () => {
+    const count = async (from: string): Promise<number> => {
+      const sql = `SELECT count(DISTINCT t.id)::int AS count FROM round_table t JOIN ${from} WHERE t.conference_id = $1`;
+      return (await server.sql(sql, [first.outcome.conferenceId]))[0]!.count;
+    };
+    for (const from of [
+      "idea i ON i.round_table_id = t.id AND i.topic_id IS NOT NULL",
+      "priority_report r ON r.round_table_id = t.id AND r.answer_count > 0 JOIN reported_topic ON report_id = r.id AND row_id IS NOT NULL",
+      "recommendation r ON r.round_table_id = t.id AND r.topic_id IS NOT NULL",
+      "straw_poll p ON p.round_table_id = t.id JOIN straw_poll_answer ON straw_poll_id = p.id",
+    ])
+      expect([from, await count(from)]).toEqual([from, 5]);
+    expect(await count("agenda_item a ON a.round_table_id = t.id AND a.shows_priority_table")).toBe(1);
+  });
+
   it("does not use the delegations that are reserved for people", async () => {
     const silent = await server.sql<{ count: string }>(
       `SELECT count(*) FROM delegation d WHERE d.conference_id = $1
