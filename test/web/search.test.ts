@@ -26,7 +26,7 @@ describeInBrowser("the search", () => {
     const agendaItemId = (await agendaItemIds(chair, roundTable.id)).at(-1)!;
     const breakoutId = await openBreakout(chair, agendaItemId, { hidesNames: true });
     await postIdea(kenya, breakoutId, "Our border posts have no line at night. <img src=x onerror=alert(1)>");
-    await postIdea(kenya, breakoutId, "ينقطع الاتصال في معابرنا الحدودية عدة ساعات كل يوم.", { locale: "AR" });
+    await postIdea(kenya, breakoutId, "لا تصل الكهرباء إلى مكاتبنا الحدودية ليلاً.", { locale: "AR" });
     const { id: recommendationId } = await proposeText(kenya, agendaItemId);
     for (let n = 1; n <= 22; n++)
       await expectSuccess(kenya.mutate("postComment", { recommendationId, body: `Lighthouse number ${n}` }));

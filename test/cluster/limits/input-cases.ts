@@ -8,6 +8,7 @@ import {
   isListType,
 } from "graphql";
 import { LIMITS } from "../../../src/platform/graphql/limits.js";
+import { openBreakout } from "../../support/breakout.js";
 import type { Client } from "../../support/client.js";
 import { openConsultation } from "../../support/consultation.js";
 import { participationOf } from "../../support/delegations.js";
@@ -33,6 +34,9 @@ const ownText: Preparation = async ({ roundTable: { heads, agendaItemId } }) => 
   return { sender, recommendationId: (await proposeText(sender, agendaItemId)).id };
 };
 const atItem: Preparation = async ({ roundTable }) => ({ agendaItemId: roundTable.agendaItemId });
+const inBreakout: Preparation = async ({ roundTable: { chair, agendaItemId } }) => ({
+  breakoutId: await openBreakout(chair, agendaItemId),
+});
 const onOpenBallot: Preparation = async (scene) => {
   const { recommendationId } = await ownText(scene);
   return { ballotId: await openBallot(scene.roundTable, { recommendationId }) };
@@ -45,11 +49,14 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   }),
   callAttendance: async ({ roundTable }) => ({ roundTableId: roundTable.id }),
   changeAgenda: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
+  changeBreakout: inBreakout,
   changeProgramme: async ({ secretariat, conference: { id } }) => {
     const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
     return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };
   },
   createApiToken: async () => ({ scopes: ["COMMENTS"] }),
+  createIdeaTopic: inBreakout,
+  createPriorityRow: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
   createWebhook: async () => ({ eventTypes: ["BALLOT_OPENED"] }),
   draftRecommendation: atItem,
   enrolDelegates: async () => ({ country: "ZM", function: "ADVISER", dryRun: false }),
@@ -83,6 +90,9 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     recommendationIds: [randomUUID(), randomUUID()],
   }),
   openBallot: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
+  openBreakout: atItem,
+  openRanking: inBreakout,
+  openStrawPoll: async (scene) => ({ ...(await atItem(scene)), question: "When?", options: ["Now", "Later"] }),
   prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
   preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),
   proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),

@@ -107,6 +107,8 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
       send(secretariat, "query ($ids: [ID!]!) { nodes(ids: $ids) { id } }", { ids: Array(size).fill("a") }),
     250_000,
   ),
+  "words of a search": { attempt: (scene, size) => search(scene, times(size, (index) => `w${index}`).join(" ")) },
+  "characters of a search": withFarPast((scene, size) => search(scene, "x".repeat(size)), 900_000),
   "errors in the response to an invalid operation": withFarPast(async ({ secretariat }, size) => {
     const input = { ballotId: SOME_UUID, ...Object.fromEntries(times(size, (index) => [`k${index}`, 1])) };
     const query = "mutation ($input: CloseBallotInput!) { closeBallot(input: $input) { __typename } }";
@@ -154,6 +156,13 @@ export async function loadTooManyRows({ server }: Scene): Promise<string> {
   const inner = "delegates { participation { conference { delegations { id } } } }";
   return send(await conference.as("secretariat"), `{ conferences { nodes { delegations { ${inner} } } } }`);
 }
+
+const search = ({ secretariat, conference: { id } }: Scene, text: string): Promise<string> =>
+  send(
+    secretariat,
+    "query ($id: ID!, $text: String!) { search(conferenceId: $id, text: $text) { counts { count } } }",
+    { id, text },
+  );
 
 const paragraphsOf = (lengths: readonly number[]): object[] =>
   lengths.map((length) => ({ kind: "OPERATIVE", text: "x".repeat(length) }));
