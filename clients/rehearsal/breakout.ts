@@ -43,7 +43,7 @@ export async function playPriorityTable({
   id: roundTableId,
 }: RoundTable): Promise<void> {
   const secretariat = simulation.person("secretariat");
-  const found = await simulation.query<{ roundTable: TableResult }>(secretariat, "PriorityTable", { roundTableId });
+  const found = await simulation.query<{ roundTable: TableResult }>(secretariat, "RegionPriorities", { roundTableId });
   const reported = found?.roundTable.priorityTable.reports.flatMap(({ reportedTopics }) => reportedTopics) ?? [];
   const agendaItemId = items.get(PRIORITIES_ITEM);
   if (!agendaItemId || !(await simulation.mutate(chair, "TakeUpAgendaItem", { agendaItemId }))) return;

@@ -114,8 +114,11 @@ describe("a bilateral meeting", () => {
     const tables = await server.sql<{ name: string }>(
       "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^(bilateral_|trail_|live_taken|sign_in_session|refresh_token)'",
     );
+    // The notices about a request belong to it, and are deleted with it.
+    const rowsOf = (name: string) =>
+      name === "notice" ? "(SELECT * FROM notice WHERE bilateral_request_id IS NULL)" : `"${name}"`;
     const hashes = tables.map(
-      ({ name }) => `SELECT '${name}' AS name, md5(string_agg(t::text, '' ORDER BY t::text)) FROM "${name}" t`,
+      ({ name }) => `SELECT '${name}' AS name, md5(string_agg(t::text, '' ORDER BY t::text)) FROM ${rowsOf(name)} t`,
     );
     return server.sql(`${hashes.join(" UNION ALL ")} ORDER BY name`);
   };

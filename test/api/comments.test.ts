@@ -2,9 +2,11 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
+import { eventually } from "../support/eventually.js";
 import { noticesOf } from "../support/notices.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { withLock } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, proposeText, recommendationOf, type TestText } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
@@ -259,6 +261,23 @@ describe("notices about a comment", () => {
 });
 
 describe("read marks", () => {
+  it("cannot pass a comment that is still being written, because later ones wait for it", async () => {
+    const text = await newText();
+    await post(kenya!, text);
+    const posted: Promise<string>[] = [];
+    const lock =
+      "SELECT FROM rate_counter c JOIN delegation d ON d.id = c.actor_id WHERE round_table_id = $1 AND country_code = 'KE' FOR UPDATE OF c";
+    await withLock(server, lock, [africa.id], async (waits) => {
+      posted.push(post(kenya!, text));
+      const [slow] = await waits();
+      posted.push(post(nigeria!, text));
+      const blocked = "SELECT FROM pg_stat_activity WHERE $1 = ANY (pg_blocking_pids(pid))";
+      await eventually(async () => (await server.sql(blocked, [slow])).length > 0, 1_500, "the later comment to wait");
+    });
+    const ids = await Promise.all(posted);
+    expect(ids).toEqual(ids.toSorted());
+  });
+
   it("count the ideas of other delegations, and with the comments for the agenda item", async () => {
     const { agendaItemId } = africa;
     const opening = africa.chair.mutate("openBreakout", { agendaItemId, hidesNames: true }, "breakout { id }");

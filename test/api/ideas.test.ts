@@ -92,8 +92,11 @@ describe("ideas", () => {
       isOurs: true,
       isEnteredByStaff: true,
     });
-    for (const client of [rapporteur, kenya])
-      await expectSuccess(client.mutate("editIdea", { ideaId, kind: "REQUEST", body: "A laboratory.", locale: "EN" }));
+    const edit = (client: Client, body: string) =>
+      client.mutate("editIdea", { ideaId, kind: "REQUEST", body, locale: "EN" });
+    await expectSuccess(edit(rapporteur, "A laboratory."));
+    await expectSuccess(edit(kenya, "A regional laboratory."));
+    expect(await edit(rapporteur, "A laboratory.")).toMatchObject({ reason: "PROPOSER_ONLY" });
   });
 
   it("have at most 500 characters, and come in pages in the order of posting", async () => {
@@ -195,7 +198,7 @@ describe("hidden names", () => {
     const IDEA = `kind body locale supportCount isEnteredByStaff isOurs answerPart { id } delegation { id } supporters { id }`;
     const SELECTION = `actor { id } ... on IdeaEvent { idea { delegation { id } isEnteredByStaff supporters { id } } }
       ... on IdeaSupportChangedEvent { changes { delegationId } ideas { delegation { id } supporters { id } } }
-      ... on RankingAnsweredEvent { delegation { id } }`;
+      ... on RankingAnsweredEvent { answeredBy { id } }`;
     const seenBy = async (reader: Client, author: Client, supporter: Client, more = {}) => {
       const breakoutId = await newBreakout({ hidesNames: true });
       const topicIds = [await createTopic(chair, breakoutId, "A")];

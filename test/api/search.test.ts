@@ -5,6 +5,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { closeWithConclusion } from "../support/follow-up.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
+import { copiedId, copyRows } from "../support/quotas.js";
 import { useServer } from "../support/server.js";
 
 const server = useServer();
@@ -179,6 +180,25 @@ describe("the search", () => {
       [true, false].map((hasNextPage) => ({ totalCount: 4, pageInfo: { hasNextPage } })),
     );
     expect([...first.nodes, ...second.nodes]).toEqual((await search(kenya, "otter")).hits.nodes);
+  });
+
+  it("answers with the longest comments, and refuses to read them ten times", async () => {
+    const others = (n: number) =>
+      Array.from({ length: 700 }, (_, index) => `q${(n * 700 + index).toString(36)}`).join(" ");
+    const id = await comment(`${others(0)} badgers`);
+    await copyRows(server, "comment", `r.id = '${id}'`, [1, 99], {
+      id: copiedId("r.id"),
+      body: "(SELECT string_agg('q' || to_hex(n * 700 + i), ' ') FROM generate_series(1, 700) i) || ' badgers'",
+    });
+    const { nodes } = (await search(kenya, "badger", { first: 100 })).hits;
+    expect(nodes.map(({ excerpt }: any) => excerpt.at(-1))).toEqual(
+      Array(100).fill({ text: "badgers", isMatch: true }),
+    );
+    const pages = Array.from({ length: 10 }, (_, index) => `page${index}: hits(first: 100) { totalCount }`).join(" ");
+    const { errors } = await kenya.send(`query($id: ID!) { search(conferenceId: $id, text: "badger") { ${pages} } }`, {
+      id: conference.id,
+    });
+    expect(errors![0]).toMatchObject({ extensions: { code: "LIMIT_EXCEEDED" } });
   });
 
   it("takes operators as text, and names what is wrong with a search", async () => {

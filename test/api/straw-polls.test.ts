@@ -116,6 +116,8 @@ describe("a straw poll", () => {
     const first = await open({ question: "Quand ?", options: ["Trois mois", "Six mois"], locale: "FR" });
     const second = await open();
     expect(await openId()).toBe(second);
+    const undone = await africa.chair.mutate("undoRoundTableOpening", { roundTableId: africa.id });
+    expect(undone).toMatchObject({ reason: "ROUND_TABLE_STATE" });
     expect(await readNode(heads[0], first, "StrawPoll", "question questionLocale options counts closedAt")).toEqual({
       question: "Quand ?",
       questionLocale: "FR",

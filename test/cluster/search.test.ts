@@ -47,7 +47,9 @@ it("a search in a conference with 10,000 comments is answered from the indexes, 
   const forced: any = {
     query: async (sql: string, values: unknown[]) => (await client.query(`EXPLAIN ${sql}`, values)).rows,
   };
-  const plan = JSON.stringify(await findMatches(forced, ["a"], scope, null).finally(() => client.end()));
+  const plan = JSON.stringify(
+    await findMatches(forced, [{ query: "a", stems: [] }], scope, null).finally(() => client.end()),
+  );
   expect(new Set(plan.match(/\w+_search\b/g)).size).toBe(7);
 }, 120_000);
 

@@ -124,7 +124,7 @@ describe("the topics of a breakout", () => {
 });
 
 describe("the ranking", () => {
-  const answered = (id: string): any => event("RankingAnswered", { ranking: ranking("r"), delegation: { id } });
+  const answered = (id: string): any => event("RankingAnswered", { ranking: ranking("r"), answeredBy: { id } });
 
   it("knows that a colleague has answered, and keeps the answer of this device", () => {
     expect(after(loaded, answered("ke")).answer).toBeNull();

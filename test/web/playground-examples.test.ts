@@ -80,7 +80,7 @@ describe("the examples of the playground, run in order", () => {
       for (const name of ["Me", "Room"]) await run("facilitator-plenary", name);
       await succeed("facilitator-plenary", "ShowPriorityTable");
       for (const name of ["CreatePriorityRow", "PlaceReportedTopic"]) await succeed("secretariat", name);
-      expect((await run("zm", "PriorityTable")).priorityTable.rows[0]).toMatchObject({
+      expect((await run("zm", "RegionPriorities")).priorityTable.rows[0]).toMatchObject({
         title: "Access to databases",
         total: 1,
       });

@@ -172,7 +172,7 @@ export class RankingAnsweredEvent extends RankingEvent<{ delegationId: string; t
     nullable: true,
     description: "The delegation; null except for staff if the breakout hides names.",
   })
-  async delegation(@Ctx() context: Context): Promise<Delegation | null> {
+  async answeredBy(@Ctx() context: Context): Promise<Delegation | null> {
     const isShown = await maySeeNames(context, this.payload);
     return isShown ? context.load(delegationById, this.payload.delegationId) : null;
   }

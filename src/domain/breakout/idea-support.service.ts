@@ -101,7 +101,10 @@ async function recordSupport(
 
   const wanted = new Map<string, Change>();
   const outcomes: Outcome<Idea>[] = [];
-  for (const [index, { accountId, ideaId, isSupported }] of requests.entries())
+  // The rate counters are locked in one order, because the batch of another breakout may need the same ones.
+  const delegationOf = ({ accountId }: Request): string => admissions.get(accountId)?.seat?.delegationId ?? "";
+  const ordered = [...requests.entries()].sort(([, a], [, b]) => delegationOf(a).localeCompare(delegationOf(b)));
+  for (const [index, { accountId, ideaId, isSupported }] of ordered)
     try {
       const [idea, admission] = [ideas[index], admissions.get(accountId)];
       if (!idea || !admission) throw new Refusal(new NotFound());
@@ -109,10 +112,10 @@ async function recordSupport(
       // Support is limited by the number of ideas, unless it is taken back.
       if (!isSupported) await limitRate(tx, admission, "ideas", RATES.ideas);
       wanted.set(joinKey(ideaId, delegationId), { ideaId, delegationId, isSupported }); // the later request counts
-      outcomes.push({ value: idea });
+      outcomes[index] = { value: idea };
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      outcomes.push({ error });
+      outcomes[index] = { error };
     }
 
   const columns = (["ideaId", "delegationId", "isSupported"] as const).map((key) =>

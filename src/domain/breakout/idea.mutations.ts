@@ -108,7 +108,7 @@ export class IdeaMutations {
 
   @mutation(
     EditIdea,
-    "Changes an idea, which keeps its topic and its support. Repeating it changes nothing. Its delegation may do this, and staff if they entered it.",
+    "Changes an idea, which keeps its topic and its support. Repeating it changes nothing. Its delegation may do this, and staff if they entered it and the delegation has not changed it.",
   )
   async editIdea(@input(EditIdeaInput) input: EditIdeaInput, @currentViewer viewer: Viewer) {
     return EditIdea.success({ idea: await this.ideas.edit(viewer, input) });

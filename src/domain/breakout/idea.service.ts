@@ -5,6 +5,7 @@ import { requireId, requireIdempotencyKey, requireText } from "../../platform/gr
 import { findIn, rowBy } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { answerById, partById } from "../consultation/consultation.loaders.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -71,7 +72,8 @@ export class IdeaService {
     const wording = requireWording(input);
     return this.transactions.run(viewer, async (tx) => {
       const { row: idea, breakout, admission } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
-      if (!mayEdit(admission, idea)) refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
+      if (!(await mayEdit(tx, admission, idea)))
+        refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
       const { kind, body, locale, number } = (await findIn(tx, wordingOf, idea.id))!;
       if (kind === wording.kind && body === wording.body && locale === wording.locale) return idea;
       requireOpenBreakout(breakout);
@@ -87,7 +89,7 @@ export class IdeaService {
   withdraw(viewer: Viewer, ideaId: string): Promise<string> {
     return this.transactions.run(viewer, async (tx) => {
       const { row: idea, breakout, admission } = await lockPart(tx, viewer, ideaById, ideaId);
-      if (!mayEdit(admission, idea) && !mayPreside(admission))
+      if (!mayPreside(admission) && !(await mayEdit(tx, admission, idea)))
         refuseViewer("AUTHOR_ONLY", "Only its delegation, the chair or the secretariat may withdraw an idea.");
       if (idea.withdrawnAt) return idea.id;
 
@@ -103,8 +105,11 @@ function requireWording({ kind, body, locale }: Wording): Wording {
 }
 
 /** Staff may correct what they have typed for a delegation, but not the delegation's own words. */
-function mayEdit(admission: Admission, idea: Idea): boolean {
-  return idea.delegationId === memberDelegationOf(admission) || (idea.isEnteredByStaff && isStaff(admission));
+async function mayEdit(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {
+  if (idea.delegationId === memberDelegationOf(admission)) return true;
+  if (!idea.isEnteredByStaff || !isStaff(admission)) return false;
+  const { authorId } = (await findIn(tx, wordingOf, idea.id))!;
+  return !(await tx.existsBy(Delegate, { participationId: authorId, delegationId: idea.delegationId }));
 }
 
 /** Returns the delegation if the viewer may post for it. */

@@ -34,7 +34,7 @@ export class PriorityTableChangedEvent extends RoundTableEvent<{
 )
 export class PriorityTableShownEvent extends RoundTableEvent<{ agendaItemId: string; isShown: boolean }> {
   @Field(() => AgendaItem, { nullable: true, description: "The agenda item; null if it was removed since." })
-  agendaItem(@Ctx() context: Context): Promise<AgendaItem | null> {
+  item(@Ctx() context: Context): Promise<AgendaItem | null> {
     return context.load(agendaItemById, this.payload.agendaItemId);
   }
 

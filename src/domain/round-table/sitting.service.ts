@@ -141,10 +141,11 @@ async function endDiscussion(tx: EntityManager, { id: roundTableId }: RoundTable
   await tx.update(AgendaItem, { roundTableId, state: UNDER_DISCUSSION }, { state: PENDING });
 }
 
-/** Throws `InvalidState` if the round table has had a ballot, a speaker, or an agenda item that was closed or deferred. */
+/** Throws `InvalidState` if the round table has had a ballot, a straw poll, a speaker, or an agenda item that was closed or deferred. */
 async function requireNoWorkDone(tx: EntityManager, { id, state }: RoundTable): Promise<void> {
   const [row]: { happened: boolean }[] = await tx.query(
     `SELECT EXISTS (SELECT FROM ballot WHERE round_table_id = $1)
+         OR EXISTS (SELECT FROM straw_poll WHERE round_table_id = $1)
          OR EXISTS (SELECT FROM intervention WHERE round_table_id = $1 AND coalesce(called_at, started_at) IS NOT NULL)
          OR EXISTS (SELECT FROM agenda_item WHERE round_table_id = $1 AND state IN ('CLOSED', 'DEFERRED')) AS happened`,
     [id],

@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
-import type { Match } from "./search.types.js";
+import { plainOf } from "./excerpt.rules.js";
+import type { Match, Term } from "./search.types.js";
 
 /** How many results of each kind can be listed. They are all counted. */
 export const MAX_HITS = 1_000;
@@ -14,31 +15,32 @@ export interface Scope {
 }
 
 /**
- * Returns a `tsquery` for each word of a search. It matches the word's stems in all languages, and from four letters on also longer
+ * Returns a term for each word of a search. It matches the word's stems in all languages, and from four letters on also longer
  * words that begin with it.
  */
-export async function termsOf(tx: EntityManager, words: readonly string[]): Promise<string[]> {
+export async function termsOf(tx: EntityManager, words: readonly string[]): Promise<Term[]> {
   const rows: { lexemes: string[]; plain: string }[] = await tx.query(
     `SELECT tsvector_to_array(search_vector(word, NULL)) AS lexemes, word AS plain FROM unnest($1::text[]) word`,
     [words],
   );
   return rows.flatMap(({ lexemes, plain }) => {
-    const prefix = plain.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+    const prefix = plainOf(plain);
     const quoted = lexemes.map(
       (one) => `'${one.replace(/['\\]/g, "$&$&")}'${one === prefix && one.length >= 4 ? ":*" : ""}`,
     );
-    return quoted.length > 0 ? [`(${quoted.join(" | ")})`] : [];
+    return quoted.length > 0 ? [{ query: `(${quoted.join(" | ")})`, stems: lexemes.map(plainOf) }] : [];
   });
 }
 
 /** Returns what has all terms, by kind and then the newest first. `locale`: the language whose paragraphs are preferred. */
 export function findMatches(
   tx: EntityManager,
-  terms: readonly string[],
+  terms: readonly Term[],
   { roundTableIds, memberOfIds, conclusionIds }: Scope,
   locale: Locale | null,
 ): Promise<Match[]> {
-  return tx.query(FIND, [terms, terms.join(" & "), roundTableIds, memberOfIds, conclusionIds, locale]);
+  const queries = terms.map(({ query }) => query);
+  return tx.query(FIND, [queries, queries.join(" & "), roundTableIds, memberOfIds, conclusionIds, locale]);
 }
 
 /** SQL for the titles of recommendation `r` in all languages, or in those that `isShown` allows. */

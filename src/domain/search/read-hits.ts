@@ -1,3 +1,5 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { GraphQLResolveInfo } from "graphql";
 import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { languageTag, Locale } from "../../platform/graphql/locale.js";
@@ -7,28 +9,39 @@ import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/am
 import { commentById, latestEditOf } from "../recommendation/comments/comment.loaders.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
-import { excerptOf, wordsOf } from "./excerpt.rules.js";
-import { type Match, type SearchHit, SearchKind } from "./search.types.js";
+import { candidatesIn, excerptOf, wordsOf } from "./excerpt.rules.js";
+import { type Match, type SearchHit, SearchKind, type Term } from "./search.types.js";
 
 interface Wording {
   readonly text: string;
   readonly locale: Locale | null;
 }
 
+/** So many characters count as one row, which limits what an operation with aliases can make the server read. */
+const CHARACTERS_IN_ROW = 250;
+
 /** Reads what was found and marks the matches. PostgreSQL decides which words match, by the same rules as for the search. */
 export async function readHits(
   context: Context,
   matches: readonly Match[],
-  terms: readonly string[],
+  terms: readonly Term[],
+  info: GraphQLResolveInfo,
 ): Promise<SearchHit[]> {
   const wordings = await Promise.all(matches.map((match) => wordingsOf(context, match)));
+  context.rows.charge(
+    Math.floor(wordings.flat().reduce((sum, { text }) => sum + text.length, 0) / CHARACTERS_IN_ROW),
+    info,
+  );
   const matching = await matchingWords(context.reader, wordings.flat(), terms);
-  return matches.map(({ id, kind, paragraphId }, index) => {
-    const countIn = ({ text, locale }: Wording): number =>
-      wordsOf(text).filter((word) => matching(locale).has(word)).length;
+  const countIn = ({ text, locale }: Wording): number =>
+    wordsOf(text).filter((word) => matching(locale).has(word)).length;
+  const hits: SearchHit[] = [];
+  for (const [index, { id, kind, paragraphId }] of matches.entries()) {
     const { text, locale } = wordings[index]!.reduce((best, one) => (countIn(one) > countIn(best) ? one : best));
-    return { id, kind, paragraphId, locale, excerpt: excerptOf(text, matching(locale)) };
-  });
+    hits.push({ id, kind, paragraphId, locale, excerpt: excerptOf(text, matching(locale)) });
+    await nextTurn(); // votes must not wait for long texts
+  }
+  return hits;
 }
 
 const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
@@ -85,14 +98,19 @@ async function paragraphTexts(reader: Reader, keys: readonly string[]): Promise<
 async function matchingWords(
   reader: Reader,
   wordings: readonly Wording[],
-  terms: readonly string[],
+  terms: readonly Term[],
 ): Promise<(locale: Locale | null) => ReadonlySet<string>> {
-  const words = wordings.flatMap(({ text, locale }) => wordsOf(text).map((word) => ({ word, locale })));
+  const stems = [...new Set(terms.flatMap((term) => term.stems))];
+  const words: { word: string; locale: Locale | null }[] = [];
+  for (const { text, locale } of wordings) {
+    words.push(...candidatesIn(text, stems).map((word) => ({ word, locale })));
+    await nextTurn();
+  }
   const rows: { word: string; locale: Locale | null }[] = await reader.read((tx) =>
     tx.query(
       `SELECT * FROM (SELECT DISTINCT * FROM unnest($1::text[], $2::text[]) w(word, locale) OFFSET 0) different
        WHERE search_vector(word, locale) @@ $3::tsquery`,
-      [words.map(({ word }) => word), words.map(({ locale }) => locale), terms.join(" | ")],
+      [words.map(({ word }) => word), words.map(({ locale }) => locale), terms.map(({ query }) => query).join(" | ")],
     ),
   );
   const sets = new Map([...Object.values(Locale), null].map((locale) => [locale, new Set<string>()]));

@@ -1,4 +1,5 @@
-import { Arg, Args, ArgsType, Ctx, Field, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
+import type { GraphQLResolveInfo } from "graphql";
+import { Arg, Args, ArgsType, Ctx, Field, FieldResolver, ID, Info, Query, Resolver, Root } from "type-graphql";
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
@@ -75,6 +76,7 @@ export class SearchResolver {
     @Root() search: Search,
     @Args(() => SearchHitArgs) { kind, ...args }: SearchHitArgs,
     @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
   ): Promise<Page<SearchHit>> {
     const request = pageRequest(args, "Search.hits", (key) => /^\d /.test(key) && isUuid(key.slice(2)));
     const { after, before, fromEnd, limit } = request;
@@ -82,7 +84,7 @@ export class SearchResolver {
       (match) =>
         (!kind || match.kind === kind) && (!after || keyOf(match) < after) && (!before || keyOf(match) > before),
     );
-    const hits = await readHits(context, (fromEnd ? matches.reverse() : matches).slice(0, limit), search.terms);
+    const hits = await readHits(context, (fromEnd ? matches.reverse() : matches).slice(0, limit), search.terms, info);
     const total = this.counts(search).reduce((sum, one) => sum + (!kind || one.kind === kind ? one.count : 0), 0);
     return pageOf(hits, request, keyOf, () => Promise.resolve(total));
   }

@@ -71,6 +71,13 @@ export class SearchCount {
   count!: number;
 }
 
+/** A word of a search. */
+export interface Term {
+  /** A `tsquery`. */
+  readonly query: string;
+  readonly stems: readonly string[];
+}
+
 /** The place in which something was found. */
 export interface Match {
   readonly kind: SearchKind;
@@ -85,7 +92,6 @@ export interface Match {
 @ObjectType({ description: "The results of a search." })
 @guard(inherited)
 export class Search {
-  /** A `tsquery` for each word. */
-  terms!: readonly string[];
+  terms!: readonly Term[];
   matches!: readonly Match[];
 }

@@ -21,7 +21,7 @@ import type { EditCommentInput, PostCommentInput } from "./comment.mutations.js"
 import { mayComment, mayEditComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "./comment.audit.js";
 import { authorsInThread, checkAnchor, delegationIdsIn, readAnchor, readMentions } from "./comment-references.js";
-import { lockComment, requireNotWithdrawn } from "./lock-comment.js";
+import { lockComment, lockCommentsOf, requireNotWithdrawn } from "./lock-comment.js";
 
 const MAX_BODY_LENGTH = 5_000;
 
@@ -49,7 +49,7 @@ export class CommentService {
       const recommendation = await findIn(tx, shownRecommendationById, recommendationId);
       if (!recommendation) return refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, recommendation.roundTableId);
-      if (!(await findIn(tx, shownRecommendationById, recommendationId))) return refuse(new NotFound()); // removed meanwhile
+      await lockCommentsOf(tx, recommendationId);
 
       const id = uuidv7();
       // Absent values add no key, so that a node of the previous release recognises a retry.

@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { queryPrepared } from "../../../platform/database/prepared-statements.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { findIn } from "../../../platform/graphql/row-loaders.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
@@ -33,4 +34,13 @@ export async function lockComment(
 
 export function requireNotWithdrawn(comment: Comment): void {
   if (comment.withdrawnAt) refuseState("COMMENT_WITHDRAWN", "WITHDRAWN", "The comment was withdrawn.", [comment]);
+}
+
+/**
+ * Makes new comments on a text follow each other. Their ids are made after this, so none is committed behind a read mark.
+ * Throws `NotFound` if the text was removed.
+ */
+export async function lockCommentsOf(tx: EntityManager, recommendationId: string): Promise<void> {
+  const sql = "SELECT FROM recommendation WHERE id = $1 AND removed_at IS NULL FOR NO KEY UPDATE";
+  if ((await queryPrepared(tx, "lock_comments", sql, [recommendationId])).length === 0) refuse(new NotFound());
 }

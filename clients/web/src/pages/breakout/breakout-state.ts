@@ -187,7 +187,7 @@ function move({ ideas }: Copy, ideaId: string, topicId: string | null): void {
 
 function applyRanking(copy: Copy, event: EventWith<"ranking">, reader: Reader): void {
   copy.ranking = event.ranking;
-  const isOurs = event.__typename === "RankingAnsweredEvent" && event.delegation?.id === reader.delegationId;
+  const isOurs = event.__typename === "RankingAnsweredEvent" && event.answeredBy?.id === reader.delegationId;
   if (isOurs && copy.answer?.rankingId !== event.ranking.id)
     copy.answer = { rankingId: event.ranking.id, topicIds: null };
 }
