@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { countWords } from "./count-words.js";
 import { type Poll, PollAnswer, PollKind, type StoredPollResult } from "./poll.entity.js";
 
 /**
@@ -7,23 +8,11 @@ import { type Poll, PollAnswer, PollKind, type StoredPollResult } from "./poll.e
  */
 export const MIN_ANSWERS = 5;
 
-/**
- * A word is shown only if this many people wrote it. A word of one person is a single answer, and can reveal who that is.
- */
-const MIN_PEOPLE_PER_WORD = 2;
-const MAX_WORDS = 100;
-
 // Counts each person once for each option. Options without answers are part of the result.
 const COUNT_CHOICES = `
   SELECT count(a.poll_id)::int AS count
   FROM generate_series(1, $2::int) number LEFT JOIN poll_answer a ON a.poll_id = $1 AND number = ANY(a.choices)
   GROUP BY number ORDER BY number`;
-
-// People write the same word in capital and small letters. The most frequent form is shown.
-const COUNT_WORDS = `
-  SELECT mode() WITHIN GROUP (ORDER BY word) AS label, count(*)::int AS count
-  FROM poll_answer, unnest(words) word WHERE poll_id = $1
-  GROUP BY lower(word) HAVING count(*) >= ${MIN_PEOPLE_PER_WORD} ORDER BY count DESC, label LIMIT ${MAX_WORDS}`;
 
 /** Counts the answers to a locked poll. `results` is null if there are too few answers. */
 export async function countAnswers(tx: EntityManager, poll: Poll): Promise<Pick<Poll, "answerCount" | "results">> {
@@ -32,7 +21,8 @@ export async function countAnswers(tx: EntityManager, poll: Poll): Promise<Pick<
 }
 
 async function resultsOf(tx: EntityManager, { id, kind, options }: Poll): Promise<StoredPollResult[]> {
-  if (kind === PollKind.WORDS) return tx.query(COUNT_WORDS, [id]);
+  if (kind === PollKind.WORDS)
+    return countWords((await tx.findBy(PollAnswer, { pollId: id })).map(({ words }) => words));
   const labels = kind === PollKind.SCALE ? ["1", "2", "3", "4", "5"] : options;
   const rows: { count: number }[] = await tx.query(COUNT_CHOICES, [id, labels.length]);
   return labels.map((label, index) => ({ label, count: rows[index]!.count }));
