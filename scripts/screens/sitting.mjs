@@ -1,4 +1,5 @@
 import { takeBreakout } from "./breakout.mjs";
+import { takeStrawPoll } from "./straw-poll.mjs";
 import { Camera } from "./camera.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
 import { takePriorities } from "./priorities.mjs";
@@ -22,6 +23,7 @@ export async function takeScreens(browser, url, directory) {
   await camera.take("sign-in", {});
   await camera.take("lobby", { code: "demo-delegate-zm" });
   await takeDiscussion(camera, sitting);
+  await takeStrawPoll(camera, sitting);
   await takeVote(camera, sitting);
   await takeBreakout(camera, sitting);
   await takeSecretariat(camera, sitting);

@@ -40,7 +40,7 @@ describe("polls", () => {
     expect(answered.poll.myAnswer).toEqual({ choices: [2], words: [] });
     expect(await see(heads[1]!, pollId)).toEqual({
       state: "OPEN",
-      answerCount: null,
+      answerCount: 6,
       results: null,
       myAnswer: { choices: [1], words: [] },
     });
@@ -88,6 +88,26 @@ describe("polls", () => {
     expect((await show(pollId)).poll.results).toEqual([
       { label: "Trust", count: 3 },
       { label: "speed", count: 3 },
+    ]);
+  });
+
+  it("count the usual spellings of a word together, and each person once", async () => {
+    const pollId = await openPoll(roundTable.chair, presentationId, { kind: "WORDS", options: [] });
+    const words = [
+      ["Trust.", "«trust»", "año"],
+      ["trust!", "ano"],
+      ["SÉCURITÉ", "الأَمْن"],
+      ["securite", "الامن؟"],
+      ["Sécurité !", "الأمـــن"],
+      ["Alone", "alone!"],
+    ];
+    for (const [index, head] of heads.entries())
+      await expectSuccess(head.mutate("answerPoll", { pollId, words: words[index] }));
+    await close(pollId);
+    expect((await show(pollId)).poll.results).toEqual([
+      { label: "sécurité", count: 3 },
+      { label: "الأمن", count: 3 },
+      { label: "trust", count: 2 },
     ]);
   });
 

@@ -91,7 +91,7 @@ describe("the counts of a presentation", () => {
     await expectEvent(3, 1);
   });
 
-  it("of answers reach only those who run the poll, and not even as empty events the others", async () => {
+  it("of answers reach everybody at the round table together, and cause no event there", async () => {
     const pollId = await openPoll(chair, presentationId);
     const polls = followPolls(chair);
     await polls.until(1);
@@ -99,6 +99,14 @@ describe("the counts of a presentation", () => {
       polls: [{ answerCount: 0, results: null }],
       preparedPolls: [{ question: "Later?" }],
     });
+    const followOpen = (client: Client, id = presentationId): Watch =>
+      client.subscribe(`subscription { openPolls(presentationId: "${id}") { id answerCount requiredAnswerCount } }`);
+    const listeners = [heads[0]!, heads[1]!, await conference.as("observer-africa")].map((one) => followOpen(one));
+    for (const listener of listeners) await listener.until(1);
+    for (const { ended, messages } of [followOpen(await conference.as("head-ca")), followOpen(chair, "no id")]) {
+      await ended;
+      expect(messages).toMatchObject([{ errors: [{ extensions: { code: "NOT_FOUND" } }] }]);
+    }
     const shown = "__typename ... on PollResultsShownEvent { answerCount }";
     const events = await followRoundTable(heads[0]!, roundTable.id, shown);
     const answer = (head: Client, choice: number): Promise<any> =>
@@ -108,6 +116,12 @@ describe("the counts of a presentation", () => {
     });
     await polls.until(2);
     expect(newest(polls).polls).toEqual([{ answerCount: 6, results: null }]);
+    for (const listener of listeners) {
+      await listener.until(2);
+      expect(listener.messages.map(({ data }: any) => data.openPolls)).toEqual(
+        [0, 6].map((answerCount) => [{ id: pollId, answerCount, requiredAnswerCount: 5 }]),
+      );
+    }
 
     await inOnePause(async () => {
       await answer(heads[0]!, 2);
@@ -124,7 +138,7 @@ describe("the counts of a presentation", () => {
     await eventually(() => newest(polls).polls[0].results !== null);
   });
 
-  it("of answers are refused to listeners, and to a speaker who was replaced", async () => {
+  it("of `presentationPolls` are refused to listeners, and to a speaker who was replaced", async () => {
     await followPolls(chair).until(1);
     const [{ id }] = await server.sql(
       "SELECT presenter_topic_id AS id FROM presentation_feed WHERE presentation_id = $1",

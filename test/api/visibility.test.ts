@@ -685,13 +685,12 @@ describe("a presentation", () => {
 
     const fields = "polls { answerCount results { count } myAnswer { choices } }";
     const own = { choices: [1] };
-    const counted = (person: Person): number | null => (RUNNERS.includes(person) ? admitted.length : null);
     expect(await seenByAll(fields)).toEqual(
-      forEachParticipant((person) => ({ polls: [{ answerCount: counted(person), results: null, myAnswer: own }] })),
+      forEachParticipant(() => ({ polls: [{ answerCount: admitted.length, results: null, myAnswer: own }] })),
     );
     expect(await tryAll("closePoll", second)).toEqual(only("ClosePollSuccess", RUNNERS));
     expect(await seenByAll(fields)).toEqual(
-      forEachParticipant((person) => ({ polls: [{ answerCount: counted(person), results: null, myAnswer: null }] })),
+      forEachParticipant(() => ({ polls: [{ answerCount: admitted.length, results: null, myAnswer: null }] })),
     );
     expect(await tryAll("showPollResults", second)).toEqual(only("ShowPollResultsSuccess", RUNNERS));
     const results = [{ count: admitted.length }, { count: 0 }];

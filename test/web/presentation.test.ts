@@ -75,7 +75,16 @@ describeInBrowser("a presentation", () => {
     await chair!.getByRole("button", { name: "Open the poll" }).click();
     await phone!.getByRole("button", { name: "Not yet" }).click();
     await phone!.getByText("Your answer is recorded.", { exact: false }).waitFor();
-    await hall!.getByText("Poll: answer on your phone").waitFor();
+    await hall!.getByText("Poll: answer on your phone · 1 answer").waitFor();
+    await neighbour!.getByText("Poll · 1 answer").waitFor();
+    const warning = chair!.getByText("Answers so far: 1 of the 5 that are needed.");
+    await chair!.locator(".other-steps summary").click();
+    await chair!.getByRole("button", { name: "Close the sitting …" }).last().click();
+    await warning.waitFor();
+    await chair!.keyboard.press("Escape");
+    await warning.waitFor({ state: "detached" });
+    await chair!.getByRole("button", { name: "Close the poll" }).click();
+    await warning.waitFor();
     const { data } = await plenary.chair.send("query($id: ID!) { presentation(id: $id) { polls { id } } }", {
       id: presentationId,
     });
@@ -83,7 +92,9 @@ describeInBrowser("a presentation", () => {
     for (const country of ["gh", "ng", "ca", "fr", "jo"])
       await expectSuccess((await plenary.delegate(country)).mutate("answerPoll", { pollId, choices: [1] }));
     await chair!.getByText("Open · 6 answers").waitFor();
-    for (const _ of ["ask", "confirm"]) await chair!.getByRole("button", { name: "Close the poll" }).click();
+    for (const page of [neighbour!, hall!]) await page.getByText("· 6 answers").waitFor();
+    await expectCount(chair!.getByText("that are needed"), 0);
+    await chair!.getByRole("button", { name: "Close the poll" }).click();
     await phone!.getByText("The results are not shown yet.", { exact: false }).waitFor();
     await chair!.getByRole("button", { name: "Show the results to everybody" }).click();
     await phone!.getByRole("row", { name: "Yes 5" }).waitFor();

@@ -4,11 +4,11 @@ import type { EventDeclaration } from "../../event-log/declared-event.js";
 import type { LiveEvent } from "../../event-log/live-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { guard, inherited, type Policy } from "../../platform/graphql/policy.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { ballotById } from "../ballot/ballot.loaders.js";
 import { RequestError } from "../../platform/graphql/errors.js";
-import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { signedInOrCohort, viewerRoleIn } from "../round-table/admission.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { RoundTableEvent } from "../round-table/round-table-event.js";
 import { ConferenceFeedService, MAX_CURSORS } from "./conference-feed.service.js";
@@ -45,15 +45,6 @@ export class BallotTallyUpdate {
     return (await context.load(ballotById, this.event.topicId))!;
   }
 }
-
-/**
- * Requires a signed-in viewer when a subscription starts. Events are then rendered for a cohort without a principal;
- * the hub sends them only to subscribers that are admitted.
- */
-const signedInOrCohort: Policy = {
-  name: "signedInOrCohort",
-  check: (context) => context.attributes !== null || context.principal !== null,
-};
 
 /**
  * Throws REVOKED if the viewer is no longer admitted. A revocation ends a subscription at its own event, but a slow

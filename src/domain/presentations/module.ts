@@ -1,5 +1,6 @@
 import type { DomainModule } from "../domain-module.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
+import { AnswerCountsResolver } from "./answer-counts.resolver.js";
 import { AudienceQuestion, QuestionSupport } from "./audience-question.entity.js";
 import { AudienceQuestionResolver, PresentationQuestionsResolver } from "./audience-question.fields.js";
 import { AudienceQuestionMutations } from "./audience-question.mutations.js";
@@ -62,6 +63,7 @@ export const presentationsModule: DomainModule = {
         new PresentationPollsResolver(),
         new PollResolver(),
         presenterFeed,
+        new AnswerCountsResolver(),
       ],
       services: [presenterFeed],
       routes: () => new SlidesService(transactions).routes,

@@ -2,6 +2,7 @@ import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { admissionOf } from "../round-table/admission.policy.js";
+import { MIN_ANSWERS } from "./count-answers.js";
 import { Poll, PollState } from "./poll.entity.js";
 import { PollAnswerObject, PollResult } from "./poll.types.js";
 import { Presentation } from "./presentation.entity.js";
@@ -39,22 +40,28 @@ export class PollResolver {
   @FieldResolver(() => [PollResult], {
     nullable: true,
     description:
-      "The results in the order of the options or of the scale, or the words that at least two people wrote, most frequent first. Null until they are shown, for everybody. Polls with fewer than 5 answers never have results, because these could reveal single answers.",
+      "The results in the order of the options or of the scale, or the words that at least two people wrote, most frequent first. The usual spellings of a word count together. Null until they are shown, for everybody. Polls with fewer than 5 answers never have results, because these could reveal single answers.",
   })
   results(@Root() { state, results }: Poll): PollResult[] | null {
     return state === PollState.SHOWN ? results!.map((one) => new PollResult(one)) : null;
   }
 
+  @shareable
   @FieldResolver(() => Int, {
     nullable: true,
-    description:
-      "The number of people who answered. Before the results are shown, null for people who may not run the poll.",
+    description: "The number of people who answered. The subscription `openPolls` follows it.",
   })
-  async answerCount(@Root() poll: Poll, @Ctx() context: Context): Promise<number | null> {
-    const { id, state, presentationId, roundTableId, answerCount } = poll;
-    if (state === PollState.SHOWN) return answerCount;
-    if (!(await viewerMayRun(context, { id: presentationId, roundTableId }))) return null;
+  async answerCount(@Root() { id, answerCount }: Poll, @Ctx() context: Context): Promise<number | null> {
     return answerCount ?? context.load(load.answerCounts, id);
+  }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    description:
+      "The number of answers that the poll needs to have results. Warn before `closePoll` and `closeRoundTable` while `answerCount` is lower: the results would stay hidden for good.",
+  })
+  requiredAnswerCount(): number {
+    return MIN_ANSWERS;
   }
 
   @FieldResolver(() => PollAnswerObject, {

@@ -142,7 +142,7 @@ export class PollMutations {
 
   @mutation(
     ClosePoll,
-    `Closes a poll for good. The server keeps only the totals and deletes the single answers, so a closed poll cannot be opened again. ${RUNNERS}`,
+    `Closes a poll for good. The server keeps only the totals and deletes the single answers, so a closed poll cannot be opened again. With fewer answers than \`Poll.requiredAnswerCount\`, it never has results. ${RUNNERS}`,
   )
   async closePoll(@input(ClosePollInput) { pollId }: ClosePollInput, @currentViewer viewer: Viewer) {
     return ClosePoll.success({ poll: await this.polls.close(viewer, pollId) });

@@ -82,7 +82,7 @@ export class QuestionSupportChangedEvent extends PresentationEvent<{ questionIds
 @roundTableEvent(
   "POLL_OPENED",
   actorForEveryone,
-  "A poll was opened. People can answer. Only `presentationPolls` tells of their answers.",
+  "A poll was opened. People can answer. The subscription `openPolls` tells how many have.",
 )
 export class PollOpenedEvent extends PollEvent {}
 
@@ -97,9 +97,6 @@ export class PollResultsShownEvent extends PollEvent {
   }
 }
 
-/**
- * Only for the topic of `presentationPolls`. At the round table, everybody could count these events, and so the answers, even
- * if they had no fields.
- */
+/** Only for the topic of `presentationPolls` and `openPolls`, which send a state and not the event. */
 @eventKind("POLLS_CHANGED")
 export class PollsChangedEvent extends DeclaredEvent {}

@@ -41,6 +41,11 @@ export class PresenterFeedResolver {
         "NOT_FOUND",
         "There is no presentation with this id whose polls you may run. Check the id and `Presentation.mayRun`.",
       );
+    return this.follow(context, presentation);
+  }
+
+  /** Follows the changes of the polls. The caller must have checked that the viewer is admitted. */
+  async follow(context: Context, presentation: Presentation): Promise<LiveSource> {
     const [topic] = await this.transactions.run(null, async (tx) =>
       readHeads(tx, [await presenterTopicOf(tx, presentation.id)]),
     );

@@ -5,7 +5,7 @@ import { PresentationFeed } from "./presentation-feed.entity.js";
 import { Presentation } from "./presentation.entity.js";
 import { PollsChangedEvent } from "./presentation.events.js";
 
-/** Tells the people who may run the polls of a presentation, and nobody else, that these have changed. */
+/** Tells the subscribers of `presentationPolls` and `openPolls` that the polls of a presentation have changed. */
 export async function tellPresenters(tx: Transaction, presentationId: string): Promise<void> {
   tx.publish(PollsChangedEvent, await presenterTopicOf(tx, presentationId), {});
 }

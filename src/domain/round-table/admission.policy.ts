@@ -1,3 +1,4 @@
+import type { Policy } from "../../platform/graphql/policy.js";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Reader } from "../../platform/database/database.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
@@ -149,3 +150,12 @@ export function maySpeakForDelegation(admission: Admission): boolean {
   const { seat } = admission;
   return seat?.kind === DelegationKind.MEMBER && seat.function !== DelegateFunction.ADVISER;
 }
+
+/**
+ * Requires a signed-in viewer when a subscription starts. Events are then rendered for a cohort without a principal;
+ * the hub sends them only to subscribers that are admitted.
+ */
+export const signedInOrCohort: Policy = {
+  name: "signedInOrCohort",
+  check: (context) => context.attributes !== null || context.principal !== null,
+};

@@ -1,4 +1,4 @@
-import { Ctx, Field, Int } from "type-graphql";
+import { Ctx, Field, ID, Int } from "type-graphql";
 import type { NoPayload, Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
@@ -12,6 +12,11 @@ import { strawPollById } from "./straw-poll.loaders.js";
 abstract class StrawPollEvent<More extends Payload = NoPayload> extends RoundTableEvent<
   { strawPollId: string; agendaItemId: string } & More
 > {
+  @Field(() => ID, { description: "The id of the straw poll." })
+  strawPollId(): string {
+    return this.payload.strawPollId;
+  }
+
   @Field(() => StrawPoll, { description: "The straw poll in its current state." })
   strawPoll(@Ctx() context: Context): Promise<StrawPoll> {
     return this.load(context, strawPollById, this.payload.strawPollId);

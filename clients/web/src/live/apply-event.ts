@@ -23,6 +23,7 @@ const QUORUM = fragment(
 const SEATS = fragment("RoundTable", "id seats { id delegation { id } }");
 const SEAT = fragment("Seat", "id isPresent");
 const ITEM = fragment("AgendaItem", "id state");
+const STRAW_POLL = fragment("RoundTable", "id openStrawPoll { id }");
 const EDGE = fragment("CommentEdge", "node { id }");
 
 const ADDS_TEXT = /^Recommendations?(Drafted|Proposed|Received|Merged)/;
@@ -46,6 +47,11 @@ export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, round
   if ("presidingOfficer" in event) cache.link(roundTable, "presidingOfficer", event.presidingOfficer);
   if ("recommendation" in event && ADDS_TEXT.test(event.__typename))
     append(cache, event.recommendation.agendaItem, "recommendations", `Recommendation:${event.recommendation.id}`);
+  if ("strawPollId" in event && !("option" in event)) {
+    const poll = { __typename: "StrawPoll", id: event.strawPollId };
+    const openStrawPoll = event.__typename === "StrawPollOpenedEvent" ? poll : null;
+    cache.writeFragment(STRAW_POLL, { ...roundTable, openStrawPoll });
+  }
   if ("recommendationId" in event) removeText(cache, event);
   if (event.__typename === "CommentPostedEvent" && event.comment)
     addComment(cache, event.comment.recommendationId, event.comment.id);

@@ -50,6 +50,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
                 </button>
               </p>
             )}
+            <page.StrawPolls />
             <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
           </main>
           {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}

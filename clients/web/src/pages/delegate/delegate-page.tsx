@@ -8,6 +8,7 @@ import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
+import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useNotices, useTextLink } from "../../parts/notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
@@ -16,6 +17,7 @@ import { useNotifications } from "./notifications.js";
 import { Colleagues } from "./colleagues.js";
 import { FloorPanel } from "./floor.js";
 import { FloorScreen } from "./floor-screen.js";
+import { StrawPoll } from "./lazy-straw-poll.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
@@ -79,6 +81,7 @@ export function DelegatePage({
   const isRemoved = useIsRemoved(roundTable, textId);
   const read = (id: string): void => go("text", id);
   const Notices = useNotices();
+  const strawPollId = useStrawPollId(roundTable);
   useEffect(preloadText, []);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
@@ -93,6 +96,7 @@ export function DelegatePage({
         {Notices && shownBallots.length === 0 && <Notices.LatestNotice conferenceId={roundTable.conference.id} />}
         {showsNow && (
           <section className="room-now" ref={now}>
+            <StrawPoll id={strawPollId} viewer={viewer} />
             <ErrorBoundary>
               <NowPanel viewer={viewer} ballots={shownBallots} read={read} go={go} />
             </ErrorBoundary>
@@ -130,6 +134,7 @@ export function DelegatePage({
         )}
       </main>
       {!showsNow && <OpenBallotBar ballots={ballots} vote={vote} />}
+      {!showsNow && <StrawPoll id={strawPollId} viewer={viewer} show={() => go("now")} />}
       {!isWide && <Tabs tabs={PHONE_TABS} tab={PARENTS[tab] ?? tab} go={go} />}
     </>
   );

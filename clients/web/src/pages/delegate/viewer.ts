@@ -112,11 +112,12 @@ export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
 /** Returns the item under discussion if its breakout is open. A ballot goes first, until its result is announced. */
 export function breakoutItem(roundTable: RoundTable): Item | undefined {
   const item = currentItem(roundTable);
-  const isVoting = roundTable.agendaItems
-    .flatMap(ballotsOn)
-    .some((one) => isTakingVotes(one) || one.state === "CLOSED");
-  return item?.breakout?.isOpen && !isVoting ? item : undefined;
+  return item?.breakout?.isOpen && !isVoting(roundTable) ? item : undefined;
 }
+
+/** Returns whether a ballot is open, or its result is not announced yet. */
+export const isVoting = ({ agendaItems }: RoundTable): boolean =>
+  agendaItems.flatMap(ballotsOn).some((one) => isTakingVotes(one) || one.state === "CLOSED");
 
 const TEXT_ORDER = ["UNDER_CONSIDERATION", "PROPOSED", "ADOPTED", "DRAFT"];
 

@@ -18,6 +18,7 @@ import { BallotPanel } from "./ballot-panel.js";
 import { useGoToItem } from "./choose-dialogs.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
+import { StrawPolls } from "./lazy-straw-polls.js";
 import { PAGE_PARTS } from "./page-parts.js";
 import { Preparation } from "./preparation.js";
 import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from "./round-table-context.js";
@@ -108,6 +109,7 @@ function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
         {roundTable.resumesAt && (
           <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
         )}
+        {!liveBallotId && roundTable.state !== "SCHEDULED" && <StrawPolls />}
         <ErrorBoundary>
           <Matter roundTable={roundTable} />
         </ErrorBoundary>

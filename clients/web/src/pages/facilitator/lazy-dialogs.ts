@@ -16,6 +16,7 @@ export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittin
 export const HallScreenDialog = lazy(async () => ({ default: (await loadHallDialog()).HallScreenDialog }));
 export const AllPresentDialog = lazy(async () => ({ default: (await loadPresenceDialog()).AllPresentDialog }));
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
+export const TooFewAnswers = lazy(() => withMessages("presentation", import("../presentation/too-few-answers.js")));
 
 /** Returns a function that cancels the loading. */
 export function preloadDialogs(): () => void {

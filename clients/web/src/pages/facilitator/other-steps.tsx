@@ -1,3 +1,4 @@
+import { Suspense } from "react";
 import {
   FacilitatorCloseRoundTableDocument,
   FacilitatorDeferAgendaItemDocument,
@@ -19,6 +20,7 @@ import {
   EndTodayDialog,
   OpenBallotDialog,
   SuspendDialog,
+  TooFewAnswers,
 } from "./lazy-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
 import type { RoundTable } from "./round-table-context.js";
@@ -193,6 +195,11 @@ export function CloseSittingDialog({
       }
     >
       <p>{t("closeSitting.explanation")}</p>
+      {roundTable.agendaItems.some(({ presentation }) => presentation) && (
+        <Suspense>
+          <TooFewAnswers roundTableId={roundTable.id} />
+        </Suspense>
+      )}
       <Problem message={close.problem} />
     </Dialog>
   );

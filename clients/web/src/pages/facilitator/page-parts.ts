@@ -1,6 +1,7 @@
 import { Agenda } from "./agenda.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
+import { StrawPolls } from "./lazy-straw-polls.js";
 import { Speakers } from "./speakers.js";
 import { StepButton } from "./step-button.js";
 import { Steps } from "./steps.js";
@@ -9,7 +10,7 @@ import { Steps } from "./steps.js";
  * The parts of this page that the board of a breakout arranges in its own way. If the board imported them, the build would
  * split the page into more files, which are 2 KB larger together.
  */
-export const PAGE_PARTS = { Agenda, Delegations, Header, Speakers, StepButton, Steps };
+export const PAGE_PARTS = { Agenda, Delegations, Header, Speakers, StepButton, Steps, StrawPolls };
 
 export interface WithPageParts {
   readonly page: typeof PAGE_PARTS;

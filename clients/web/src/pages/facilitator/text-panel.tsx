@@ -10,6 +10,7 @@ import { News } from "../../parts/text/news.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
+import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
 import { RemoveText } from "./remove-text.js";
@@ -120,7 +121,14 @@ function Resolution({ text }: { readonly text: TextDetails }) {
                   )}
                   {changesTo(paragraphId)}
                 </div>
-                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside} />
+                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside}>
+                  <AskAboutParagraph
+                    text={text}
+                    paragraphId={paragraphId}
+                    number={number}
+                    wording={translated ?? words.get(paragraphId) ?? ""}
+                  />
+                </ParagraphComments>
               </Fragment>
             );
           })}

@@ -2,6 +2,7 @@ import "./presentation-scene.css";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
+import { useAnswerCounts } from "../presentation/use-answer-counts.js";
 import { type Poll, type Presentation, usePresentation } from "../presentation/use-presentation.js";
 import type { HallRoundTable } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
@@ -14,10 +15,11 @@ interface PresentationSceneProps {
 /** What the hall looks at: an open poll, the question that is answered, the speaker, the last results, or the title. */
 export default function PresentationScene({ id, roundTable }: PresentationSceneProps) {
   const { presentation } = usePresentation(id);
+  const answerCountOf = useAnswerCounts(presentation);
   if (!presentation) return null;
   const { polls, shownQuestion } = presentation;
   const open = polls.findLast(({ state }) => state === "OPEN");
-  if (open) return <OpenPoll poll={open} />;
+  if (open) return <OpenPoll poll={open} count={answerCountOf(open) ?? 0} />;
   if (shownQuestion)
     return (
       <div className="hall-item hall-question">
@@ -56,10 +58,12 @@ function Title({ presentation }: { readonly presentation: Presentation }) {
   );
 }
 
-function OpenPoll({ poll }: { readonly poll: Poll }) {
+function OpenPoll({ poll, count }: { readonly poll: Poll; readonly count: number }) {
   return (
     <div className="hall-item">
-      <p className="hall-label">{t("presentation.hall.answer")}</p>
+      <p className="hall-label">
+        {t("presentation.hall.answer")} · {t("presentation.poll.answers", { count })}
+      </p>
       <p className="hall-headline" dir="auto">
         {poll.question}
       </p>

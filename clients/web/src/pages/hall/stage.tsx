@@ -4,6 +4,7 @@ import { number } from "../../messages/formats.js";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
+import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
 import { BreakScene } from "./break-scene.js";
 import { Multilingual } from "./hall-languages.js";
@@ -12,6 +13,7 @@ import type { HallBallot, HallRoundTable, Scene } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
 import { TextScene } from "./text-scene.js";
 
+const StrawPollScene = lazy(() => withMessages("strawPoll", import("../straw-poll/scene.js")));
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
 const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
@@ -29,9 +31,25 @@ export function Stage(content: HallContent) {
   return (
     <section className="hall-stage">
       <ErrorBoundary key={content.scene.kind}>
-        <SceneOf {...content} />
+        <SceneOrStrawPoll {...content} />
       </ErrorBoundary>
     </section>
+  );
+}
+
+/** A straw poll replaces every scene of an open sitting, except a ballot whose result is not announced yet. */
+function SceneOrStrawPoll(content: HallContent) {
+  const { roundTable, scene, ballot } = content;
+  const id = useStrawPollId(roundTable);
+  const declaredAt = scene.kind === "ballot" ? ballot?.declaredAt : undefined;
+  const other = <SceneOf {...content} />;
+  if (!id || declaredAt === null || roundTable.state !== "OPEN") return other;
+  return (
+    <Suspense fallback={other}>
+      <StrawPollScene id={id} seats={roundTable.seats} declaredAt={declaredAt}>
+        {other}
+      </StrawPollScene>
+    </Suspense>
   );
 }
 

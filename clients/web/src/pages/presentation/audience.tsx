@@ -6,15 +6,17 @@ import { About } from "./about.js";
 import { PollCard } from "./poll-card.js";
 import { PollControls } from "./poll-controls.js";
 import { Questions } from "./questions.js";
+import { useAnswerCounts } from "./use-answer-counts.js";
 import { type Presentation, usePresentation } from "./use-presentation.js";
 
 /** A presentation for the people who listen: open polls first, then questions from the floor. */
 export default function Audience({ id }: { readonly id: string }) {
   const { presentation, error, refetch, change } = usePresentation(id, LONG_SPREAD);
+  const answerCountOf = useAnswerCounts(presentation);
   if (!presentation) return <Loading error={error} retry={refetch} />;
   const isOpen = ({ state }: { readonly state: string }): boolean => state === "OPEN";
   const cards = (polls: Presentation["polls"]) =>
-    polls.map((poll) => <PollCard key={poll.id} poll={poll} change={change} />);
+    polls.map((poll) => <PollCard key={poll.id} poll={poll} answerCount={answerCountOf(poll)} change={change} />);
   return (
     <div className="presentation stack">
       {cards(presentation.polls.filter(isOpen))}

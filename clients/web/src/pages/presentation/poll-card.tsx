@@ -13,18 +13,31 @@ interface Answer {
   readonly words?: readonly string[];
 }
 
+interface PollCardProps {
+  readonly poll: AnsweredPoll;
+  /** Null if the page shows the number elsewhere. */
+  readonly answerCount: number | null;
+  readonly change: (change: Change) => void;
+}
+
 /** A poll for the people at the round table. The answer can be changed until the poll closes. */
-export function PollCard({ poll, change }: { readonly poll: AnsweredPoll; readonly change: (change: Change) => void }) {
+export function PollCard({ poll, answerCount, change }: PollCardProps) {
   const answer = useAction(DelegateAnswerPollDocument);
   const heading = useId();
   const send = ({ choices = [], words = [] }: Answer): void =>
     void answer.run({ input: { pollId: poll.id, choices: [...choices], words: [...words] } }).then((outcome) => {
       if (outcome?.kind === "done") change(ownAnswer(poll.id, outcome.success.poll.myAnswer));
     });
+  const hasTooFew = poll.answerCount !== null && poll.answerCount < poll.requiredAnswerCount;
   const isAnswered = poll.myAnswer !== null;
   return (
     <section className="panel stack poll" aria-labelledby={heading} data-state={poll.state}>
-      <p className="small quiet">{t("presentation.poll")}</p>
+      <p className="small quiet">
+        {t("presentation.poll")}
+        {answerCount !== null && poll.state !== "SHOWN" && (
+          <> · {t("presentation.poll.answers", { count: answerCount })}</>
+        )}
+      </p>
       <h3 id={heading} dir="auto">
         {poll.question}
       </h3>
@@ -35,7 +48,7 @@ export function PollCard({ poll, change }: { readonly poll: AnsweredPoll; readon
           {t(isAnswered ? "presentation.poll.recorded" : "presentation.poll.noBallot")}
         </p>
       )}
-      {poll.state === "CLOSED" && <p>{t("presentation.poll.closed")}</p>}
+      {poll.state === "CLOSED" && <p>{t(hasTooFew ? "presentation.poll.tooFew" : "presentation.poll.closed")}</p>}
       {poll.state === "SHOWN" && <Results poll={poll} />}
     </section>
   );

@@ -13,6 +13,7 @@ import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
 import { Results } from "./results.js";
+import { warningOf } from "./too-few-answers.js";
 import { usePolls } from "./use-polls.js";
 import type { Poll, Presentation } from "./use-presentation.js";
 
@@ -79,7 +80,7 @@ function PollRow({ poll }: { readonly poll: Poll }) {
           onCancel={cancel}
           onConfirm={() => void close.run({ input })}
         >
-          {t("presentation.polls.closeWords")}
+          <strong role="alert">{warningOf(poll)}</strong> {t("presentation.polls.closeWords")}
         </Confirmation>
       )}
       {isAsking && poll.state === "PREPARED" && (

@@ -93,8 +93,7 @@ function withQuestion(presentation: Presentation, id: string, question: Question
 function withPoll(presentation: Presentation, event: Extract<PresentationEvent, { poll: unknown }>): Presentation {
   const { id } = event.poll;
   const known = presentation.polls.find((one) => one.id === id);
-  const answerCount = "answerCount" in event ? event.answerCount : (known?.answerCount ?? null);
-  const poll = { ...event.poll, answerCount, myAnswer: known?.myAnswer ?? null };
+  const poll = { ...event.poll, myAnswer: known?.myAnswer ?? null };
   return {
     ...presentation,
     polls: [...presentation.polls.filter((one) => one !== known), poll].sort(byId),

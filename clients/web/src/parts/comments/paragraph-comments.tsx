@@ -54,10 +54,12 @@ interface ParagraphCommentsProps {
   /** Null in the preamble. */
   readonly number: string | null;
   readonly isBeside: boolean;
+  /** Further buttons for the paragraph. */
+  readonly children?: ReactNode;
 }
 
 /** The comments on a paragraph. Without a margin they open from their count. */
-export function ParagraphComments({ paragraphId, number, isBeside }: ParagraphCommentsProps) {
+export function ParagraphComments({ paragraphId, number, isBeside, children }: ParagraphCommentsProps) {
   const { textId, threads: all, reading, target, isOver } = useDiscussion();
   const threads = all.get(paragraphId) ?? [];
   const ids = threads.flatMap(commentsIn).map(({ id }) => id);
@@ -109,6 +111,7 @@ export function ParagraphComments({ paragraphId, number, isBeside }: ParagraphCo
             {t("comments.comment")}
           </button>
         )}
+        {children}
       </p>
       {!isBeside && showsThreads && <Threads threads={threads} />}
       {showsForm && (

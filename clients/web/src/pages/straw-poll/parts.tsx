@@ -1,0 +1,69 @@
+import "./straw-poll.css";
+import type { ReactNode } from "react";
+import { number } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import type { StrawPoll } from "./straw-poll-feed.js";
+
+interface Seat {
+  readonly isPresent: boolean;
+  readonly delegation: { readonly id: string; readonly kind: string };
+}
+
+/** Returns the seats from which an answer has come or can be expected: those of the members that are present. */
+export const askedAmong = <One extends Seat>(seats: readonly One[], { answers }: StrawPoll): readonly One[] =>
+  seats.filter(
+    ({ isPresent, delegation }) => answers.has(delegation.id) || (isPresent && delegation.kind === "MEMBER"),
+  );
+
+/** Returns how many delegations have answered. Who was present at a closed straw poll is not known. */
+export const turnoutOf = (poll: StrawPoll, seats: readonly Seat[]): string =>
+  poll.isOpen
+    ? t("strawPoll.turnout", { count: poll.answers.size, total: askedAmong(seats, poll).length })
+    : t("strawPoll.closed", { count: poll.answers.size });
+
+/** The attributes of an element with the question or an option. The chair's own words keep their language. */
+export const languageOf = ({ questionLocale }: StrawPoll): { readonly lang?: string } =>
+  questionLocale ? { lang: questionLocale.toLowerCase() } : {};
+
+/** What a straw poll is, its question, and the paragraph that it is about. */
+export function Question({ poll, headingId }: { readonly poll: StrawPoll; readonly headingId: string }) {
+  return (
+    <>
+      <p className="small straw-kind">{t("strawPoll.kind")}</p>
+      <h2 id={headingId} tabIndex={-1} dir="auto" {...languageOf(poll)}>
+        {poll.question}
+      </h2>
+      <Wording number={poll.paragraphNumber} text={poll.wording} />
+    </>
+  );
+}
+
+export function Wording({ number: paragraph, text }: { readonly number: string | null; readonly text: string | null }) {
+  if (text === null) return null;
+  return (
+    <blockquote className="straw-wording">
+      {paragraph && <p className="small quiet">{t("strawPoll.paragraph", { number: paragraph })}</p>}
+      <p dir="auto">{text}</p>
+    </blockquote>
+  );
+}
+
+interface BarProps {
+  /** The label. */
+  readonly children: ReactNode;
+  readonly count: number;
+  /** The count that fills the bar. */
+  readonly total: number;
+}
+
+/** All options have the same colour, unlike the choices of a ballot. */
+export function Bar({ children, count, total }: BarProps) {
+  return (
+    <span className="straw-bar figures">
+      <span className="straw-label">{children}</span> <span className="number">{number(count)}</span>
+      <span className="straw-track" aria-hidden="true">
+        <i style={{ inlineSize: `${(count / Math.max(1, total)) * 100}%` }} />
+      </span>
+    </span>
+  );
+}
