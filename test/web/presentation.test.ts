@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { participationOf } from "../support/delegations.js";
+import { readNode } from "../support/breakout.js";
 import { ask, expectSuccess, openPoll } from "../support/presentation.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
@@ -22,11 +23,12 @@ describeInBrowser("a presentation", () => {
   beforeAll(async () => {
     environment = await openEnvironment();
     plenary = await DemoRoundTable.open(environment, "PLEN", "demo-facilitator-plenary");
-    const { data } = await plenary.chair.send(
-      "query($id: ID!) { roundTable(id: $id) { agendaItems { id presentation { id } } } }",
-      plenary,
-    );
-    agendaItemId = data.roundTable.agendaItems.find(({ presentation }: any) => presentation === null).id;
+    // The items of the demo show a text or the table of all regions.
+    const read = () => readNode(plenary.chair, plenary.id, "RoundTable", "agendaVersion agendaItems { id title kind }");
+    const { agendaVersion: expectedVersion, agendaItems } = await read();
+    const items = [...agendaItems, { title: "A keynote", kind: "DECISION" }];
+    await expectSuccess(plenary.chair.mutate("changeAgenda", { roundTableId: plenary.id, expectedVersion, items }));
+    agendaItemId = (await read()).agendaItems.at(-1).id;
     await plenary.checkIn(["zm", "ke"]);
     await expectSuccess(plenary.chair.mutate("openRoundTable", { roundTableId: plenary.id }));
     await expectSuccess(plenary.chair.mutate("takeUpAgendaItem", { agendaItemId }));
