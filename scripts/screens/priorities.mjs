@@ -24,16 +24,15 @@ const SIZES = [
   [1440, 900],
 ];
 
-/** Lets all regions report their priorities, arranges them, and shows them in the plenary. */
+/** Lets all regions rank and report again, arranges them, and shows them in the plenary. */
 export async function takePriorities(camera, { hall, conferenceId }, url) {
   for (const region of Object.keys(REGIONS)) {
-    const table = await takeUpFreeItem(url, region);
+    const table = await takeUpItem(url, region);
     await rankAndReport(url, table, REGIONS[region], async (name) => region === "africa" && camera.take(name, hall));
     if (table.formerItemId) await mutate(table.chair, "takeUpAgendaItem", { agendaItemId: table.formerItemId });
   }
-  const { id, chair, agendaItemId } = await takeUpFreeItem(url, "plenary");
+  const { id } = await takeUpItem(url, "plenary");
   await arrangeRows(await signIn(url, "demo-secretariat"), id);
-  await mutate(chair, "showPriorityTable", { agendaItemId, isShown: true });
   const page = { path: `/table/${id}`, sizes: SIZES, ready: ".regions tbody" };
   await camera.take("breakout-5-regions", { ...hall, path: `/hall/${id}`, code: "demo-observer", ready: page.ready });
   await camera.take("breakout-5-phone", { ...page, code: "demo-delegate-zm" });
@@ -42,12 +41,12 @@ export async function takePriorities(camera, { hall, conferenceId }, url) {
   await camera.take("breakout-5-secretariat", desk);
 }
 
-/** Opens the sitting if necessary, and takes up its last item without a text. */
-async function takeUpFreeItem(url, name) {
+/** Opens the sitting if necessary, and takes up the item that has reported or that shows the table. */
+async function takeUpItem(url, name) {
   const chair = await signIn(url, `demo-facilitator-${name}`);
   const { viewer } = await chair(`{ viewer { facilitatedRoundTables { id state
     seats { isPresent delegation { id kind country { code } } }
-    agendaItems { id state presentation { id } recommendations { id } } } } }`);
+    agendaItems { id state showsPriorityTable breakout { report { id } } } } } }`);
   const [{ id, state, seats, agendaItems }] = viewer.facilitatedRoundTables;
   const members = seats.filter(({ delegation }) => delegation.kind === "MEMBER");
   if (state === "SCHEDULED") {
@@ -55,7 +54,7 @@ async function takeUpFreeItem(url, name) {
     await mutate(chair, "callAttendance", { roundTableId: id, entries });
     await mutate(chair, "openRoundTable", { roundTableId: id });
   }
-  const agendaItemId = agendaItems.findLast((item) => item.recommendations.length === 0 && !item.presentation).id;
+  const agendaItemId = agendaItems.find((item) => item.showsPriorityTable || item.breakout?.report).id;
   await mutate(chair, "takeUpAgendaItem", { agendaItemId });
   return {
     id,
@@ -96,8 +95,11 @@ async function translatedTopic(chair, { id: breakoutId, topics }, titles) {
 }
 
 async function arrangeRows(secretariat, roundTableId) {
-  const query = "query ($id: ID!) { roundTable(id: $id) { priorityTable { reports { topics { id title } } } } }";
+  const query =
+    "query ($id: ID!) { roundTable(id: $id) { priorityTable { rows { id isArranged } reports { topics { id title } } } } }";
   const { roundTable } = await secretariat(query, { id: roundTableId });
+  for (const { id: rowId, isArranged } of roundTable.priorityTable.rows)
+    if (isArranged) await mutate(secretariat, "deletePriorityRow", { rowId });
   const topics = roundTable.priorityTable.reports.flatMap((report) => report.topics);
   for (const titles of TITLES) {
     const topicIds = topics.filter(({ title }) => title === titles[0]).map(({ id }) => id);

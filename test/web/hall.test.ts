@@ -43,6 +43,8 @@ describeInBrowser("the hall screen", () => {
     const french = await environment.visit("demo-observer", `/hall/${plenary.id}`, { language: "fr" });
     await expectText(french.page, /^[^]*Bienvenue/);
     await openSitting(plenary);
+    // In the demo, this item shows the priorities of the regions.
+    await plenary.mutateAsChair("showPriorityTable", { agendaItemId: plenary.items[0]!.id, isShown: false });
     await plenary.mutateAsChair("takeUpAgendaItem", { agendaItemId: plenary.items[0]!.id });
     await expectText(page, new RegExp(`Agenda item ${plenary.items[0]!.position}[^]*${plenary.items[0]!.title}`));
     await plenary.mutateAsChair("closeAgendaItem", { agendaItemId: plenary.items[0]!.id });

@@ -15,6 +15,7 @@ import { formatsOf, pathSegment } from "./available-files.js";
 import { FileFormat, FileKind } from "./file.enums.js";
 
 @guard(inherited)
+@shareable
 @ObjectType({
   description:
     "A file to download. It is written when it is requested, and contains only what the API shows to the same viewer.",

@@ -1,4 +1,14 @@
-import { createContext, type ReactNode, Suspense, use, useEffect, useId, useRef, useState } from "react";
+import {
+  createContext,
+  type ReactNode,
+  Suspense,
+  use,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
 import { ErrorBoundary } from "./error-boundary.js";
 
 interface DialogProps {
@@ -24,6 +34,10 @@ export function Dialog({ title, onClose, children, actions, wide = false }: Dial
       // Without this, the browser may focus the scrollable content instead.
       dialog.querySelector<HTMLElement>("form select, input, textarea, .dialog-actions > *")?.focus();
     }
+  }, []);
+  // The browser returns the focus only if the dialog is still in the page, which it is no longer when an effect ends.
+  useLayoutEffect(() => {
+    const dialog = element.current;
     return () => {
       isMounted.current = false;
       dialog?.close();

@@ -1,4 +1,4 @@
-import { PriorityTableDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
+import { PlenaryPrioritiesDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
@@ -17,7 +17,7 @@ const REPORTS_ON_PAGE = 8;
 export default function RegionsScene({ roundTable }: { readonly roundTable: HallRoundTable }) {
   const { plenary, error } = useLiveTable<PriorityTableFieldsFragment>(
     roundTable.id,
-    PriorityTableDocument,
+    PlenaryPrioritiesDocument,
     PriorityTableEventsDocument,
   );
   const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "priorities");

@@ -1,4 +1,4 @@
-import { useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import {
   PriorityCreateRowDocument,
   PriorityDeleteRowDocument,
@@ -16,6 +16,9 @@ type Topic = Table["reports"][number]["topics"][number];
 type Titles = Readonly<Partial<Record<Locale, string>>>;
 type Sent = Promise<{ readonly kind: string } | null>;
 export type Row = Table["rows"][number];
+
+/** The limit of the API, whose refusal does not name it. */
+const MAX_TITLE_LENGTH = 200;
 
 export interface Desk {
   readonly plenaryId: string;
@@ -36,8 +39,11 @@ interface PlaceDialogProps extends Closable {
 export function PlaceDialog({ desk, column, topic, onClose }: PlaceDialogProps) {
   const place = useAction(PriorityPlaceTopicDocument);
   const newRow = useNewRow(desk, topic);
-  const rows = desk.table.rows.filter(({ isArranged, cells }) => isArranged && !cells[column]);
-  const [rowId, setRowId] = useState(rows.find(({ title }) => title === topic[locale()])?.id ?? "");
+  const rows = desk.table.rows.filter(
+    ({ isArranged, cells }) => isArranged && (cells[column] ?? topic).id === topic.id,
+  );
+  const likely = rows.find(({ cells }) => cells[column]) ?? rows.find(({ title }) => title === topic[locale()]);
+  const [rowId, setRowId] = useState(likely?.id ?? "");
   return (
     <FormDialog
       title={t("priorities.desk.placeTitle", { title: topic[locale()], name: desk.table.reports[column]!.name })}
@@ -100,8 +106,10 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
   const rename = useRename();
   const draft = useDraft(`priority-row.${row.id}`, "{}");
   const typed = JSON.parse(draft.text) as Titles;
+  const changed = desk.languages.filter((language) => (typed[language] ?? row[language]) !== row[language]);
+  const isTooLong = changed.some((language) => [...typed[language]!.trim()].length > MAX_TITLE_LENGTH);
   const send = async (): Sent => {
-    const changed = desk.languages.filter((language) => (typed[language] ?? row[language]) !== row[language]);
+    if (isTooLong) return null;
     const outcome = await rename.run(row.id, changed, typed);
     if (outcome?.kind === "done") draft.remove();
     return outcome;
@@ -110,7 +118,7 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
     <FormDialog
       title={t("priorities.desk.titles")}
       label={t("priorities.desk.save")}
-      action={rename}
+      action={isTooLong ? { ...rename, problem: t("priorities.desk.tooLong", { max: MAX_TITLE_LENGTH }) } : rename}
       onSend={send}
       onClose={onClose}
     >
@@ -134,10 +142,12 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
 
 export function DeleteDialog({ row, onClose }: Closable & { readonly row: Row }) {
   const remove = useAction(PriorityDeleteRowDocument);
+  const isDeleted = useRef(false);
+  // The button that opened the dialog goes with its row, so the focus cannot return to it.
+  useEffect(() => () => void (isDeleted.current && document.getElementById("rows")?.focus()), []);
   const send = async (): Sent => {
     const outcome = await remove.run({ input: { rowId: row.id } });
-    // The button that had the focus goes with the row. The page can take the focus once the dialog has closed.
-    if (outcome?.kind === "done") setTimeout(() => document.getElementById("rows")?.focus(), 100);
+    isDeleted.current = outcome?.kind === "done";
     return outcome;
   };
   return (

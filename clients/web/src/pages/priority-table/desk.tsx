@@ -158,7 +158,8 @@ function Themes({ desk, themes }: { readonly desk: Desk; readonly themes: readon
 
 function ThemeButton({ desk, theme }: { readonly desk: Desk; readonly theme: Theme }) {
   const create = useAction(PriorityCreateRowDocument);
-  const hasRow = desk.table.rows.some((row) => row.theme?.id === theme.id);
+  // By its title, because `PriorityRow.theme` would make the subscription unshareable.
+  const hasRow = desk.table.rows.some(({ isArranged, title }) => isArranged && title === theme.title);
   const input = { roundTableId: desk.plenaryId, themeId: theme.id };
   return (
     <>

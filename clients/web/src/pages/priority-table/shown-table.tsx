@@ -1,5 +1,5 @@
 import { Link } from "wouter";
-import { PriorityTableDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
+import { PlenaryPrioritiesDocument, PriorityTableEventsDocument } from "../../api/generated/priority-table.js";
 import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useFeed } from "../../parts/app-context.js";
@@ -17,7 +17,7 @@ interface ShownTableProps {
 export default function ShownTable({ heading: Heading, arrangeIn }: ShownTableProps) {
   const { plenary, error, reload } = useLiveTable<PriorityTableFieldsFragment>(
     useFeed().roundTableId,
-    PriorityTableDocument,
+    PlenaryPrioritiesDocument,
     PriorityTableEventsDocument,
   );
   const table = plenary?.priorityTable;
