@@ -11,6 +11,9 @@ export interface BreakoutSize {
 
 const IDEA = "Many of our land posts cannot query the databases. They telephone the bureau, and travellers wait.";
 
+/** After its user has done something, a phone waits this long and then marks the ideas as read, in milliseconds. */
+const READ_DELAY = 2_000;
+
 interface BreakoutEvent {
   readonly idea?: { readonly body: string };
   readonly ideas?: readonly { readonly id: string; readonly supportCount: number }[];
@@ -25,6 +28,8 @@ export class BreakoutRun {
   /** When the requests were sent whose events have not arrived: an idea by its text, and support by the idea's id. */
   private readonly waiting = new Map<string, number[]>();
   private readonly supportCounts = new Map<string, number>();
+  private readonly readMarks = new Map<Device, Promise<unknown>>();
+  private newestIdeaId = "";
   private readonly messageCounts = new Map<Device, number>();
 
   private constructor(
@@ -76,13 +81,14 @@ export class BreakoutRun {
       }
     }
     await Promise.all([...this.ideaIds, ...requests]);
+    await Promise.all(this.readMarks.values());
     await this.check(expected);
   }
 
   private post(index: number): Promise<string> {
     const body = `${index}: ${IDEA}`;
     const input = { breakoutId: this.breakoutId, kind: "CHALLENGE", body, locale: "EN", idempotencyKey: randomUUID() };
-    const id = this.send(index, body, "BreakoutPostIdea", input).then(({ idea }) => idea.id);
+    const id = this.send(index, body, "BreakoutPostIdea", input).then(({ idea }) => (this.newestIdeaId = idea.id));
     id.catch(() => undefined); // thrown by play()
     return id;
   }
@@ -90,7 +96,17 @@ export class BreakoutRun {
   private send(phone: number, key: string, name: string, input: object): Promise<{ idea: { id: string } }> {
     const { phones } = this.room;
     this.waiting.set(key, [...(this.waiting.get(key) ?? []), performance.now()]);
-    return phones[phone % phones.length]!.send(name, { input });
+    const device = phones[phone % phones.length]!;
+    if (!this.readMarks.has(device)) this.readMarks.set(device, this.markAsRead(device));
+    return device.send(name, { input });
+  }
+
+  private async markAsRead(device: Device): Promise<void> {
+    await sleep(READ_DELAY);
+    await device.send("UnreadMarkIdeas", { input: { ideaId: this.newestIdeaId } }).catch((error: Error) => {
+      device.failure ??= error.message;
+    });
+    this.readMarks.delete(device);
   }
 
   private receive(message: string): void {

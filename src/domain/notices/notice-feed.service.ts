@@ -8,6 +8,8 @@ const BATCH_SIZE = 200;
 
 /** The pause after a check is this many times its duration, so that checks use a small share of one connection. */
 const PAUSE_FACTOR = { unread: 20, all: 50 };
+/** It is also at least this many milliseconds for each subscription, so that a full room is not checked five times a second. */
+const PAUSE_PER_FOLLOWER = { unread: 20, all: 200 };
 /** The limits of these pauses in milliseconds. */
 const LONGEST_PAUSE = { unread: 1_000, all: 25_000 };
 const SHORTEST_PAUSE_OF_ALL = 1_000;
@@ -77,7 +79,8 @@ export class NoticeFeed {
 
   private pause(check: "unread" | "all", startedAt: number, shortest: number): void {
     const now = performance.now();
-    const pause = Math.min((now - startedAt) * PAUSE_FACTOR[check], LONGEST_PAUSE[check]);
+    const wanted = Math.max((now - startedAt) * PAUSE_FACTOR[check], this.followers.size * PAUSE_PER_FOLLOWER[check]);
+    const pause = Math.min(wanted, LONGEST_PAUSE[check]);
     this.nextCheckAt[check] = now + Math.max(pause, shortest);
   }
 }
