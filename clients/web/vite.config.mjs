@@ -48,6 +48,7 @@ const codeSplitting = {
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
     { name: "matter", test: /\/(tally-bars|pieces|voting-order|event-subjects|use-new-presentations)\.tsx?$/ },
+    { name: "matter", test: /\/(use-breakout-changes|use-straw-poll-id|speaking-time|decision-sentences)\.ts$/ },
   ],
 };
 
