@@ -1,8 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
+import { AnswerTracker } from "../../clients/web/src/pages/breakout/answer-tracker.js";
 import {
   type Breakout,
   breakoutOf,
   expectedAnswers,
+  followMerges,
   ideasByTopic,
   titleIn,
   withEvents,
@@ -120,6 +122,91 @@ describe("the topics of a breakout", () => {
     const answered = withOwnAnswer("r", ["A", "B"])(loaded);
     expect(after(answered, merged).answer?.topicIds).toEqual(["B"]);
     expect(after(answered, deleted).answer?.topicIds).toEqual(["A"]);
+  });
+
+  it("take an answer with them that is confirmed after the merge, and tell of a deletion", () => {
+    const confirm = withOwnAnswer("r", ["A"]);
+    expect(confirm(after(loaded, merged)).answer).toEqual({ rankingId: "r", topicIds: ["B"] });
+    const lost = { rankingId: "r", topicIds: [], hasLostTopic: true };
+    expect(confirm(after(loaded, merged, deleted)).answer).toEqual(lost);
+    expect(after(confirm(loaded), merged, deleted).answer).toEqual(lost);
+  });
+
+  it("take ticks with them through several merges", () => {
+    const again = { ...merged, topic: topic("B"), into: { id: "C" } };
+    expect(followMerges(after(loaded, created, merged, again), ["A", "D", "B"])).toEqual(["C", "D"]);
+  });
+});
+
+describe("the answer of the delegation", () => {
+  function track(hidesNames = false) {
+    const page = { breakout: { ...loaded, hidesNames, ranking: ranking("r") } as Breakout };
+    const queries: ((ranking: any) => void)[] = [];
+    const tracker = new AnswerTracker({
+      breakout: () => page.breakout,
+      change: (change) => (page.breakout = change(page.breakout)),
+      load: () => new Promise((resolve) => queries.push(resolve)),
+    });
+    /** Answers a query with these topics, or lets it fail. */
+    const respond = async (index: number, ids: string[] | null): Promise<void> => {
+      queries[index]!(ids && { id: "r", ourPriorities: ids.map((id) => ({ id })) });
+      await new Promise(setImmediate);
+    };
+    /** `events` arrive before the response. */
+    const send = (ids: string[], { events = 0, isDone = true } = {}): Promise<boolean> =>
+      tracker.send("r", ids, async () => {
+        for (let count = 0; count < events; count += 1) tracker.noteEvent("r");
+        return isDone;
+      });
+    return { tracker, queries, respond, send, answer: () => page.breakout.answer };
+  }
+  const colleagues = { rankingId: "r", topicIds: ["B"], isColleagues: true };
+
+  it("is loaded after the event of a colleague, and not after those of this device", async () => {
+    const { tracker, queries, respond, send, answer } = track();
+    await send(["B"], { events: 1 });
+    await send(["A"]);
+    tracker.noteEvent("r");
+    await send(["A"]);
+    tracker.noteReturn();
+    expect(queries).toHaveLength(0);
+    tracker.noteEvent("r");
+    await respond(0, ["B"]);
+    expect(answer()).toEqual(colleagues);
+  });
+
+  it("is loaded after the response if a colleague answers at the same time", async () => {
+    const { respond, send, answer } = track();
+    await send(["A"], { events: 2 });
+    await respond(0, ["B"]);
+    expect(answer()).toEqual(colleagues);
+  });
+
+  it("is not overwritten by an older query", async () => {
+    const { tracker, respond, send, answer } = track();
+    tracker.noteEvent("r");
+    await send(["A"]);
+    await respond(0, ["B"]);
+    expect(answer()).toEqual({ rankingId: "r", topicIds: ["A"] });
+  });
+
+  it("is this device's if only its response was lost", async () => {
+    const { tracker, queries, respond, send, answer } = track();
+    await send(["A"], { isDone: false });
+    await respond(0, ["A"]);
+    expect(answer()).toEqual({ rankingId: "r", topicIds: ["A"], isColleagues: false });
+    tracker.noteEvent("r");
+    expect(queries).toHaveLength(2);
+  });
+
+  it("is unknown if it cannot be loaded, until the tab is visible again", async () => {
+    const { tracker, respond, send, answer } = track();
+    await send(["A"], { events: 2 });
+    await respond(0, null);
+    expect(answer()).toEqual({ rankingId: "r", topicIds: null });
+    tracker.noteReturn();
+    await respond(1, ["B"]);
+    expect(answer()).toEqual(colleagues);
   });
 });
 

@@ -198,6 +198,10 @@ describeInBrowser("the board of a breakout", () => {
       await button(page, choice).click();
     };
     await topicMenu("Borders", "Rename or translate …");
+    await dialog.getByLabel("Spanish").fill("Cancelado");
+    await button(dialog, "Cancel").click();
+    await topicMenu("Borders", "Rename or translate …");
+    expect(await dialog.getByLabel("Spanish").inputValue()).toBe("");
     await dialog.getByLabel("French").fill("Frontières");
     await dialog.getByLabel("English").fill("Land borders");
     await button(dialog, "Save the change").click();
@@ -215,9 +219,15 @@ describeInBrowser("the board of a breakout", () => {
     await expectTexts(wordsIn(page), ["Old passports", "Offline posts"]);
 
     await button(page, "Enter an idea said aloud").click();
+    await dialog.getByLabel("Delegation that said it").selectOption({ label: "Kenya" });
+    await button(dialog, "Cancel").click();
+    await button(page, "Enter an idea said aloud").click();
+    expect(await dialog.getByLabel("Delegation that said it").inputValue()).toBe("");
     await dialog.getByLabel("Delegation that said it").selectOption({ label: "Ghana" });
     await dialog.getByLabel("Request").check();
     await dialog.getByRole("textbox").fill("A lab");
+    await button(dialog, "Cancel").click();
+    await button(page, "Enter an idea said aloud").click();
     await button(dialog, "Enter the idea").click();
     await expectText(list(page, "Not grouped yet"), /^Ghana\s+Request[^]*A lab/);
     await wordsIn(page).first().click();

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
-import { openRanking } from "../support/breakout.js";
+import { openRanking, readNode } from "../support/breakout.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
 import {
@@ -19,6 +19,7 @@ const PHONE = { width: 360, height: 640, context: { hasTouch: true, isMobile: tr
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 const field = (page: Page): Locator => page.locator(".breakout-bottom textarea");
 const idea = (page: Page, words: string): Locator => page.getByRole("listitem").filter({ hasText: words });
+const ticked = (page: Page): Locator => page.locator(".pick[data-chosen] label");
 const words = (page: Page): Locator => page.locator(".idea-words");
 
 describeInBrowser("a breakout on a phone", () => {
@@ -170,6 +171,66 @@ describeInBrowser("a breakout on a phone", () => {
     expect((await table.read("topics { recommendations { title } }")).topics[2]).toEqual({
       recommendations: [{ title: "Money" }],
     });
+  });
+
+  it("follows merges with its ticks, tells of a deleted topic, and shows the answer of a colleague", async () => {
+    await table.openBreakout();
+    const ids: string[] = [];
+    for (const title of ["Borders", "Training", "Money", "Fraud"]) ids.push(await table.createTopic(title));
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    const { page, queries } = await table.visit(ZAMBIA, PHONE);
+    for (const name of ["Borders", "Money"]) await page.getByRole("checkbox", { name }).tap();
+    await table.asChair("mergeIdeaTopics", { topicId: ids[0], intoTopicId: ids[1] });
+    await expectTexts(ticked(page), ["Training", "Money"]);
+    await table.asChair("deleteIdeaTopic", { topicId: ids[2] });
+    await page.getByText("A topic that you chose was deleted.").waitFor();
+    await page.reload();
+    await page.getByText("A topic that you chose was merged or deleted.").waitFor();
+    await expectTexts(ticked(page), ["Training"]);
+    await button(page, "Send 1 priority").tap();
+    await page.getByText("1 of 3 chosen and sent.").waitFor();
+    await expectCount(page.getByText("Check your choice."), 0);
+
+    const colleague = await environment.client("demo-alternate-zm");
+    await colleague.mutate("namePriorities", { rankingId, topicIds: [ids[3]] });
+    await page.getByText("on another device, with these topics (1 of 3)").waitFor();
+    await expectTexts(ticked(page), ["Fraud"]);
+    expect(queries.filter((name) => name === "BreakoutOurPriorities")).toHaveLength(1);
+  });
+
+  it("asks for the answer of a colleague only when it is visible again while names are hidden", async () => {
+    await table.openBreakout({ hidesNames: true });
+    const topicIds = [await table.createTopic("Borders")];
+    await table.createTopic("Training");
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    const { page, queries } = await table.visit(ZAMBIA, PHONE);
+    await page.getByRole("checkbox", { name: "Training" }).tap();
+    await button(page, "Send 1 priority").tap();
+    await page.getByText("If a colleague answers later, that answer counts.").waitFor();
+    await (await environment.client("demo-alternate-zm")).mutate("namePriorities", { rankingId, topicIds });
+    await table.asDelegate("ke", "namePriorities", { rankingId, topicIds });
+    await page.getByText("2 of 30 have answered").waitFor();
+    expect(queries).not.toContain("BreakoutOurPriorities");
+    await page.evaluate(`document.dispatchEvent(new Event("visibilitychange"))`);
+    await expectTexts(ticked(page), ["Borders"]);
+  });
+
+  it("finds a text from a topic in the agenda after the topic is gone", async () => {
+    await table.openBreakout();
+    const [topicId, intoTopicId] = [await table.createTopic("Borders"), await table.createTopic("Training")];
+    await table.asChair("closeRanking", { rankingId: await openRanking(table.demo.chair, table.breakoutId) });
+    const { page } = await table.visit(ZAMBIA, PHONE);
+    await button(page, "Draft a text from this topic: Borders").tap();
+    await page.getByRole("textbox", { name: "Text" }).fill("Recommends common posts.");
+    await table.asChair("mergeIdeaTopics", { topicId, intoTopicId });
+    await page.reload();
+    await button(page, "Agenda").tap();
+    await button(page.locator(".agenda > [aria-current]"), "Propose a text").tap();
+    await expectValue(() => page.getByRole("textbox", { name: "Text" }).inputValue(), "Recommends common posts.");
+    await page.locator("form [type=submit]").tap();
+    await page.getByRole("heading", { name: "Borders" }).waitFor();
+    const item = await readNode(table.demo.chair, table.itemId, "AgendaItem", "recommendations { topic { id } }");
+    expect(item.recommendations).toEqual([{ topic: { id: intoTopicId } }]);
   });
 
   it("gives way to a ballot, and can be read from the agenda after its end", async () => {

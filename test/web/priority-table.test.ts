@@ -158,6 +158,9 @@ describeInBrowser("priorities on the hall screen, in the plenary and at the secr
     const training = desk.getByRole("region", { name: "Courses", exact: true });
     await expectText(lastTitle(french), "Stages");
     await button(training, "Rename or translate …").click();
+    await desk.getByLabel("French").fill("Annulé");
+    await button(desk, "Cancel").click();
+    await button(training, "Rename or translate …").click();
     await expectValue(() => desk.getByLabel("French").inputValue(), "Stages");
     await desk.getByLabel("French").fill("x".repeat(201));
     await button(desk, "Save the titles").click();

@@ -2,11 +2,13 @@ import { createContext, type Dispatch, type SetStateAction, use } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { locale } from "../../messages/messages.js";
 import type { Item, RoundTable } from "../facilitator/round-table-context.js";
+import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change, Idea } from "./breakout-state.js";
 
 export interface BoardState {
   readonly breakout: Breakout;
   readonly change: (change: Change) => void;
+  readonly sendAnswer: SendAnswer;
   readonly item: Item;
   /** The ideas of each topic, and under `null` those in none. */
   readonly groups: ReadonlyMap<string | null, readonly Idea[]>;

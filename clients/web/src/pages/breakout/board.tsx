@@ -61,7 +61,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   );
 }
 
-function useBoardState(item: Item, { breakout, change }: LiveBreakout): BoardState | null {
+function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakout): BoardState | null {
   const { seats, state } = useRoundTable().roundTable;
   const [namedTopicId, nameTopic] = useState<string | null>(null);
   const [placed] = useState(() => new Set<string>());
@@ -69,5 +69,5 @@ function useBoardState(item: Item, { breakout, change }: LiveBreakout): BoardSta
   const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
   if (!breakout || !groups) return null;
   const mayGroup = state !== "CLOSED" && state !== "CANCELLED";
-  return { breakout, change, item, groups, authorOf, mayGroup, namedTopicId, nameTopic, placed };
+  return { breakout, change, sendAnswer, item, groups, authorOf, mayGroup, namedTopicId, nameTopic, placed };
 }

@@ -2,10 +2,16 @@ import { Client, type CombinedError, fetchExchange, stringifyDocument } from "ur
 import { overGraphqlWs } from "../../../../sdk/graphql-ws.js";
 import { type Live, resume } from "../../../../sdk/live.js";
 import type { Api } from "../../api/client.js";
-import { BreakoutDocument, BreakoutEventsDocument, BreakoutIdeasDocument } from "../../api/generated/breakout.js";
+import {
+  BreakoutDocument,
+  BreakoutEventsDocument,
+  BreakoutIdeasDocument,
+  BreakoutOurPrioritiesDocument,
+} from "../../api/generated/breakout.js";
 import type { BreakoutEventsSubscription } from "../../api/generated/types.js";
 import { API, type Session } from "../../api/session.js";
 import { RETRY_AFTER_REFUSAL } from "../../live/round-table-feed.js";
+import { AnswerTracker } from "./answer-tracker.js";
 import { type Breakout, type BreakoutEvent, breakoutOf, type Change, withEvents } from "./breakout-state.js";
 
 /** Minimum time between two updates of the page, in milliseconds. */
@@ -32,6 +38,16 @@ export interface Subject {
  * neither passes through it. Responses to mutations add only what is the user's own, so they cannot overwrite an event.
  */
 export class BreakoutFeed {
+  readonly answer = new AnswerTracker({
+    breakout: () => this.state.breakout,
+    change: (change) => this.change(change),
+    load: async () => {
+      const { data, error } = await this.client
+        .query(BreakoutOurPrioritiesDocument, { id: this.subject.id })
+        .toPromise();
+      return !error && data?.node && "ranking" in data.node ? data.node.ranking : null;
+    },
+  });
   private state: BreakoutState = {};
   private readonly listeners = new Set<() => void>();
   private readonly client: Client;
@@ -56,9 +72,12 @@ export class BreakoutFeed {
   readonly subscribe = (listener: () => void): (() => void) => {
     if (this.listeners.size === 0) this.follow(performance.now() - this.stoppedAt < CONTINUE_WITHIN);
     this.listeners.add(listener);
+    document.addEventListener("visibilitychange", this.noteVisibility);
     return () => {
       this.listeners.delete(listener);
-      if (this.listeners.size === 0) this.stop();
+      if (this.listeners.size > 0) return;
+      document.removeEventListener("visibilitychange", this.noteVisibility);
+      this.stop();
     };
   };
 
@@ -74,6 +93,10 @@ export class BreakoutFeed {
     this.follow(false);
   };
 
+  private readonly noteVisibility = (): void => {
+    if (document.visibilityState === "visible" && this.subject.delegationId) this.answer.noteReturn();
+  };
+
   private stop(): void {
     clearTimeout(this.retryTimer);
     this.live?.stop();
@@ -82,7 +105,7 @@ export class BreakoutFeed {
   }
 
   private follow(mayContinue: boolean): void {
-    const { roundTableId, agendaItemId } = this.subject;
+    const { roundTableId, agendaItemId, delegationId } = this.subject;
     const live: Live = resume<BreakoutEventsSubscription>({
       subscribe: overGraphqlWs(this.api.sockets),
       query: stringifyDocument(BreakoutEventsDocument),
@@ -90,7 +113,10 @@ export class BreakoutFeed {
       after: mayContinue ? (this.live?.cursor ?? null) : null,
       load: () => this.load(() => live.state !== "ended"),
       onEvent: ({ data }) => {
-        if (data) this.waiting.push(data.roundTableEvents);
+        const event = data?.roundTableEvents;
+        if (event) this.waiting.push(event);
+        if (event?.__typename === "RankingAnsweredEvent" && event.answeredBy?.id === delegationId)
+          this.answer.noteEvent(event.ranking.id);
         if (!this.updateTimer) this.update();
       },
     });
@@ -104,6 +130,7 @@ export class BreakoutFeed {
   private async load(isWanted: () => boolean): Promise<string | null> {
     const { id } = this.subject;
     this.ownChanges = [];
+    this.answer.reset();
     const loaded = this.nodeOf(await this.client.query(BreakoutDocument, { id }).toPromise());
     if (!loaded || !("topics" in loaded)) return null;
     let page = loaded.ideas;
@@ -118,6 +145,7 @@ export class BreakoutFeed {
     if (!isWanted()) return null;
     const ideas = edges.map(({ node }) => node);
     this.waiting.length = 0;
+    this.answer.reset();
     this.set({ breakout: this.ownChanges.reduce((breakout, change) => change(breakout), breakoutOf(loaded, ideas)) });
     return loaded.agendaItem.roundTable.liveCursor;
   }

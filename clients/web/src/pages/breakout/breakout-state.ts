@@ -20,6 +20,17 @@ export interface Idea extends IdeaFieldsFragment {
   readonly arrivedAt?: number | undefined;
 }
 
+/** The priorities of the viewer's delegation. */
+export interface Answer {
+  readonly rankingId: string;
+  /** Null if a colleague gave the answer and it is not loaded, because events do not contain it. */
+  readonly topicIds: readonly string[] | null;
+  /** Whether it has come from another device since the breakout was loaded. */
+  readonly isColleagues?: boolean;
+  /** Whether it named a topic that was then deleted. */
+  readonly hasLostTopic?: boolean;
+}
+
 /** A breakout as one viewer knows it. */
 export interface Breakout {
   readonly id: string;
@@ -30,13 +41,14 @@ export interface Breakout {
   /** Oldest first. */
   readonly ideas: ReadonlyMap<string, Idea>;
   readonly topics: readonly Topic[];
+  /** The topics that events have removed, each with the topic that it was merged into, or null if it was deleted. */
+  readonly removed: ReadonlyMap<string, string | null>;
   readonly ranking: Ranking | null;
   /** The ids of the ideas of the viewer's delegation. With hidden names, events do not add to them. */
   readonly ours: ReadonlySet<string>;
   /** The same for the ideas that it supports. */
   readonly supported: ReadonlySet<string>;
-  /** The answer of the delegation. `topicIds` is null if a colleague gave it, because events do not contain it. */
-  readonly answer: { readonly rankingId: string; readonly topicIds: readonly string[] | null } | null;
+  readonly answer: Answer | null;
 }
 
 export type Change = (breakout: Breakout) => Breakout;
@@ -55,6 +67,7 @@ export function breakoutOf(loaded: LoadedBreakout, ideas: readonly LoadedIdea[])
     ...settingsOf(loaded),
     ideas: new Map(ideas.map((idea) => [idea.id, idea])),
     topics,
+    removed: new Map(),
     ranking,
     ours: new Set(ideas.filter(({ isOurs }) => isOurs).map((idea) => idea.id)),
     supported: new Set(ideas.filter(({ isSupportedByUs }) => isSupportedByUs).map((idea) => idea.id)),
@@ -106,7 +119,29 @@ export const withOwnSupport =
 
 export const withOwnAnswer =
   (rankingId: string, topicIds: readonly string[]): Change =>
-  (breakout) => ({ ...breakout, answer: { rankingId, topicIds } });
+  (breakout) => ({ ...breakout, answer: currentAnswer(breakout, { rankingId, topicIds }) });
+
+/** Notes the answer that the server has. `sentIds`: what this device has last tried to send. */
+export const withLoadedAnswer =
+  (rankingId: string, topicIds: readonly string[], sentIds: readonly string[] | null): Change =>
+  (breakout) => {
+    const isLoaded = (ids: readonly string[] | null): boolean =>
+      ids !== null && isSameChoice(currentIds(breakout, ids), currentIds(breakout, topicIds));
+    if (breakout.answer?.rankingId === rankingId && isLoaded(breakout.answer.topicIds)) return breakout;
+    return { ...breakout, answer: currentAnswer(breakout, { rankingId, topicIds, isColleagues: !isLoaded(sentIds) }) };
+  };
+
+/** Returns the topics that these have been merged into, each once. The others stay, also if they were deleted. */
+export function followMerges({ removed }: Breakout, topicIds: readonly string[]): string[] {
+  const follow = (id: string): string => {
+    const intoId = removed.get(id);
+    return intoId ? follow(intoId) : id;
+  };
+  return [...new Set(topicIds.map(follow))];
+}
+
+export const isSameChoice = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((id) => b.includes(id));
 
 /** Returns the ideas of each topic, most supported first, and under `null` those in no topic, newest first. */
 export function ideasByTopic({ ideas, topics }: Breakout): ReadonlyMap<string | null, readonly Idea[]> {
@@ -138,6 +173,16 @@ const settingsOf = ({ isOpen, hidesNames, AR, EN, ES, FR }: BreakoutSettingsFrag
   hidesNames,
   question: { AR, EN, ES, FR },
 });
+
+const currentIds = (breakout: Breakout, topicIds: readonly string[]): string[] =>
+  followMerges(breakout, topicIds).filter((id) => !breakout.removed.has(id));
+
+/** Returns the answer as the server counts it: after merges, and without deleted topics. */
+function currentAnswer(breakout: Breakout, answer: Answer): Answer {
+  if (!answer.topicIds) return answer;
+  const hasLostTopic = followMerges(breakout, answer.topicIds).some((id) => breakout.removed.has(id));
+  return { ...answer, topicIds: currentIds(breakout, answer.topicIds), ...(hasLostTopic && { hasLostTopic }) };
+}
 
 function applyIdea({ ideas, ours }: Copy, { ideaId, idea }: EventWith<"ideaId">, reader: Reader): void {
   if (!idea) return void ideas.delete(ideaId);
@@ -175,9 +220,8 @@ function applyTopic(copy: Copy, event: EventWith<"topic">): void {
 function removeTopic(copy: Copy, id: string, intoId: string | null): void {
   copy.topics = copy.topics.filter((topic) => topic.id !== id);
   for (const idea of copy.ideas.values()) if (idea.topic?.id === id) move(copy, idea.id, intoId);
-  if (!copy.answer?.topicIds) return;
-  const topicIds = new Set(copy.answer.topicIds.flatMap((one) => (one === id ? (intoId ?? []) : one)));
-  copy.answer = { ...copy.answer, topicIds: [...topicIds] };
+  copy.removed = new Map(copy.removed).set(id, intoId);
+  copy.answer &&= currentAnswer(copy, copy.answer);
 }
 
 function move({ ideas }: Copy, ideaId: string, topicId: string | null): void {

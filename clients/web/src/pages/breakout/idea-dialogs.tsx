@@ -1,4 +1,4 @@
-import { useId } from "react";
+import { useId, useState } from "react";
 import { BreakoutPostIdeaDocument, BreakoutWithdrawIdeaDocument } from "../../api/generated/breakout.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -22,8 +22,11 @@ export function AloudDialog({ onClose }: Closable) {
   const post = useAction(BreakoutPostIdeaDocument);
   const draft = useIdeaDraft(`idea said in ${breakout.id}`);
   const delegation = useDraft(`delegation of idea said in ${breakout.id}`);
+  /** A delegation that was left without words belongs to no idea. */
+  const [leftKey] = useState(draft.length === 0 ? delegation.key : null);
+  const chosenId = delegation.key === leftKey ? "" : delegation.text;
   // The speaker can change while the user types, so the first letter fixes the delegation.
-  const delegationId = delegation.text || (speaker?.delegation.id ?? "");
+  const delegationId = chosenId || (speaker?.delegation.id ?? "");
   const send = async (): Promise<boolean> => {
     const input = { breakoutId: breakout.id, delegationId, ...draft.input };
     const outcome = await post.run({ input: { ...input, idempotencyKey: `${draft.key} ${delegation.key}` } });
@@ -57,7 +60,7 @@ export function AloudDialog({ onClose }: Closable) {
               </option>
             ))}
         </select>
-        <div className="idea-form" onInput={() => delegation.text || delegation.write(delegationId)}>
+        <div className="idea-form" onInput={() => chosenId || delegation.write(delegationId)}>
           <IdeaFields draft={draft} legend={t("board.aloud.idea")} shownAs={t("breakout.form.writtenIn")} />
         </div>
         <Problem message={post.problem} />
@@ -95,7 +98,7 @@ export function WithdrawDialog({ idea, onClose }: Closable & { readonly idea: Id
 
 /** What a phone shows, for a member of staff who also belongs to a delegation at this round table. */
 export function TakePartDialog({ name, onClose }: Closable & { readonly name: string }) {
-  const { breakout, change, item } = useBoard();
+  const { breakout, change, sendAnswer, item } = useBoard();
   const { isOpen } = breakout;
   const { seats } = useRoundTable().roundTable;
   const actions = (
@@ -105,7 +108,9 @@ export function TakePartDialog({ name, onClose }: Closable & { readonly name: st
   );
   return (
     <Dialog title={t("board.takePart", { name })} onClose={onClose} actions={actions}>
-      <Participation participant={{ breakout, change, item, seats, name, mayPost: isOpen, mayRank: isOpen }} />
+      <Participation
+        participant={{ breakout, change, sendAnswer, item, seats, name, mayPost: isOpen, mayRank: isOpen }}
+      />
     </Dialog>
   );
 }

@@ -1,4 +1,5 @@
 import { nameOf } from "../../parts/names.js";
+import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change, Idea } from "./breakout-state.js";
 import type { BreakoutItem } from "./use-breakout.js";
 
@@ -11,6 +12,7 @@ export interface Seat {
 export interface Participant {
   readonly breakout: Breakout;
   readonly change: (change: Change) => void;
+  readonly sendAnswer: SendAnswer;
   readonly item: BreakoutItem;
   readonly seats: readonly Seat[];
   /** The name of the delegation. */

@@ -25,7 +25,7 @@ interface PhoneProps {
 /** The breakout on the delegate page. */
 export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
-  const { breakout, error, reload, change } = useBreakout(item, delegation.id);
+  const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
   useMarkIdeasRead(item.id, breakout?.ideas);
   /** The topic from which the user drafts a text. */
   const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
@@ -61,6 +61,7 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onC
           participant={{
             breakout,
             change,
+            sendAnswer,
             item,
             seats: roundTable.seats,
             name: nameOf(delegation),

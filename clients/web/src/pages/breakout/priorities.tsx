@@ -1,11 +1,20 @@
-import { type FormEvent, useMemo, useState } from "react";
+import { type FormEvent, useEffect, useMemo, useState } from "react";
 import { BreakoutNamePrioritiesDocument } from "../../api/generated/breakout.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
-import { type Idea, ideasByTopic, type Ranking, type Topic, withOwnAnswer } from "./breakout-state.js";
+import {
+  type Answer,
+  type Breakout,
+  followMerges,
+  type Idea,
+  ideasByTopic,
+  isSameChoice,
+  type Ranking,
+  type Topic,
+} from "./breakout-state.js";
 import { IdeaText, Stressed, titleOf, TopicTitle } from "./idea-parts.js";
 import { authorsAmong, type Participant } from "./participant.js";
 
@@ -59,15 +68,11 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
   );
 }
 
-function useChoice({ breakout, change }: Participant, { id: rankingId, priorityCount: max }: Ranking) {
+function useChoice({ breakout, sendAnswer }: Participant, { id: rankingId, priorityCount: max }: Ranking) {
   const send = useAction(BreakoutNamePrioritiesDocument);
   const [refusal, setRefusal] = useState<string | null>(null);
   const answer = breakout.answer?.rankingId === rankingId ? breakout.answer : null;
-  const sent = answer?.topicIds ?? [];
-  const draft = useDraft(`priorities ${rankingId}`, sent.join(" "));
-  // A topic that was merged or deleted meanwhile is no longer chosen.
-  const chosen = draft.text.split(" ").filter((id) => breakout.topics.some((topic) => topic.id === id));
-  const isSent = chosen.length > 0 && chosen.length === sent.length && chosen.every((id) => sent.includes(id));
+  const { draft, chosen, isSent, loss } = useTicks(breakout, rankingId, answer);
   const toggle = (id: string): boolean => {
     const next = chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id];
     setRefusal(next.length > max ? t("breakout.rank.tooMany", { max }) : null);
@@ -76,23 +81,49 @@ function useChoice({ breakout, change }: Participant, { id: rankingId, priorityC
   };
   const submit = async (): Promise<void> => {
     setRefusal(chosen.length === 0 ? t("breakout.rank.none") : null);
-    if (chosen.length === 0 || (await send.run({ input: { rankingId, topicIds: chosen } }))?.kind !== "done") return;
-    change(withOwnAnswer(rankingId, chosen));
-    draft.remove();
+    const mutate = async (): Promise<boolean> =>
+      (await send.run({ input: { rankingId, topicIds: chosen } }))?.kind === "done";
+    if (chosen.length > 0 && (await sendAnswer(rankingId, chosen, mutate))) draft.remove();
   };
-  const isColleagues = answer?.topicIds === null && !send.isBusy;
+  const isColleagues = (answer?.topicIds === null || answer?.isColleagues) && !send.isBusy;
+  const own = breakout.hidesNames ? "breakout.rank.sentHidden" : "breakout.rank.sent";
+  const sent = isColleagues ? "breakout.rank.colleagueSent" : own;
   const unsent = isColleagues ? "breakout.rank.colleague" : "breakout.rank.notSent";
   return {
     chosen,
     isSent,
     isBusy: send.isBusy,
-    status: t(isSent ? "breakout.rank.sent" : unsent, { count: chosen.length, max }),
-    problem: refusal ?? send.problem,
+    status: t(isSent ? sent : unsent, { count: chosen.length, max }),
+    problem: refusal ?? send.problem ?? (loss && t(loss)),
     toggle,
     submit: (event: FormEvent): void => {
       event.preventDefault();
       void submit();
     },
+  };
+}
+
+/** The ticked topics: those of the draft, or else those of the answer. A tick follows its topic through merges. */
+function useTicks(breakout: Breakout, rankingId: string, answer: Answer | null) {
+  const sent = answer?.topicIds ?? [];
+  const draft = useDraft(`priorities ${rankingId}`, sent.join(" "));
+  const ticked = followMerges(breakout, draft.text.split(" ").filter(Boolean));
+  const chosen = ticked.filter((id) => breakout.topics.some((topic) => topic.id === id));
+  useEffect(() => {
+    if (draft.key === "") return;
+    // A draft that says the same as the answer would hide a later answer of a colleague.
+    if (isSameChoice(ticked, sent)) draft.remove();
+    // Only events tell of merges, so after a reload the draft could not follow them.
+    else if (ticked.join(" ") !== draft.text) draft.write(ticked.join(" "));
+  });
+  const lost = draft.key === "" ? [] : ticked.filter((id) => !chosen.includes(id));
+  const isDeleted = draft.key === "" ? answer?.hasLostTopic : lost.some((id) => breakout.removed.has(id));
+  const gone = lost.length > 0 ? ("breakout.rank.topicGone" as const) : null;
+  return {
+    draft,
+    chosen,
+    isSent: chosen.length > 0 && isSameChoice(chosen, sent),
+    loss: isDeleted ? ("breakout.rank.topicDeleted" as const) : gone,
   };
 }
 

@@ -1,13 +1,15 @@
 import { useSyncExternalStore } from "react";
 import type { Api } from "../../api/client.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
+import type { SendAnswer } from "./answer-tracker.js";
 import { BreakoutFeed, type BreakoutState } from "./breakout-feed.js";
 import type { Change } from "./breakout-state.js";
 
 export interface LiveBreakout extends BreakoutState {
   readonly reload: () => void;
-  /** Notes what the user has done and no event tells: the own idea, support or answer. */
+  /** Notes what the user has done and no event tells: the own idea or support. */
   readonly change: (change: Change) => void;
+  readonly sendAnswer: SendAnswer;
 }
 
 /** An agenda item as the main query of each page selects it. */
@@ -31,5 +33,6 @@ export function useBreakout(item: Pick<BreakoutItem, "id" | "breakout">, delegat
   const feed =
     feeds.get(key) ?? new BreakoutFeed(api, session, { id, agendaItemId: item.id, roundTableId, delegationId });
   feedsByUser.set(api, feeds.set(key, feed));
-  return { ...useSyncExternalStore(feed.subscribe, feed.getState), reload: feed.reload, change: feed.change };
+  const state = useSyncExternalStore(feed.subscribe, feed.getState);
+  return { ...state, reload: feed.reload, change: feed.change, sendAnswer: feed.answer.send };
 }

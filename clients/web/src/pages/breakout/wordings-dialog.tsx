@@ -35,8 +35,12 @@ export function WordingsDialog({ title, name, present, action, save, onClose }: 
     draft.remove();
     return { kind: "done" };
   };
+  const cancel = (): void => {
+    draft.remove();
+    onClose();
+  };
   return (
-    <FormDialog title={title} label={t("breakout.save")} action={action} onSend={send} onClose={onClose}>
+    <FormDialog title={title} label={t("breakout.save")} action={action} onSend={send} onClose={cancel}>
       {languages.map((language) => (
         <label key={language}>
           {enumLabel("language", language)}

@@ -8,17 +8,22 @@ import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { type DraftField, useDraft, useIsWriting } from "../../parts/use-draft.js";
 import { RevisedMeanwhile, showRevision } from "./revised-meanwhile.js";
 import type { Text } from "./types.js";
 import type { Item, RoundTable } from "./viewer.js";
 import { paragraphsIn, type WrittenParagraph } from "./written-text.js";
 
+interface SourceTopic {
+  readonly id: string;
+  readonly title: string;
+}
+
 interface NewTextProps {
   readonly roundTable: RoundTable;
   readonly item: Item;
   /** The topic of the breakout from which the text starts. */
-  readonly topic?: { readonly id: string; readonly title: string };
+  readonly topic?: SourceTopic;
   readonly onClose: () => void;
   /** Called with the id of the new text. */
   readonly onSent: (id: string) => void;
@@ -26,8 +31,7 @@ interface NewTextProps {
 
 /** Proposes a text under an agenda item. Before the sitting and during a break, the text becomes a draft. */
 export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextProps) {
-  const title = useDraft(`title ${(topic ?? item).id}`, topic?.title);
-  const text = useDraft(`text ${(topic ?? item).id}`);
+  const { title, text, source, remove } = useNewText(item, topic);
   const propose = useAction(DelegateProposeTextDocument);
   const draft = useAction(DelegateDraftTextDocument);
   /** Does not change while the form is open, so that nobody proposes a text who wants to save it, or the other way round. */
@@ -35,12 +39,12 @@ export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextPro
   const action = isOpen ? propose : draft;
   const paragraphs = paragraphsIn(text.text);
   const send = async (): Promise<void> => {
-    const idempotencyKey = `${title.key} ${text.key}`;
+    // The end of an id is random. The whole id would make the key too long.
+    const idempotencyKey = `${title.key} ${text.key}${source?.id.slice(-12) ?? ""}`;
     const input = { agendaItemId: item.id, title: title.text.trim(), locale: locale(), paragraphs, idempotencyKey };
-    const outcome = await action.run({ input: { ...input, ...(topic && { topicId: topic.id }) } });
+    const outcome = await action.run({ input: { ...input, ...(source && { topicId: source.id }) } });
     if (outcome?.kind !== "done") return;
-    title.remove();
-    text.remove();
+    remove();
     onSent(outcome.success.recommendation.id);
   };
   return (
@@ -57,8 +61,33 @@ export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextPro
       onSend={send}
     >
       <p className="small quiet">{t("delegate.write.language", { language: enumLabel("language", locale()) })}</p>
+      {source && <p className="small quiet">{t("delegate.write.topic", { title: source.title })}</p>}
     </TextForm>
   );
+}
+
+/**
+ * The draft of a new text. It belongs to the item, so the agenda opens it also when its topic is gone. It keeps the topic
+ * that it was written for, unless the user opens it from another one.
+ */
+function useNewText(item: Item, topic: SourceTopic | undefined) {
+  const text = useDraft(`text ${item.id}`);
+  const stored = useDraft(`topic of text ${item.id}`);
+  const isBegun = useIsWriting()(`title ${item.id}`) || text.key !== "";
+  const [source] = useState(() => topic ?? (isBegun && stored.text ? (JSON.parse(stored.text) as SourceTopic) : null));
+  const title = useDraft(`title ${item.id}`, source?.title);
+  const withTopic = (field: DraftField): DraftField => ({
+    ...field,
+    // The title of another topic is no revision.
+    before: field.present,
+    write: (next) => {
+      field.write(next);
+      const json = source ? JSON.stringify(source) : "";
+      if (json !== stored.text) stored.write(json);
+    },
+  });
+  const remove = (): void => [title, text, stored].forEach((field) => field.remove());
+  return { title: withTopic(title), text: withTopic(text), source, remove };
 }
 
 interface RevisedTextProps {

@@ -114,13 +114,17 @@ export function TitlesDialog({ desk, row, onClose }: Closable & { readonly desk:
     if (outcome?.kind === "done") draft.remove();
     return outcome;
   };
+  const cancel = (): void => {
+    draft.remove();
+    onClose();
+  };
   return (
     <FormDialog
       title={t("priorities.desk.titles")}
       label={t("priorities.desk.save")}
       action={isTooLong ? { ...rename, problem: t("priorities.desk.tooLong", { max: MAX_TITLE_LENGTH }) } : rename}
       onSend={send}
-      onClose={onClose}
+      onClose={cancel}
     >
       {desk.languages.map((language) => (
         <label key={language} className="row-field">
