@@ -31,6 +31,9 @@ describe("the words of a poll", () => {
     // What only one person wrote does not show while two agree.
     ["trust", ["trust", "trust", "TRÚST"]],
     ["notable", ["notable", "No table"]],
+    ["trust", ["trust", "t'r'u's't"]],
+    ["trust", ["trust", "t-r-ú-s-t"]],
+    ["l’état", ["l'état", "l etat"]],
   ])("count as %s: %j", (label, words) => {
     for (const inOrder of [words, words.toReversed()]) expect(count(inOrder)).toEqual([{ label, count: words.length }]);
   });

@@ -114,9 +114,11 @@ function lacksOnlyAccents(plainer: string, fuller: string): boolean {
 const accentsOf = (text: string): number =>
   [...text].filter((letter) => letter !== withoutAccents(letter) || /[œæأإآةى’]/.test(letter)).length;
 
+const gapsOf = (text: string): number => text.match(/[^\p{L}\p{N}\p{M}]/gu)?.length ?? 0;
+
 /**
  * Chooses among the spellings that two people share the one with most accents. Capitals, too, need two people. If no two
- * agree, it is the word with its accents, in lower case and without the punctuation of anybody.
+ * agree, it is the spelling with the fewest spaces, hyphens and apostrophes, and then with most accents, in lower case.
  */
 function labelOf(mentions: readonly Mention[]): string {
   const lowerCase = ({ spelling }: Mention): string => spelling.toLowerCase();
@@ -125,7 +127,7 @@ function labelOf(mentions: readonly Mention[]): string {
   const byAccents = (a: string, b: string): number => accentsOf(b) - accentsOf(a);
   if (shared.length === 0) {
     const plain = mentions.map((one) => lowerCase(one).replaceAll(/(?<!\d)[^\p{L}\p{N}\p{M}%+#&’-]+/gu, " "));
-    return plain.sort((a, b) => byAccents(a, b) || a.length - b.length || compare(a, b))[0]!;
+    return plain.sort((a, b) => gapsOf(a) - gapsOf(b) || byAccents(a, b) || a.length - b.length || compare(a, b))[0]!;
   }
   const [form] = shared.sort((a, b) => {
     const [first, second] = [lowerCase(a[0]!), lowerCase(b[0]!)];
