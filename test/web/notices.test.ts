@@ -12,6 +12,7 @@ import {
   expectNoSidewaysScroll,
   expectText,
   expectTexts,
+  expectValue,
   openEnvironment,
   takePicture,
   type TestEnvironment,
@@ -146,6 +147,51 @@ describeInBrowser("notices", () => {
     await roundTable.cancelBallot(ballotId);
     for (const one of [context, chair.context, hall.context]) await one.close();
   });
+
+  it("go out once, although the response was lost and the form was loaded again", async () => {
+    const { page, context } = await visit("demo-secretariat", `/conference/${conferenceId}/announcements`, {});
+    const send = page.getByRole("button", { name: "Send the announcement" });
+    await page.getByLabel("English").fill("The lift is out of order.");
+    await page.route("**/graphql", async (route) => {
+      if (!route.request().postData()?.includes("makeAnnouncement")) return route.continue();
+      await route.fetch();
+      await route.abort("connectionreset");
+    });
+    await send.click();
+    await expectText(page.locator("form .problem"), "No answer from the server.");
+    await page.unrouteAll({ behavior: "wait" });
+    await page.reload();
+    await send.click();
+    await expectValue(() => page.getByLabel("English").inputValue(), "");
+    const query = "query A($id: ID!) { conference(id: $id) { announcements { text(locale: EN) } } }";
+    const { data } = await (await secretariat()).send(query, { id: conferenceId });
+    expect(data.conference.announcements.filter(({ text }: any) => text.includes("lift"))).toHaveLength(1);
+    await context.close();
+  });
+
+  it("appear at the top after a start, after a lost connection, and a while after a result", async () => {
+    await announce(await secretariat(), conferenceId, "Coffee is ready.");
+    const { page, context } = await visit("demo-delegate-gh", path);
+    const notice = page.locator(".latest-notice");
+    await expectText(notice, "Coffee is ready.");
+    environment.network.cut();
+    await announce(await secretariat(), conferenceId, "Tea is ready.");
+    environment.network.restore();
+    await expectText(notice, "Tea is ready.");
+
+    const ballotId = await roundTable.openBallot();
+    await page.locator(".choice[data-mark=FOR]").waitFor();
+    await expectCount(notice, 0);
+    await roundTable.recordPresence("GH", false);
+    await expectText(notice, "Tea is ready.");
+    await roundTable.recordPresence("GH", true);
+    await roundTable.closeBallot(ballotId);
+    await expectSuccess(roundTable.chair.mutate("declareDecision", { ballotId }));
+    await page.locator(".ballot[data-state=DECLARED]").waitFor();
+    await expectCount(notice, 0);
+    await notice.waitFor({ timeout: 40_000 });
+    await context.close();
+  }, 90_000);
 
   it("come with the list of the delegations that are present", async () => {
     const { page, context } = await visit("demo-delegate-zm", path);

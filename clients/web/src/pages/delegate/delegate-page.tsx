@@ -20,7 +20,7 @@ import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./lazy-straw-poll.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
-import { currentBallots, currentItem, type Viewer, currentText } from "./viewer.js";
+import { currentBallots, currentItem, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
 import { useOwnEvents } from "./ballot-query.js";
 
 const loadText = () => withMessages("comments", import("./text.js"));
@@ -66,7 +66,8 @@ export function DelegatePage({
   const ballots = currentBallots(roundTable);
   const latest = useHeld(ballots[0], (id) => id !== undefined && isWriting(objectionDraft(id)));
   const shownBallots = latest === undefined || ballots.includes(latest) ? ballots : [...ballots, latest];
-  const { opened } = useNotifications(viewer);
+  const { opened, newest } = useNotifications(viewer);
+  const canVote = opened !== null && !(newest && whyNotVotingNow(viewer, newest));
   useOwnEvents();
   useNewPresentations();
   useBreakoutChanges();
@@ -92,8 +93,7 @@ export function DelegatePage({
       {showsFloor && <FloorScreen viewer={viewer} />}
       <main className="room" hidden={showsFloor && !isWide}>
         <h1 className="unseen">{t("delegate.title", { table: roundTable.title })}</h1>
-        {/* It waits during a ballot, because it would move what somebody is about to press. */}
-        {Notices && shownBallots.length === 0 && <Notices.LatestNotice conferenceId={roundTable.conference.id} />}
+        {Notices && <Notices.LatestNotice conferenceId={roundTable.conference.id} canVote={canVote} ballot={newest} />}
         {showsNow && (
           <section className="room-now" ref={now}>
             <StrawPoll id={strawPollId} viewer={viewer} />

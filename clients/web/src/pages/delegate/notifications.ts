@@ -6,7 +6,7 @@ import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
 import { useCachedBallot } from "./ballot-query.js";
-import { currentBallots, isTakingVotes, type Viewer } from "./viewer.js";
+import { type Ballot, currentBallots, isTakingVotes, type Viewer } from "./viewer.js";
 import { submissionMessage } from "./submission-message.js";
 import { voteSenderOf } from "./vote-sender.js";
 
@@ -15,9 +15,12 @@ const ANNOUNCED_SECONDS = [60, 30, 10];
 
 /**
  * Tells the user about an open ballot by the page title, vibration and screen reader announcements, and keeps the
- * screen awake. Returns the id of the newest open ballot.
+ * screen awake. Returns the id of the newest open ballot, and the first of `currentBallots` once it has loaded.
  */
-export function useNotifications({ roundTable }: Viewer): { readonly opened: string | null } {
+export function useNotifications({ roundTable }: Viewer): {
+  readonly opened: string | null;
+  readonly newest: Ballot | undefined;
+} {
   const newest = useCachedBallot(currentBallots(roundTable)[0]);
   const ballots = roundTable.agendaItems.flatMap(({ recommendations }) =>
     recommendations.flatMap((one) => one.ballots),
@@ -48,7 +51,7 @@ export function useNotifications({ roundTable }: Viewer): { readonly opened: str
     announced.current = { id: newest?.id, sentence };
     if (isNews) announce("say-politely", sentence);
   }, [newest?.id, sentence]);
-  return { opened };
+  return { opened, newest };
 }
 
 /** Vibrates, if the device can. Browsers allow it only after the user has touched the page. */

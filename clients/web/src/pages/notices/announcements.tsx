@@ -64,11 +64,14 @@ function Form({ conference, onSent }: { readonly conference: Conference; readonl
     if (texts.length === 0 || isTooLong)
       return setProblem(isTooLong ? t("announcement.tooLong", { maximum: MAX_LENGTH }) : t("announcement.empty"));
     setProblem(null);
-    const input = { conferenceId, roundTableId: to.text || null, texts, idempotencyKey: make.key() };
+    const fields = [to, ...Object.values(drafts)];
+    // The keys of the drafts survive a reload. Together they must fit into 100 characters.
+    const idempotencyKey = fields.map(({ key }) => key.slice(0, 16)).join("-");
+    const input = { conferenceId, roundTableId: to.text || null, texts, idempotencyKey };
     const outcome = await make.run({ input });
     onSent();
     if (outcome?.kind !== "done") return;
-    for (const draft of [to, ...Object.values(drafts)]) draft.remove();
+    for (const draft of fields) draft.remove();
     announceNow(t("announcement.sent"));
   };
   return (

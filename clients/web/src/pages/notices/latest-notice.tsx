@@ -1,20 +1,33 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
 import { useNoticeFeed } from "./notice-feed.js";
-import { rowsOf } from "./notice-list.js";
+import { type BallotTimes, rowsOf, timeOfResult } from "./notice-list.js";
 import { NoticeContent } from "./notice-row.js";
 import { useReadMarks } from "./use-read-marks.js";
 
-/** Shows an announcement or a change of the programme that arrives while the page is open, until the user has read it. */
-export function LatestNotice({ conferenceId }: { readonly conferenceId: string }) {
+interface LatestNoticeProps {
+  readonly conferenceId: string;
+  readonly canVote: boolean;
+  /** The ballot that the page shows. */
+  readonly ballot: BallotTimes | undefined;
+}
+
+/**
+ * Shows the newest unread announcement or change of the programme. It waits while the user can vote, because it would move
+ * what they are about to press, and while a result is new.
+ */
+export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProps) {
   const [state, feed] = useNoticeFeed();
+  useEffect(() => feed.keepUnread(), [feed]);
+  const isResultNew = useIsResultNew(ballot);
   const { markRead } = useReadMarks(feed);
   // A notice closes at once, also without a connection.
   const [closedIds, setClosedIds] = useState<readonly string[]>([]);
-  const notice = rowsOf({ ...state, loaded: [] }).find(
+  const notice = rowsOf(state).find(
     ({ id, kind, isRead }) => !isRead && !closedIds.includes(id) && ["ANNOUNCEMENT", "SITTINGS_CHANGED"].includes(kind),
   );
-  if (!notice) return null;
+  if (!notice || canVote || isResultNew) return null;
   const close = (): void => {
     setClosedIds([...closedIds, notice.id]);
     markRead(notice);
@@ -27,4 +40,17 @@ export function LatestNotice({ conferenceId }: { readonly conferenceId: string }
       </button>
     </div>
   );
+}
+
+function useIsResultNew(ballot: BallotTimes | undefined): boolean {
+  const { clock } = useApp();
+  const [, renderAgain] = useState({});
+  const left = timeOfResult(ballot, clock.now());
+  useEffect(() => {
+    if (left === 0) return;
+    // At least once a second, because the clock can be corrected meanwhile.
+    const timer = setTimeout(() => renderAgain({}), Math.min(left, 1_000));
+    return () => clearTimeout(timer);
+  });
+  return left > 0;
 }

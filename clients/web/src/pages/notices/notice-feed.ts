@@ -35,6 +35,9 @@ export class NoticeFeed {
   private readonly watchers = new Set<() => void>();
   private live: Live | undefined;
   private isOpen = false;
+  private needsUnread = false;
+  /** Whether notices were unread when the subscription began. No message brings those. */
+  private beganWithUnread = false;
   /** Counts the requests, so that only the response to the last one is shown. */
   private requests = 0;
 
@@ -56,6 +59,13 @@ export class NoticeFeed {
     this.isOpen = true;
     void this.load();
     return () => void (this.isOpen = false);
+  }
+
+  /** Like `open`, but loads the list only if it has unread notices that no message has brought. */
+  keepUnread(): () => void {
+    this.needsUnread = true;
+    if (this.beganWithUnread && this.state.next === undefined) void this.load();
+    return () => void (this.needsUnread = false);
   }
 
   /** Loads the first page, or adds the one after a cursor. */
@@ -100,7 +110,10 @@ export class NoticeFeed {
 
   private apply(changes: NoticeChanges): void {
     this.show({ ...(changes.isFirst ? {} : this.state), ...withChanges(this.state, changes) });
-    if (changes.isFirst && this.isOpen) void this.load();
+    if (changes.isFirst) {
+      this.beganWithUnread = changes.unreadCount > 0;
+      if (this.isOpen || (this.needsUnread && this.beganWithUnread)) void this.load();
+    }
     const newest = changes.notices.find(({ isRead }) => !isRead);
     if (newest) announce("say-politely", [headlineOf(newest), newest.announcement?.text].filter(Boolean).join(": "));
   }

@@ -15,6 +15,11 @@ export interface NoticeList {
   readonly removedIds: ReadonlySet<string>;
 }
 
+export interface BallotTimes {
+  readonly closedAt: string | null;
+  readonly declaredAt: string | null;
+}
+
 export const EMPTY: NoticeList = {
   unreadCount: null,
   arrived: [],
@@ -35,6 +40,15 @@ export function withChanges(list: NoticeList, changes: NoticeChanges): NoticeLis
     readIds: new Set([...readIds, ...changes.readIds]),
     removedIds: new Set([...removedIds, ...changes.removedIds].filter((id) => !added.has(id))),
   };
+}
+
+/** How long a result has the top of the page to itself, in milliseconds. */
+const RESULT_TIME = 20_000;
+
+/** Returns for how many more milliseconds the result of a ballot is new. */
+export function timeOfResult(ballot: BallotTimes | undefined, now: number): number {
+  const shownAt = ballot?.declaredAt ?? ballot?.closedAt;
+  return shownAt ? Math.max(0, Date.parse(shownAt) + RESULT_TIME - now) : 0;
 }
 
 /** Returns the rows, newest first. */
