@@ -62,7 +62,10 @@ describe("the next step of the facilitator", () => {
     ["its ranking is open", breakout(9, 2, "OPEN"), "closeRanking", 2],
     ["the chair has asked for priorities without ideas", breakout(0, 2, "OPEN"), "closeRanking", 2],
     ["its ranking is closed", breakout(9, 1, "CLOSED"), "reportPriorities", 3],
-    ["its ranking is reported", breakout(9, 2, "REPORTED"), "voteOnAmendment", 1],
+    ["its ranking is reported", breakout(9, 2, "REPORTED"), "endBreakout", 2],
+    ["a text is shown instead of its board", { breakout: "HIDDEN", question: "TEXT" }, "backToBoard", 1],
+    ["that text is decided", { breakout: "HIDDEN", hasNextItem: true }, "backToBoard", 1],
+    ["that text is voted on", { breakout: "HIDDEN", ...ballot("OPEN") }, "closeVote", 2],
     ["the vote had no quorum or was a tie", { question: "AGAIN" }, "voteAgain", 1],
     ["amendments are left", { question: "AMENDMENT" }, "voteOnAmendment", 1],
     ["no amendments are left", { question: "TEXT", hasNextItem: true }, "voteOnText", 1],
@@ -78,6 +81,11 @@ describe("the next step of the facilitator", () => {
     expect(alternativeStep({ ...open, mayForward: true, hasNextItem: true })).toBe("nextItem");
     expect(alternativeStep({ ...open, mayForward: true })).toBeNull();
     expect(alternativeStep({ ...open, question: "TEXT", hasNextItem: true })).toBeNull();
+  });
+
+  it("is nothing while the board loads, unless the sitting needs the chair", () => {
+    expect(nextStep({ ...open, breakout: "LOADING", question: "TEXT" })).toBeNull();
+    expect(nextStep({ ...open, breakout: "LOADING", sitting: "SUSPENDED" })).toBe("resumeSitting");
   });
 
   it("is nothing after the end of the sitting", () => {

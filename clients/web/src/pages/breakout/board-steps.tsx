@@ -41,16 +41,18 @@ export function BoardSteps({ page }: WithPageParts) {
 
 function Track({ page, step, place }: WithPageParts & { readonly step: BreakoutStep; readonly place: number }) {
   const { run, isBusy, problem } = useStep(step);
-  const label = t(`board.step.${step}`);
+  const isEnd = step === "endBreakout";
+  const label = t(isEnd ? "board.end" : `board.step.${step}`);
   const labels = [t("board.step.askForPriorities"), t("board.closeRanking"), t("board.step.reportPriorities")];
+  const done = isEnd ? [t("board.rank.reported")] : [t("board.rank.asked"), t("breakout.rank.closed")];
   return labels.map((other, index) => (
     <li key={index} data-now={index + 1 === place || undefined}>
       {index + 1 < place && (
         <>
-          <Icon name="check" /> {t(index === 0 ? "board.rank.asked" : "breakout.rank.closed")}
+          <Icon name="check" /> {done[index]}
         </>
       )}
-      {index + 1 > place && <span className="later">{other}</span>}
+      {index + 1 > place && !isEnd && <span className="later">{other}</span>}
       {index + 1 === place && (
         <>
           {run ? (
@@ -73,6 +75,7 @@ function useStep(step: BreakoutStep) {
   const say = useReportChange();
   const closeRanking = useAction(BoardCloseRankingDocument);
   const report = useAction(BoardReportPrioritiesDocument);
+  const end = useEnd();
   const rankingId = ranking?.id ?? "";
   const steps: Readonly<Record<BreakoutStep, (() => unknown) | null>> = {
     waitForIdeas: null,
@@ -85,6 +88,7 @@ function useStep(step: BreakoutStep) {
     reportPriorities: async () => {
       if ((await report.run({ input: { rankingId } }))?.kind === "done") say(t("breakout.result.reported"), null);
     },
+    endBreakout: end,
   };
   return {
     run: steps[step],
@@ -93,19 +97,24 @@ function useStep(step: BreakoutStep) {
   };
 }
 
-/** With these, the chair skips or repeats steps. */
-function useOtherSteps(): readonly OtherStep[] {
+/** Returns a function that ends the breakout, and offers to undo it. */
+function useEnd(): () => Promise<void> {
   const { breakout, item } = useBoard();
-  const { ranking } = breakout;
-  const openDialog = useDialogs();
   const send = useSend();
   const report = useReportChange();
-  const opening = (StepDialog: ComponentType<Closable>) => () => openDialog((close) => <StepDialog onClose={close} />);
-  const end = async (): Promise<void> => {
+  return async (): Promise<void> => {
     const outcome = await send(BoardCloseBreakoutDocument, { input: { breakoutId: breakout.id } });
     if (outcome.kind !== "done") return report(outcome.message, null);
     report(t("board.ended"), () => send(BoardOpenBreakoutDocument, { input: { agendaItemId: item.id } }));
   };
+}
+
+/** With these, the chair skips or repeats steps. */
+function useOtherSteps(): readonly OtherStep[] {
+  const { ranking } = useBoard().breakout;
+  const openDialog = useDialogs();
+  const end = useEnd();
+  const opening = (StepDialog: ComponentType<Closable>) => () => openDialog((close) => <StepDialog onClose={close} />);
   return [
     [
       !ranking?.isOpen,

@@ -27,7 +27,7 @@ import { Steps } from "./steps.js";
 import { UndoProvider } from "./undo.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
-const Board = lazy(() => withMessages("breakout", import("../breakout/board.js")));
+const loadBoard = () => withMessages("breakout", import("../breakout/board.js"));
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
 const loadText = () => withMessages("comments", import("./text-panel.js"));
 const LoadedText = lazy(loadText);
@@ -59,20 +59,27 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
 
 function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
   const { boardItem } = useRoundTable();
+  // Null after a failed download. The ordinary page then stays, also during the next try.
+  const [board, setBoard] = useState<Awaited<ReturnType<typeof loadBoard>> | null>();
+  const load = (): void => void loadBoard().then(setBoard, () => setBoard(null));
+  const needsDownload = boardItem && !board;
+  useEffect(() => void (needsDownload && load()), [needsDownload]);
   useNewPresentations();
   useBreakoutChanges();
   return (
     <UndoProvider>
       <Announcements />
       <Dialogs>
-        {boardItem ? (
+        {boardItem && board !== null ? (
           <ErrorBoundary>
-            <Suspense fallback={<p className="first-words">{t("page.loading")}</p>}>
-              <Board item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
-            </Suspense>
+            {board ? (
+              <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
+            ) : (
+              <p className="first-words">{t("page.loading")}</p>
+            )}
           </ErrorBoundary>
         ) : (
-          <Sitting roundTable={roundTable} />
+          <Sitting roundTable={roundTable} retryBoard={boardItem && load} />
         )}
       </Dialogs>
     </UndoProvider>
@@ -87,7 +94,13 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
   delegations: "people",
 };
 
-function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
+interface SittingProps {
+  readonly roundTable: RoundTable;
+  /** Given if this page stands in for a board that could not be downloaded. */
+  readonly retryBoard: (() => void) | undefined;
+}
+
+function Sitting({ roundTable, retryBoard }: SittingProps) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
@@ -105,6 +118,14 @@ function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
         <Agenda roundTable={roundTable} onChoose={showNow} />
       </ErrorBoundary>
       <main className="facilitator-main" data-part="now">
+        {retryBoard && (
+          <p className="notice is-wrong no-board" role="alert">
+            {t("facilitator.noBoard")}{" "}
+            <button type="button" className="button is-small" onClick={retryBoard}>
+              {t("page.tryAgain")}
+            </button>
+          </p>
+        )}
         {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
         {roundTable.resumesAt && (
           <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
@@ -120,7 +141,7 @@ function Sitting({ roundTable }: { readonly roundTable: RoundTable }) {
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
       </aside>
-      <Steps roundTable={roundTable} />
+      <Steps roundTable={roundTable} lacksBoard={!!retryBoard} />
       <nav className="tabs" aria-label={t("facilitator.tabs")}>
         {tabs.map((one) => (
           <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>
@@ -200,7 +221,7 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
     <section aria-label={t("text.title")}>
       <h1 dir="auto">{current?.title ?? roundTable.title}</h1>
       <p className="quiet">{t(roundTable.state === "CLOSED" ? "steps.over" : "text.none")}</p>
-      {current && mayPreside && roundTable.state === "OPEN" && (
+      {current && !current.breakout?.isOpen && mayPreside && roundTable.state === "OPEN" && (
         <div className="notice after-result">
           <p>{t("text.askForIdeas")}</p>
           <button

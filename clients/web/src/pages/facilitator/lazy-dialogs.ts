@@ -12,11 +12,11 @@ export const OpenBallotDialog = lazy(async () => ({ default: (await loadBallotDi
 export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDialog()).ForwardDialog }));
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
+export const CloseSittingDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CloseSittingDialog }));
 export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CancelBallotDialog }));
 export const HallScreenDialog = lazy(async () => ({ default: (await loadHallDialog()).HallScreenDialog }));
 export const AllPresentDialog = lazy(async () => ({ default: (await loadPresenceDialog()).AllPresentDialog }));
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
-export const TooFewAnswers = lazy(() => withMessages("presentation", import("../presentation/too-few-answers.js")));
 
 /** Returns a function that cancels the loading. */
 export function preloadDialogs(): () => void {

@@ -9,8 +9,8 @@ export interface Situation {
   readonly ballot: { readonly state: BallotState; readonly mode: BallotMode } | null;
   /** Whether a roll-call vote has delegations left to call. */
   readonly isCalling: boolean;
-  /** The open breakout of the item under discussion. */
-  readonly breakout?: BreakoutSituation | undefined;
+  /** The open breakout of the item under discussion. "HIDDEN": the page shows something else than its board. */
+  readonly breakout?: BreakoutSituation | "HIDDEN" | "LOADING" | undefined;
   /** What the round table can vote on now. "AGAIN": the last vote had no quorum or was a tie. */
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the adopted text can go to the plenary. */
@@ -30,6 +30,7 @@ const BREAKOUT_PLACES = {
   askForPriorities: 1,
   closeRanking: 2,
   reportPriorities: 3,
+  endBreakout: 2,
 } as const;
 
 /**
@@ -46,6 +47,7 @@ export const PLACES = {
   voteOnText: 1,
   forward: 1,
   nextItem: 1,
+  backToBoard: 1,
   adoptByConsensus: 2,
   closeVote: 2,
   countdown: 2,
@@ -59,9 +61,9 @@ export type BreakoutStep = keyof typeof BREAKOUT_PLACES;
 
 export const isBreakoutStep = (step: Step): step is BreakoutStep => step in BREAKOUT_PLACES;
 
-/** Returns the one step that comes next; null after the end of the sitting. */
+/** Returns the one step that comes next; null after the end of the sitting, and while the board loads. */
 export function nextStep(situation: Situation): Step | null {
-  const { sitting, ballot, question } = situation;
+  const { sitting, ballot, breakout } = situation;
   if (sitting === "CLOSED" || sitting === "CANCELLED") return null;
   // The chair cannot change while a ballot is open.
   if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
@@ -71,17 +73,21 @@ export function nextStep(situation: Situation): Step | null {
   if (ballot?.state === "CLOSED") return "announce";
   if (ballot?.mode === "CONSENSUS") return "adoptByConsensus";
   if (ballot) return situation.isCalling ? "callNext" : "closeVote";
-  const ofBreakout = situation.breakout && breakoutStep(situation.breakout);
-  if (ofBreakout) return ofBreakout;
-  if (question === "AGAIN") return "voteAgain";
-  if (question) return question === "AMENDMENT" ? "voteOnAmendment" : "voteOnText";
-  if (situation.mayForward) return "forward";
-  return situation.hasNextItem ? "nextItem" : "closeSitting";
+  if (breakout === "LOADING") return null;
+  if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout);
+  return textStep(situation) ?? (situation.hasNextItem ? "nextItem" : "closeSitting");
 }
 
-/** The ranking decides first, because the chair can skip the steps before it. Null after the report. */
-function breakoutStep({ ideaCount, topicCount, ranking }: BreakoutSituation): BreakoutStep | null {
-  if (ranking) return ranking.isOpen ? "closeRanking" : ranking.isReported ? null : "reportPriorities";
+/** Returns what can be done with the text. During a breakout, it is one of the other steps. */
+export function textStep({ question, mayForward }: Situation): Step | null {
+  if (question === "AGAIN") return "voteAgain";
+  if (question) return question === "AMENDMENT" ? "voteOnAmendment" : "voteOnText";
+  return mayForward ? "forward" : null;
+}
+
+/** The ranking decides first, because the chair can skip the steps before it. */
+function breakoutStep({ ideaCount, topicCount, ranking }: BreakoutSituation): BreakoutStep {
+  if (ranking) return ranking.isOpen ? "closeRanking" : ranking.isReported ? "endBreakout" : "reportPriorities";
   if (ideaCount === 0) return "waitForIdeas";
   return topicCount < 2 ? "newTopic" : "askForPriorities";
 }

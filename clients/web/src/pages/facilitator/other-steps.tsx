@@ -1,6 +1,5 @@
-import { Suspense } from "react";
 import {
-  FacilitatorCloseRoundTableDocument,
+  FacilitatorCloseBreakoutDocument,
   FacilitatorDeferAgendaItemDocument,
   FacilitatorReopenAgendaItemDocument,
   FacilitatorShowPriorityTableDocument,
@@ -16,11 +15,11 @@ import {
   AskForIdeasDialog,
   AllPresentDialog,
   CancelBallotDialog,
+  CloseSittingDialog,
   HallScreenDialog,
   EndTodayDialog,
   OpenBallotDialog,
   SuspendDialog,
-  TooFewAnswers,
 } from "./lazy-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
 import type { RoundTable } from "./round-table-context.js";
@@ -37,10 +36,12 @@ interface OtherStepsProps {
   readonly text: TextDetails | null;
   /** Steps that stand above the usual ones. */
   readonly first: readonly OtherStep[];
+  /** The steps of the breakout, if its board is shown. */
+  readonly ofBoard: readonly OtherStep[] | undefined;
 }
 
 /** Everything that the chair can do beside the next step. */
-export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps) {
+export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {
   const openDialog = useDialogs();
   const simple = useSimpleSteps(roundTable);
   useShortcuts();
@@ -53,6 +54,12 @@ export function OtherSteps({ roundTable, ballot, text, first }: OtherStepsProps)
   const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
   const steps: readonly OtherStep[] = [
     ...first,
+    ...(ofBoard ?? []),
+    [
+      !ofBoard && !isOver && item?.breakout?.isOpen === true,
+      `${t("endBreakout.title")} …`,
+      () => openDialog((close) => <EndBreakoutDialog breakoutId={item!.breakout!.id} onClose={close} />),
+    ],
     [
       mayTakeChair && !isPresiding && presidingOfficer !== null && !takesVotes && !isOver,
       t("steps.takeChair"),
@@ -168,20 +175,15 @@ function useSimpleSteps(roundTable: RoundTable) {
   };
 }
 
-export function CloseSittingDialog({
-  roundTable,
-  onClose,
-}: {
-  readonly roundTable: RoundTable;
-  readonly onClose: () => void;
-}) {
-  const close = useAction(FacilitatorCloseRoundTableDocument);
+/** Works without the board. So it does not know whether a ranking is open, whose close cannot be undone, and always asks. */
+function EndBreakoutDialog({ breakoutId, onClose }: { readonly breakoutId: string; readonly onClose: () => void }) {
+  const close = useAction(FacilitatorCloseBreakoutDocument);
   const run = async (): Promise<void> => {
-    if ((await close.run({ input: { roundTableId: roundTable.id } }))?.kind === "done") onClose();
+    if ((await close.run({ input: { breakoutId } }))?.kind === "done") onClose();
   };
   return (
     <Dialog
-      title={t("closeSitting.title")}
+      title={t("endBreakout.title")}
       onClose={onClose}
       actions={
         <>
@@ -189,17 +191,12 @@ export function CloseSittingDialog({
             {t("page.cancel")}
           </button>
           <button type="button" className="button is-main" disabled={close.isBusy} onClick={() => void run()}>
-            {t("closeSitting.send")}
+            {t("endBreakout.title")}
           </button>
         </>
       }
     >
-      <p>{t("closeSitting.explanation")}</p>
-      {roundTable.agendaItems.some(({ presentation }) => presentation) && (
-        <Suspense>
-          <TooFewAnswers roundTableId={roundTable.id} />
-        </Suspense>
-      )}
+      <p>{t("endBreakout.explanation")}</p>
       <Problem message={close.problem} />
     </Dialog>
   );

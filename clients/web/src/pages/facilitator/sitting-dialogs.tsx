@@ -1,19 +1,23 @@
-import { type FormEvent, useState } from "react";
+import { type FormEvent, Suspense, useState } from "react";
 import {
   FacilitatorCancelBallotDocument,
+  FacilitatorCloseRoundTableDocument,
   FacilitatorResumeRoundTableDocument,
   FacilitatorSuspendRoundTableDocument,
 } from "../../api/generated/facilitator-actions.js";
-import { t } from "../../messages/messages.js";
+import { t, withMessages } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { withOffset } from "../../parts/dates.js";
 import { Dialog } from "../../parts/dialog.js";
+import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import type { RoundTable } from "./round-table-context.js";
 import type { Ballot } from "./types.js";
 import { useReportChange } from "./undo.js";
+
+const TooFewAnswers = lazy(() => withMessages("presentation", import("../presentation/too-few-answers.js")));
 
 /** Lengths of a break that the chair can choose with one click, in minutes. */
 const BREAKS = [10, 15, 30, 60];
@@ -142,5 +146,42 @@ export function CancelBallotDialog({ ballot, onClose }: { readonly ballot: Ballo
       onClose={onClose}
       onConfirm={run}
     />
+  );
+}
+
+export function CloseSittingDialog({
+  roundTable,
+  onClose,
+}: {
+  readonly roundTable: RoundTable;
+  readonly onClose: () => void;
+}) {
+  const close = useAction(FacilitatorCloseRoundTableDocument);
+  const run = async (): Promise<void> => {
+    if ((await close.run({ input: { roundTableId: roundTable.id } }))?.kind === "done") onClose();
+  };
+  return (
+    <Dialog
+      title={t("closeSitting.title")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="button" className="button is-main" disabled={close.isBusy} onClick={() => void run()}>
+            {t("closeSitting.send")}
+          </button>
+        </>
+      }
+    >
+      <p>{t("closeSitting.explanation")}</p>
+      {roundTable.agendaItems.some(({ presentation }) => presentation) && (
+        <Suspense>
+          <TooFewAnswers roundTableId={roundTable.id} />
+        </Suspense>
+      )}
+      <Problem message={close.problem} />
+    </Dialog>
   );
 }

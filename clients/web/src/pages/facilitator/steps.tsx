@@ -8,7 +8,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { CloseSittingDialog, type OtherStep, OtherSteps } from "./other-steps.js";
+import { type OtherStep, OtherSteps } from "./other-steps.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
 import { VoteDialog } from "./decide-dialog.js";
 import {
@@ -21,8 +21,9 @@ import {
   PLACES,
   type Situation,
   type Step,
+  textStep,
 } from "./next-step.js";
-import { ForwardDialog } from "./lazy-dialogs.js";
+import { CloseSittingDialog, ForwardDialog } from "./lazy-dialogs.js";
 import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
 import { StepButton } from "./step-button.js";
@@ -39,13 +40,16 @@ interface StepsProps {
     readonly track: (step: BreakoutStep, place: number) => ReactNode;
     readonly otherSteps: readonly OtherStep[];
   };
+  /** Whether the board could not be downloaded. The steps are then those of an item without a breakout. */
+  readonly lacksBoard?: boolean;
 }
 
 /** The bar at the bottom: what is done, the one button that comes next, and what follows. Its height never changes. */
-export function Steps({ roundTable, breakout }: StepsProps) {
+export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
   const { liveBallotId, currentTextId, mayPreside, seats, boardItem } = useRoundTable();
   const ballot = useBallot(liveBallotId);
   const { text } = useText(currentTextId);
+  const { label, run } = useStep(roundTable, ballot, text);
   if (!mayPreside)
     return (
       <footer className="steps" aria-label={t("steps.title")}>
@@ -55,16 +59,19 @@ export function Steps({ roundTable, breakout }: StepsProps) {
     );
   // The steps of a ballot do not need its text, so they work even if the text cannot be loaded.
   const isLoading = liveBallotId !== null ? !ballot : currentTextId !== null && !text;
-  const lacksBreakout = boardItem && !breakout && currentItem(roundTable)?.breakout?.isOpen;
-  const situation =
-    isLoading || lacksBreakout
-      ? null
-      : { ...situationOf(roundTable, ballot, text, seats), breakout: breakout?.situation };
-  const step = situation && nextStep(situation);
+  const item = currentItem(roundTable);
+  const hasBreakout = item?.breakout?.isOpen && !lacksBoard;
+  const situation: Situation = {
+    ...situationOf(roundTable, ballot, text, seats),
+    breakout: hasBreakout ? (breakout?.situation ?? (boardItem === item ? "LOADING" : "HIDDEN")) : undefined,
+  };
+  const step = isLoading ? null : nextStep(situation);
+  const onText = hasBreakout && roundTable.state === "OPEN" && !liveBallotId && textStep(situation);
+  const first: readonly OtherStep[] = onText ? [[true, label(onText), () => run(onText)]] : [];
   const place = step ? PLACES[step] : 0;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
-      <OtherSteps roundTable={roundTable} ballot={ballot} text={text} first={breakout?.otherSteps ?? []} />
+      <OtherSteps roundTable={roundTable} ballot={ballot} text={text} first={first} ofBoard={breakout?.otherSteps} />
       <ol className="track">
         {step && isBreakoutStep(step)
           ? breakout!.track(step, place)
@@ -229,6 +236,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     voteOnText: vote,
     forward: () => openDialog((close) => <ForwardDialog text={text!} onClose={close} />),
     nextItem: changeItem.run,
+    backToBoard: () => chooseText(null),
     adoptByConsensus: () => closeVote(ballot!),
     closeVote: () => closeVote(ballot!),
     closeSitting: () => openDialog((close) => <CloseSittingDialog roundTable={roundTable} onClose={close} />),

@@ -1,0 +1,79 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { openRanking } from "../support/breakout.js";
+import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
+import {
+  describeInBrowser,
+  expectText,
+  expectValue,
+  openEnvironment,
+  takePicture,
+  type TestEnvironment,
+} from "./environment.js";
+
+describeInBrowser("the steps of the chair during a breakout", () => {
+  let environment: TestEnvironment;
+  let table: BreakoutRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    table = await BreakoutRoundTable.open(environment, AFRICAN_COUNTRIES.slice(0, 30));
+  });
+  afterAll(() => environment?.close());
+
+  it("lead from a text back to the board, and from the report over the end to the vote", async () => {
+    await table.nextItem();
+    await table.demo.propose(table.itemId, "ke", "Connect the posts");
+    await table.openBreakout();
+    const topicIds = [await table.createTopic("Borders"), await table.createTopic("Training")].slice(0, 1);
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await table.asDelegate("ke", "namePriorities", { rankingId, topicIds });
+    await table.asChair("closeRanking", { rankingId });
+    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
+    const step = page.locator(".track [data-now]");
+    await step.getByRole("button", { name: "Report to the plenary" }).click();
+    await expectText(step, "End the breakout");
+    await takePicture(page, "end-breakout");
+    await page.getByRole("main").getByRole("button", { name: "Connect the posts" }).click();
+    await expectText(step, "Back to the board");
+    await page.getByText("Other steps").click();
+    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
+    await step.getByRole("button", { name: "Back to the board" }).click();
+    await step.getByRole("button", { name: "End the breakout" }).click();
+    await expectText(step, "Vote on the text");
+    expect(await table.read("isOpen")).toEqual({ isOpen: false });
+    expect(environment.errors).toEqual([]);
+  });
+
+  it("go on if the board cannot be downloaded, which appears at another try", async () => {
+    await table.nextItem();
+    await table.demo.propose(table.itemId, "ke", "Connect the posts");
+    const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
+    const step = page.locator(".track [data-now]");
+    const failure = page.getByRole("alert").filter({ hasText: "The board could not be downloaded." });
+    const script = "**/assets/board-*.js";
+    await expectText(step, "Vote on the text");
+    await page.route(script, (route) => route.abort());
+    await table.openBreakout();
+    await failure.waitFor();
+    await page.getByRole("heading", { name: "Speakers" }).waitFor();
+    await takePicture(page, "without-board");
+    await expectUsable(page, "the page without the board");
+    await step.getByRole("button", { name: "Vote on the text" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
+    await page.getByText("Other steps").click();
+    await page.getByRole("button", { name: "End the breakout …" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "End the breakout" }).click();
+    await expectValue(async () => (await table.read("isOpen")).isOpen, false);
+    await failure.waitFor({ state: "detached" });
+
+    const refused = page.waitForEvent("requestfailed", (request) => request.url().includes("/assets/board-"));
+    await table.openBreakout();
+    await refused;
+    await failure.waitFor();
+    await page.unroute(script);
+    await failure.getByRole("button", { name: "Try again" }).click();
+    await expectText(step, "Waiting for ideas");
+    expect(await failure.count()).toBe(0);
+  });
+});
