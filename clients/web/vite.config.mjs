@@ -47,8 +47,12 @@ const codeSplitting = {
     { name: "signed-in", test: /\/signed-in\.tsx$/ },
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
-    { name: "matter", test: /\/(tally-bars|pieces|voting-order|event-subjects|use-new-presentations)\.tsx?$/ },
-    { name: "matter", test: /\/(use-breakout-changes|use-straw-poll-id|speaking-time|decision-sentences)\.ts$/ },
+    {
+      name: "matter",
+      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+    },
+    { name: "dialogs", test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/ },
+    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },
   ],
 };
 

@@ -66,6 +66,15 @@ describeInBrowser("the search", () => {
     expect(environment.errors).toEqual([]);
   });
 
+  it.each(["demo-delegate-ng", "demo-facilitator-africa"])("leads %s to the breakout of an idea", async (code) => {
+    const { page } = await environment.visit(code, "/search");
+    await page.getByRole("searchbox").fill("posts line night");
+    await page.keyboard.press("Enter");
+    await page.locator(".search-results").getByRole("link").click();
+    await expectCount(page.locator(".search"), 0);
+    await page.getByText("Our border posts have no line at night.").waitFor();
+  });
+
   it.each([
     ["en", "light", "border", 1440],
     ["ar", "dark", "الحدود", 390],

@@ -6,10 +6,10 @@ import { guard } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { signedInOrCohort, viewerRoleIn } from "../round-table/admission.policy.js";
+import { PollFeed } from "./poll-feed.service.js";
 import { Poll, PollState } from "./poll.entity.js";
 import type { Presentation } from "./presentation.entity.js";
 import { pollsOf, presentationById } from "./presentation.loaders.js";
-import { PresenterFeedResolver } from "./presenter-feed.resolver.js";
 
 /** The counts do not travel as events of the round table, because a node of 0.2.0 could not send these to its subscribers. */
 @Resolver()
@@ -36,7 +36,7 @@ async function start(context: Context, id: string): Promise<LiveSource> {
   const presentation = await visiblePresentation(context, id);
   if (!presentation)
     throw new RequestError("NOT_FOUND", "There is no presentation with this id at a round table that you may enter.");
-  return context.services.get(PresenterFeedResolver).follow(context, presentation);
+  return context.services.get(PollFeed).follow(context, presentation);
 }
 
 async function visiblePresentation(context: Context, id: string): Promise<Presentation | null> {

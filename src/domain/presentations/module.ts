@@ -7,6 +7,7 @@ import { AudienceQuestionMutations } from "./audience-question.mutations.js";
 import { AudienceQuestionService } from "./audience-question.service.js";
 import { CountPublisher } from "./count-publisher.service.js";
 import { PollAnswerService } from "./poll-answer.service.js";
+import { PollFeed } from "./poll-feed.service.js";
 import { Poll, PollAnswer } from "./poll.entity.js";
 import { PollResolver, PresentationPollsResolver } from "./poll.fields.js";
 import { PollMutations } from "./poll.mutations.js";
@@ -47,7 +48,6 @@ export const presentationsModule: DomainModule = {
   },
   create({ transactions, log }) {
     const counts = new CountPublisher(transactions, log);
-    const presenterFeed = new PresenterFeedResolver(transactions);
     return {
       resolvers: [
         new PresentationMutations(new PresentationService(transactions)),
@@ -62,10 +62,10 @@ export const presentationsModule: DomainModule = {
         new AudienceQuestionResolver(),
         new PresentationPollsResolver(),
         new PollResolver(),
-        presenterFeed,
+        new PresenterFeedResolver(),
         new AnswerCountsResolver(),
       ],
-      services: [presenterFeed],
+      services: [new PollFeed(transactions)],
       routes: () => new SlidesService(transactions).routes,
       jobs: [{ name: "publishCounts", interval: 5_000, run: () => counts.look(), stop: () => counts.stop() }],
     };

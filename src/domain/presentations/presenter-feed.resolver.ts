@@ -1,28 +1,22 @@
 import { Arg, Ctx, ID, Resolver, Subscription } from "type-graphql";
-import { readHeads } from "../../event-log/journal.js";
-import { LiveSource } from "../../event-log/subscription.types.js";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { LiveSource } from "../../event-log/subscription.types.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
-import { viewerOf } from "../identity/viewer.policy.js";
-import { attributesAt } from "../round-table/admission.policy.js";
+import { PollFeed } from "./poll-feed.service.js";
 import { Presentation } from "./presentation.entity.js";
 import { presentationById } from "./presentation.loaders.js";
 import { viewerMayRun } from "./presentation.policy.js";
-import { presenterTopicOf } from "./presenter-topic.js";
 
 @Resolver()
 export class PresenterFeedResolver {
-  constructor(private readonly transactions: Transactions) {}
-
   @guard(signedIn)
   @Subscription(() => Presentation, {
     description:
       "For the people who may run the polls of a presentation: its current state, and then a new state whenever a poll is prepared, deleted, opened, closed or shown, or `Poll.answerCount` grows. Answers cause at most three states a second, and a slow client receives only the newest. Fails with NOT_FOUND unless `Presentation.mayRun` is true, and ends with REVOKED at the first change after it has become false.",
     subscribe: ({ args, context }: { args: { presentationId: string }; context: Context }) =>
-      context.services.get(PresenterFeedResolver).start(context, args.presentationId),
+      start(context, args.presentationId),
   })
   async presentationPolls(
     @Arg("presentationId", () => ID, { description: "The presentation." }) id: string,
@@ -32,32 +26,17 @@ export class PresenterFeedResolver {
     if (!presentation) throw new RequestError("REVOKED", "You may no longer run the polls of this presentation.");
     return presentation;
   }
+}
 
-  /** The right is checked again for each state, so a revocation between the check and the head shows nothing. */
-  async start(context: Context, id: string): Promise<LiveSource> {
-    const presentation = await presentationToRun(context, id);
-    if (!presentation)
-      throw new RequestError(
-        "NOT_FOUND",
-        "There is no presentation with this id whose polls you may run. Check the id and `Presentation.mayRun`.",
-      );
-    return this.follow(context, presentation);
-  }
-
-  /** Follows the changes of the polls. The caller must have checked that the viewer is admitted. */
-  async follow(context: Context, presentation: Presentation): Promise<LiveSource> {
-    const [topic] = await this.transactions.run(null, async (tx) =>
-      readHeads(tx, [await presenterTopicOf(tx, presentation.id)]),
+/** The right is checked again for each state, so a revocation between the check and the head shows nothing. */
+async function start(context: Context, id: string): Promise<LiveSource> {
+  const presentation = await presentationToRun(context, id);
+  if (!presentation)
+    throw new RequestError(
+      "NOT_FOUND",
+      "There is no presentation with this id whose polls you may run. Check the id and `Presentation.mayRun`.",
     );
-    return new LiveSource({
-      topic: topic!,
-      after: topic!.head,
-      mark: topic!.mark,
-      principalId: viewerOf(context).accountId,
-      attributes: (await attributesAt(context, presentation.roundTableId))!,
-      newestOnly: true,
-    });
-  }
+  return context.services.get(PollFeed).follow(context, presentation);
 }
 
 async function presentationToRun(context: Context, id: string): Promise<Presentation | null> {

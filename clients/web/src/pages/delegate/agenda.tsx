@@ -14,17 +14,19 @@ const NewText = lazy(async () => ({ default: (await import("./text-form.js")).Ne
 
 interface AgendaProps {
   readonly viewer: Viewer;
+  /** The id in the address. If it is that of a breakout, this is open at first. */
+  readonly linkedId: string | undefined;
   readonly read: (id: string) => void;
   /** Called with the id of a text that the user has written. */
   readonly onSent: (id: string) => void;
 }
 
 /** The agenda. The item under discussion is marked, and each item lists its texts. Delegations can propose texts. */
-export function Agenda({ viewer, read, onSent }: AgendaProps) {
+export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
   const [itemId, setItemId] = useState<string | null>(null);
   /** The id of the breakout that the user reads. */
-  const [breakoutId, setBreakoutId] = useState<string | null>(null);
+  const [breakoutId, setBreakoutId] = useState(linkedId ?? null);
   const [{ data }] = useQuery({
     query: DelegateAgendaOriginsDocument,
     variables: { id: roundTable.id, locale: locale() },

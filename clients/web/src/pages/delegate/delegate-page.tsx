@@ -20,7 +20,7 @@ import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./lazy-straw-poll.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
-import { currentBallots, currentItem, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
+import { breakoutItem, currentBallots, currentItem, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
 import { useOwnEvents } from "./ballot-query.js";
 
 const loadText = () => withMessages("comments", import("./text.js"));
@@ -119,6 +119,7 @@ export function DelegatePage({
                 ))}
               {tab === "agenda" && (
                 <Agenda
+                  linkedId={linkedText}
                   viewer={viewer}
                   read={read}
                   onSent={(id) => {
@@ -149,7 +150,7 @@ function preloadText(): () => void {
 /** Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. */
 function useReading(roundTable: Viewer["roundTable"], linkedText: string | undefined) {
   const [{ tab: chosen, text: chosenText }, setReading] = useState<Reading>(
-    () => reading.get(roundTable.id) ?? { tab: linkedText ? "text" : "now", text: linkedText ?? null },
+    () => reading.get(roundTable.id) ?? (linkedText ? readingOf(roundTable, linkedText) : { tab: "now", text: null }),
   );
   /** The speech during which the user has opened a tab, for example to read the text aloud. */
   const [readingDuring, setReadingDuring] = useState<string | null>(null);
@@ -159,8 +160,18 @@ function useReading(roundTable: Viewer["roundTable"], linkedText: string | undef
     setReading({ tab, text });
     scrollTo(0, 0);
   };
-  useTextLink(linkedText, (id) => go("text", id));
+  useTextLink(linkedText, (id) => {
+    const { tab, text } = readingOf(roundTable, id);
+    go(tab, text);
+  });
   return { chosen, chosenText, readingDuring, go };
+}
+
+/** Returns where a link to a text or to a breakout leads. The agenda opens a breakout that is not under way. */
+function readingOf(roundTable: Viewer["roundTable"], id: string): Reading {
+  const item = roundTable.agendaItems.find(({ breakout }) => breakout?.id === id);
+  if (!item) return { tab: "text", text: id };
+  return { tab: item === breakoutItem(roundTable) ? "now" : "agenda", text: null };
 }
 
 interface TextNoticeProps {

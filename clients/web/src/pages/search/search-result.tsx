@@ -37,7 +37,7 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
       </p>
       <h2>
         {href ? (
-          <Link href={href} state={hit.idea ? null : OPENS_TEXT}>
+          <Link href={href} state={OPENS_TEXT}>
             <bdi>{title}</bdi>
           </Link>
         ) : (
@@ -70,7 +70,7 @@ function placeOf({ recommendation, amendment, comment, idea, conclusion }: Hit):
   if (idea) {
     const { title, roundTable } = idea.breakout.agendaItem;
     const details = [idea.delegation && nameOf(idea.delegation), roundTable.title, idea.topic?.title];
-    return { title, href: `/table/${roundTable.id}`, details, whole: idea.body };
+    return { title, href: `/table/${roundTable.id}/text/${idea.breakout.id}`, details, whole: idea.body };
   }
   const text = recommendation ?? (amendment ?? comment)?.recommendation;
   if (!text) return null;
