@@ -57,7 +57,12 @@ describeInBrowser("the facilitator page", () => {
     // Undo brings back item 1.
     await page.getByRole("button", { name: "Undo" }).click();
     await page.locator(".item[data-current]").getByText("Within 24 hours").waitFor();
-    for (const number of [2, 3]) await page.getByRole("button", { name: `Next: item ${number}` }).click();
+    await page.getByRole("button", { name: "Next: item 2" }).click();
+    // In the demo, this item has an open breakout.
+    await page.getByRole("button", { name: "Ask for priorities" }).waitFor();
+    await page.getByText("Other steps").click();
+    await page.getByRole("button", { name: "End the breakout" }).click();
+    await page.getByRole("button", { name: "Next: item 3" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).click();
     // The dialog says what will apply before the vote opens.
     const dialog = page.getByRole("dialog");
