@@ -55,7 +55,7 @@ describeInBrowser("pages that only watch", () => {
     await kenya.mutate("withdrawComment", { commentId: await post("Never mind.") });
     for (const { page } of [phone, chair]) await shows(page, /Who pays\?[^]*The States\.[^]*comment was withdrawn/);
     await expectCount(chair.page.locator("#comments .comment"), 3);
-    await expectText(chair.page.locator(".agenda .unread"), "2 new");
+    await expectText(chair.page.locator(".agenda .item[data-current] .unread"), "2 new");
 
     const agendaItemId = roundTable.itemId;
     const text = { title: "On wells", text: "Urges to dig." };

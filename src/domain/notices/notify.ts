@@ -9,7 +9,7 @@ import type { Amendment } from "../recommendation/amendments/amendment.entity.js
 import type { CommentAudience } from "../recommendation/comments/comment.entity.js";
 import type { Announcement } from "./announcement.entity.js";
 import { type Notice, NoticeKind } from "./notice.entity.js";
-import { IS_PERSON, isConcernedBy, PEOPLE, readsComment } from "./notice.policy.js";
+import { IS_PERSON, PEOPLE, readsComment } from "./notice.policy.js";
 
 export interface NewComment {
   readonly roundTableId: string;
@@ -78,8 +78,10 @@ export async function notifyAboutAnnouncement(
   { id: announcementId, conferenceId, roundTableId }: Announcement,
   accountId: string,
 ): Promise<void> {
-  const condition = `me.conference_id = $1 AND me.account_id <> $2 AND ${isConcernedBy("$3::uuid")}`;
-  const people = await findPeople(tx, condition, [conferenceId, accountId, roundTableId]);
+  const people: Pick<Notice, "participationId">[] = await tx.query(
+    `SELECT me.id AS "participationId" FROM ${audienceOf("$1", "$3::uuid")} WHERE me.account_id <> $2 AND ${IS_PERSON}`,
+    [conferenceId, accountId, roundTableId],
+  );
   await addNotices(
     tx,
     people.map(({ participationId }) => ({
@@ -104,8 +106,10 @@ export async function notifyAboutSittings(
   if (sittingIds.length === 0) return;
   const people: Pick<Notice, "participationId" | "sittingIds">[] = await tx.query(
     `WITH concerned AS (
-       SELECT me.id AS participation_id, s.id FROM ${PEOPLE} JOIN sitting s ON s.id = ANY($2) AND ${isConcernedBy("s.round_table_id")}
-       WHERE me.conference_id = $1 AND me.account_id IS DISTINCT FROM $3 AND ${IS_PERSON}
+       SELECT me.id AS participation_id, unnest(moved.ids) AS id
+       FROM (SELECT round_table_id, array_agg(id) AS ids FROM sitting WHERE id = ANY($2) GROUP BY round_table_id) moved,
+         ${audienceOf("$1", "moved.round_table_id")}
+       WHERE me.account_id IS DISTINCT FROM $3 AND ${IS_PERSON}
      ), replaced AS (
        DELETE FROM notice WHERE participation_id IN (SELECT participation_id FROM concerned) AND kind = 'SITTINGS_CHANGED' AND NOT is_read
        RETURNING participation_id, sitting_ids
@@ -119,6 +123,22 @@ export async function notifyAboutSittings(
     people.map((person) => ({ ...person, kind: NoticeKind.SITTINGS_CHANGED })),
   );
 }
+
+/**
+ * SQL for FROM: as `me`, the people whom a round table admits, or all who take part if it is NULL. It gives the same people as
+ * `isConcernedBy`, which still decides when they read. But that works out the rights of one person at a time, and for thousands
+ * it would take seconds.
+ */
+const audienceOf = (conferenceId: string, roundTableId: string): string => `LATERAL (
+  SELECT * FROM participation WHERE id = ANY(ARRAY(
+    SELECT participation_id FROM delegate WHERE withdrawn_at IS NULL AND delegation_id = ANY(CASE
+      WHEN ${roundTableId} IS NULL THEN ARRAY(SELECT id FROM delegation WHERE conference_id = ${conferenceId})
+      ELSE ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = ${roundTableId}) END)
+    UNION SELECT participation_id FROM appointment
+    WHERE conference_id = ${conferenceId} AND ended_at IS NULL AND round_table_id = coalesce(${roundTableId}, round_table_id)
+    UNION SELECT id FROM participation
+    WHERE conference_id = ${conferenceId} AND (is_secretariat OR (is_credentials_officer AND ${roundTableId} IS NULL))
+  )) OFFSET 0) me`;
 
 /** SQL: an array of the participations in an array of delegations. */
 const membersOf = (delegationIds: string): string =>
