@@ -86,6 +86,10 @@ export function DelegatePage({
   useEffect(preloadText, []);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);
+  const showSent = (id: string): void => {
+    setSentText(id);
+    read(id);
+  };
   const showsFloor =
     hasFloor && opened === null && (isWide || tab === "now" || readingDuring !== roundTable.speaker?.id);
   return (
@@ -117,17 +121,7 @@ export function DelegatePage({
                 ) : (
                   <NoText isRemoved={isRemoved} />
                 ))}
-              {tab === "agenda" && (
-                <Agenda
-                  linkedId={linkedText}
-                  viewer={viewer}
-                  read={read}
-                  onSent={(id) => {
-                    setSentText(id);
-                    read(id);
-                  }}
-                />
-              )}
+              {tab === "agenda" && <Agenda linkedId={linkedText} viewer={viewer} read={read} onSent={showSent} />}
               {tab === "floor" && <FloorPanel viewer={viewer} item={currentItem(roundTable)} />}
               {tab === "delegation" && <Colleagues viewer={viewer} ballots={ballots} />}
             </ErrorBoundary>
