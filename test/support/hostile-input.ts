@@ -112,7 +112,7 @@ export function selectionOf(type: GraphQLOutputType): string {
       if (isLeafType(inner)) return field.name;
       return isObjectType(inner) && "id" in inner.getFields() ? `${field.name} { id }` : "";
     });
-    return names.join(" ") || "__typename";
+    return names.join(" ").trim() || "__typename";
   }
 }
 
