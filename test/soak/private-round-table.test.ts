@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { type GraphQLInterfaceType, getNamedType, isInputObjectType } from "graphql";
 import { outsiders, type Person, signInViewers, type Viewers } from "../support/viewers.js";
+import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
 import type { Client, Watch } from "../support/client.js";
 import { openConsultation } from "../support/consultation.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
@@ -37,6 +38,12 @@ const ROUND_TABLE_IDS = [
   "presentationId",
   "questionId",
   "pollId",
+  "breakoutId",
+  "ideaId",
+  "topicId",
+  "rankingId",
+  "strawPollId",
+  "announcementId",
 ] as const;
 type RoundTableId = (typeof ROUND_TABLE_IDS)[number];
 /**
@@ -52,7 +59,20 @@ const CONFERENCE_IDS = [
 ] as const;
 type ConferenceId = (typeof CONFERENCE_IDS)[number];
 /** These ids are only valid together with another id of the same input. */
-const INNER_IDS = ["alternativeId", "intoQuestionId", "optionId", "paragraphId", "afterParagraphId", "firstCalledId"];
+const INNER_IDS = [
+  "alternativeId",
+  "intoQuestionId",
+  "optionId",
+  "paragraphId",
+  "afterParagraphId",
+  "firstCalledId",
+  "fromTopicId",
+  "intoTopicId",
+  "answerPartId",
+  "themeId",
+];
+/** priorities.test.ts and notices.test.ts test who may use these ids. */
+const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId"];
 /** test/rehearsal tests who may use these ids. */
 const SERVER_IDS = ["rehearsalId"];
 /** follow-up.test.ts tests who may use these ids. */
@@ -69,6 +89,7 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   recommendation: "recommendationId",
   recount: "conferenceId",
   roundTable: "roundTableId",
+  search: "conferenceId",
 };
 
 const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(({ kind }) => kind === wanted);
@@ -76,7 +97,8 @@ const takesId = ({ field }: RootField): boolean => field.args.some((one) => Stri
 /** nodes.test.ts shows that these return only what the other queries return. */
 const NODE_QUERIES = ["node", "nodes"];
 const queries = rootsOf("query").filter(({ name }) => !NODE_QUERIES.includes(name));
-const subscriptions = rootsOf("subscription");
+/** `myNotices` takes no id that could be refused. notices.test.ts tests what it tells. */
+const subscriptions = rootsOf("subscription").filter(({ name }) => name !== "myNotices");
 const mutations = rootsOf("mutation").filter(({ name }) => !/^sign|^refresh/.test(name));
 
 /** A mutation and the id field of its input that is tested. */
@@ -117,6 +139,11 @@ describe("a round table that does not admit the viewer", () => {
     for (const [query, selection] of [
       ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
       ["recommendation", "{ currentVersion { languages { outdated { pieces { op text } } } } }"],
+      [
+        "roundTable",
+        "{ agendaItems { breakout { ranking { breakout { id } ourPriorities { id } result { count rank topic { id } } } } } }",
+      ],
+      ["roundTable", "{ agendaItems { breakout { ideas(first: 3) { nodes { answerPart { ideas { id } } } } } } }"],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
       const { query: document } = minimalOperation(queries.find(({ name }) => name === query)!);
@@ -250,7 +277,29 @@ describe("a round table that does not admit the viewer", () => {
       presentationId,
       questionId: await ask(delegate, presentationId, `${CANARY} question`),
       pollId: await openPoll(facilitator, presentationId, { question: `${CANARY} poll` }),
+      ...(await addDiscussion(id, agendaItemId)),
     };
+  }
+
+  /** Adds a breakout that is being ranked, a straw poll and an announcement. Returns their ids. */
+  async function addDiscussion(roundTableId: string, agendaItemId: string) {
+    const { facilitator, delegate, secretariat } = viewers.as;
+    const breakoutId = await openBreakout(facilitator, agendaItemId, { question: `${CANARY} breakout` });
+    const ideaId = await postIdea(delegate, breakoutId, `${CANARY} idea`);
+    const topicId = await createTopic(facilitator, breakoutId, `${CANARY} topic`, { ideaIds: [ideaId] });
+    await createTopic(facilitator, breakoutId, `${CANARY} second topic`);
+    const poll = { agendaItemId, question: `${CANARY} straw poll` };
+    const { strawPoll } = await expectSuccess(facilitator.mutate("openStrawPoll", poll, "strawPoll { id }"));
+    const texts = [{ locale: "EN", text: `${CANARY} announcement` }];
+    const { announcement } = await expectSuccess(
+      secretariat.mutate(
+        "makeAnnouncement",
+        { conferenceId: viewers.conference.id, roundTableId, texts },
+        "announcement { id }",
+      ),
+    );
+    const rankingId = await openRanking(facilitator, breakoutId, 1);
+    return { breakoutId, ideaId, topicId, rankingId, strawPollId: strawPoll.id, announcementId: announcement.id };
   }
 
   /** Returns the ids of the conference and of one of its delegates. */
@@ -293,6 +342,7 @@ describe("a round table that does not admit the viewer", () => {
       "conferenceId",
       "roundTableId",
       "presentationId",
+      "presentationId",
       "roundTableId",
     ]);
     const known: readonly string[] = [
@@ -302,6 +352,7 @@ describe("a round table that does not admit the viewer", () => {
       ...SERVER_IDS,
       ...FOLLOW_UP_IDS,
       ...PROGRAM_IDS,
+      ...PLENARY_AND_PERSONAL_IDS,
     ];
     expect(attempts.filter(({ id }) => !known.includes(id)).map(({ root, id }) => `${root.name}: ${id}`)).toEqual([]);
     expect(new Set(roundTableAttempts.map(({ id }) => id))).toEqual(new Set(ROUND_TABLE_IDS));
@@ -321,7 +372,9 @@ describe("a round table that does not admit the viewer", () => {
       const answersOf = async (root: RootField): Promise<string[]> => {
         const answers: string[] = [];
         const inputs = takesId(root)
-          ? known[QUERY_IDS[root.name]!]!.map((id) => ({ [root.field.args[0]!.name]: id }))
+          ? known[QUERY_IDS[root.name]!]!.map(
+              (id) => minimalOperation(root, { [root.field.args[0]!.name]: id, text: CANARY }).variables,
+            )
           : [minimalOperation(root).variables];
         for (const input of inputs) {
           for (const document of documents.get(root.name)!) {
@@ -369,6 +422,9 @@ describe("a round table that does not admit the viewer", () => {
         `${CANARY} speaker`,
         `${CANARY} question`,
         `${CANARY} poll`,
+        `${CANARY} idea`,
+        `${CANARY} topic`,
+        `${CANARY} straw poll`,
         '"abstain":0,"against":1,"for":2',
       ])
         expect(all.join("")).toContain(visibleWord);
