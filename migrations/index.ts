@@ -57,6 +57,8 @@ import { ExtendComments1764000171000 } from "./1764000171000-ExtendComments.js";
 import { CreateNotice1764000172000 } from "./1764000172000-CreateNotice.js";
 import { CreateStrawPoll1764000173000 } from "./1764000173000-CreateStrawPoll.js";
 import { IndexForSearch1764000174000 } from "./1764000174000-IndexForSearch.js";
+import { AddParagraphLevel1764000180000 } from "./1764000180000-AddParagraphLevel.js";
+import { AllowLongTexts1764000180100 } from "./1764000180100-AllowLongTexts.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -119,4 +121,6 @@ export const MIGRATIONS = [
   CreateNotice1764000172000,
   CreateStrawPoll1764000173000,
   IndexForSearch1764000174000,
+  AddParagraphLevel1764000180000,
+  AllowLongTexts1764000180100,
 ];

@@ -9,19 +9,16 @@ import { consequences, consequencesOfRevision } from "../../src/domain/recommend
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
 import { editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
 import { compareVersions } from "../../src/domain/recommendation/version-diff.rules.js";
-import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
-import {
-  matchParagraphs,
-  type Paragraph,
-  paragraphNumbers,
-  splitText,
-} from "../../src/domain/recommendation/paragraphs.rules.js";
+import { paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
+import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
+import { matchParagraphs, type Paragraph, splitText } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { diffWords, wordsOf } from "../../src/domain/recommendation/word-diff.rules.js";
 
 const { PREAMBULAR, OPERATIVE } = ParagraphKind;
 const paragraph = (id: string, place: number, text = `Text of ${id}.`, kind = OPERATIVE): Paragraph => ({
   id,
   kind,
+  level: ParagraphLevel.PARAGRAPH,
   text,
   place: [place],
 });

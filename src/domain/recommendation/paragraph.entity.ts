@@ -1,6 +1,6 @@
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
-import type { ParagraphKind } from "./paragraph.enums.js";
+import type { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { RecommendationVersion } from "./recommendation-version.entity.js";
 
 /** A paragraph in one version. It keeps its `paragraphId` in later versions, even if its text changes. */
@@ -25,6 +25,9 @@ export class RecommendationParagraph {
   @Column({ type: "text" })
   kind!: ParagraphKind;
 
+  @Column({ type: "text", default: "PARAGRAPH" })
+  level!: ParagraphLevel;
+
   /** Sort key among the paragraphs of the same kind (place.rules.ts). Unlike `position`, it does not shift. */
   @Column({ type: "integer", array: true })
   place!: number[];
@@ -33,7 +36,7 @@ export class RecommendationParagraph {
 /** A paragraph in one language. When all paragraphs exist in a language, `RecommendationText` has the whole text. */
 @Entity("paragraph_text")
 @ForeignKey(() => RecommendationParagraph, ["versionId", "paragraphId"], ["versionId", "paragraphId"])
-@Check("paragraph_text_length", "length(text) BETWEEN 1 AND 200000")
+@Check("paragraph_text_length", "length(text) BETWEEN 1 AND 1000000")
 export class ParagraphText {
   @PrimaryColumn({ type: "uuid" })
   versionId!: string;

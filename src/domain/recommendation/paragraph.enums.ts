@@ -15,6 +15,30 @@ registerEnumType(ParagraphKind, {
   },
 });
 
+export enum ParagraphLevel {
+  PARAGRAPH = "PARAGRAPH",
+  SUBPARAGRAPH = "SUBPARAGRAPH",
+  SUB_SUBPARAGRAPH = "SUB_SUBPARAGRAPH",
+  UNNUMBERED = "UNNUMBERED",
+  HEADING = "HEADING",
+  ANNEX = "ANNEX",
+}
+registerEnumType(ParagraphLevel, {
+  name: "ParagraphLevel",
+  description: "The place of a paragraph in the structure of its text.",
+  valuesConfig: {
+    PARAGRAPH: { description: "An ordinary paragraph. It has a number if it is operative." },
+    SUBPARAGRAPH: { description: "(a), (b) …: part of the paragraph before it." },
+    SUB_SUBPARAGRAPH: { description: "(i), (ii) …: part of the sub-paragraph before it." },
+    UNNUMBERED: { description: "A paragraph without a number, such as the prose of an annex." },
+    HEADING: { description: "The heading of a section. The numbers of paragraphs go on across sections." },
+    ANNEX: {
+      description:
+        "The title of an annex. Its kind is OPERATIVE. The paragraphs after it belong to the annex, and their numbers start at 1.",
+    },
+  },
+});
+
 export enum ParagraphChangeKind {
   ADDED = "ADDED",
   REMOVED = "REMOVED",
@@ -28,7 +52,7 @@ registerEnumType(ParagraphChangeKind, {
   valuesConfig: {
     ADDED: { description: "The earlier version does not have it." },
     REMOVED: { description: "The later version does not have it." },
-    CHANGED: { description: "Its text is different. It may also have moved." },
+    CHANGED: { description: "Its text or level is different. It may also have moved." },
     MOVED: { description: "It has the same text but another place." },
     UNCHANGED: { description: "It has the same text and the same place." },
   },

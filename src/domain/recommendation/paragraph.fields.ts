@@ -9,9 +9,10 @@ import { conferenceById } from "../conference/conference.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
+import { labelOf } from "./numbering.rules.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
-import { ParagraphChangeKind, PieceOperation } from "./paragraph.enums.js";
+import { ParagraphChangeKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
 import { type Paragraph as PlainParagraph, paragraphsHash } from "./paragraphs.rules.js";
 import { Recommendation } from "./recommendation.entity.js";
 import {
@@ -36,8 +37,25 @@ export class ParagraphResolver {
     description:
       "Identifies the paragraph with this number, language and wording, so that client caches do not mix up different versions.",
   })
-  id(@Root() { paragraphId, kind, number, text, texts }: Paragraph): string {
-    return derivedId(paragraphId, kind, number, text, ...texts.flatMap((one) => [one.locale, one.text]));
+  id(@Root() { paragraphId, kind, level, number, count, locale, text, texts }: Paragraph): string {
+    const wording = texts.flatMap((one) => [one.locale, one.text]);
+    // The number and the wording of an ordinary paragraph already decide its label.
+    const label = level === ParagraphLevel.PARAGRAPH && text !== null ? [] : [level, labelOf(count, locale)];
+    return derivedId(paragraphId, kind, number, text, ...wording, ...label);
+  }
+
+  @shareable
+  @FieldResolver(() => String, {
+    nullable: true,
+    description:
+      'What is printed before the paragraph, in the style of a language: "2.", "(a)", "a)", "(أ)", "II." or "Annex I". Null if nothing is.',
+  })
+  label(
+    @Root() paragraph: Paragraph,
+    @Arg("locale", () => Locale, { nullable: true, description: "The language; that of `text` if omitted." })
+    locale: Locale | null,
+  ): string | null {
+    return labelOf(paragraph.count, locale ?? paragraph.locale);
   }
 }
 
@@ -61,7 +79,7 @@ export class VersionParagraphsResolver {
   @shareable
   @FieldResolver(() => String, {
     description:
-      "Hexadecimal SHA-256 hash of [{kind, text}] in canonical JSON (sorted keys, NFC). It covers all paragraphs in order, in the original language.",
+      "Hexadecimal SHA-256 hash of [{kind, level, text}] in canonical JSON (sorted keys, NFC). It covers all paragraphs in order, in the original language. The level PARAGRAPH is left out.",
   })
   async paragraphsHash(@Root() version: RecommendationVersion, @Ctx() context: Context): Promise<string> {
     return paragraphsHash(await readOriginal(context, version));
@@ -192,14 +210,16 @@ export function toPieces(pieces: readonly DiffPiece[]): TextPiece[] {
 async function readParagraphs(context: Context, versionId: string, locale: Locale): Promise<Paragraph[]> {
   return (await context.load(paragraphsOf, versionId)).map((one) => ({
     ...one,
+    locale,
     text: one.texts.find((text) => text.locale === locale)?.text ?? null,
   }));
 }
 
 async function readOriginal(context: Context, version: RecommendationVersion): Promise<PlainParagraph[]> {
-  return (await context.load(paragraphsOf, version.id)).map(({ paragraphId: id, kind, place, texts }) => ({
+  return (await context.load(paragraphsOf, version.id)).map(({ paragraphId: id, kind, level, place, texts }) => ({
     id,
     kind,
+    level,
     place,
     text: texts.find((text) => text.locale === version.originalLocale)!.text,
   }));

@@ -3,7 +3,8 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { ParagraphChangeKind, ParagraphKind, PieceOperation } from "./paragraph.enums.js";
+import type { Count } from "./numbering.rules.js";
+import { ParagraphChangeKind, ParagraphKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
 import { Conformity } from "./recommendation-version.entity.js";
 
 @ObjectType("ParagraphText", { description: "A paragraph in one language." })
@@ -27,9 +28,12 @@ export class Paragraph {
   paragraphId!: string;
   @Field(() => ParagraphKind, { description: "The kind of paragraph." })
   kind!: ParagraphKind;
+  @Field(() => ParagraphLevel, { description: "Its place in the structure of the text." })
+  level!: ParagraphLevel;
   @Field(() => String, {
     nullable: true,
-    description: "The number of an operative paragraph, starting at 1; null for a preambular one.",
+    description:
+      'The number by which an operative paragraph is cited. It is unique in the text and the same in all languages: "2", "2 (a)", "2 (a) (i)", or "I/2" in the first annex. Null in the preamble, and for headings, titles of annexes and unnumbered paragraphs.',
   })
   number!: string | null;
   @Field(() => String, {
@@ -39,6 +43,9 @@ export class Paragraph {
   text!: string | null;
   @Field(() => [ParagraphTextObject], { description: "The text in all languages in which it exists." })
   texts!: ParagraphTextObject[];
+  count!: Count;
+  /** The language in which the paragraph was requested. */
+  locale!: Locale;
 }
 
 @ObjectType({ description: "A piece of text in the comparison of two versions." })

@@ -1,16 +1,17 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
-import { ParagraphKind } from "./paragraph.enums.js";
+import { countParagraphs, labelOf, roman } from "./numbering.rules.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { comparePlaces, type Place } from "./place.rules.js";
+import { parentIndexes, type Structured } from "./structure.rules.js";
 import { similarity, wordsOf } from "./word-diff.rules.js";
 
-export const MAX_PARAGRAPHS = 200;
+export const MAX_PARAGRAPHS = 1_000;
 /** A revised paragraph keeps its id only if it has at least this share of words in common with the old text. */
 const MIN_SIMILARITY = 0.4;
 
 /** The content of a paragraph in the original language. */
-export interface ParagraphContent {
-  readonly kind: ParagraphKind;
+export interface ParagraphContent extends Structured {
   readonly text: string;
 }
 
@@ -42,30 +43,29 @@ export function sortParagraphs<Row extends { readonly kind: ParagraphKind; reado
 const rank = ({ kind }: { readonly kind: ParagraphKind }): number => (kind === ParagraphKind.PREAMBULAR ? 0 : 1);
 
 /** Whether all preambular paragraphs come before the operative ones. */
-export function isPreambleFirst(paragraphs: readonly ParagraphContent[]): boolean {
+export function isPreambleFirst(paragraphs: readonly Structured[]): boolean {
   return paragraphs.every((one, index) => index === 0 || rank(paragraphs[index - 1]!) <= rank(one));
 }
 
-/** Returns "1", "2", … for the operative paragraphs and null for the preambular ones. */
-export function paragraphNumbers(paragraphs: readonly { readonly kind: ParagraphKind }[]): (string | null)[] {
-  let number = 0;
-  return paragraphs.map(({ kind }) => (kind === ParagraphKind.OPERATIVE ? String((number += 1)) : null));
-}
-
-/** Returns the name of a paragraph for messages, for example "operative paragraph 2". */
-export function paragraphName(
-  paragraphs: readonly { readonly id: string; readonly kind: ParagraphKind }[],
-  id: string,
-): string {
-  const found = paragraphs.find((one) => one.id === id);
-  if (!found) return "a paragraph";
-  const nth = paragraphs.filter(({ kind }) => kind === found.kind).findIndex((one) => one.id === id) + 1;
-  return `${found.kind.toLowerCase()} paragraph ${nth}`;
+/** Returns the name of a paragraph for messages, for example "operative paragraph 2 (a)". */
+export function paragraphName(paragraphs: readonly (Structured & { readonly id: string })[], id: string): string {
+  const index = paragraphs.findIndex((one) => one.id === id);
+  if (index === -1) return "a paragraph";
+  const { kind, level } = paragraphs[index]!;
+  const count = countParagraphs(paragraphs)[index]!;
+  if (count.number !== null) return `operative paragraph ${count.number}`;
+  if (level === ParagraphLevel.ANNEX) return labelOf(count, "EN")!;
+  if (level === ParagraphLevel.HEADING) return `heading ${roman(count.ordinal!).toUpperCase()}`;
+  const parent = parentIndexes(paragraphs)[index] ?? null;
+  if (count.ordinal !== null && parent !== null)
+    return `${paragraphName(paragraphs, paragraphs[parent]!.id)} ${labelOf(count, "EN")}`;
+  const nth = paragraphs.slice(0, index + 1).filter((one) => one.kind === kind && one.level === level).length;
+  return `${level === ParagraphLevel.UNNUMBERED ? "unnumbered" : "preambular"} paragraph ${nth}`;
 }
 
 /** Returns the paragraphs of a first version, with new ids and places. */
 export function newParagraphs(contents: readonly ParagraphContent[], makeId: () => string): Paragraph[] {
-  return contents.map(({ kind, text }, index) => ({ id: makeId(), kind, text, place: [index + 1] }));
+  return contents.map(({ kind, level, text }, index) => ({ id: makeId(), kind, level, text, place: [index + 1] }));
 }
 
 /**
@@ -97,12 +97,23 @@ export function matchParagraphs(
   for (const { index, id, score } of pairs.sort((one, other) => other.score - one.score)) {
     if (score >= MIN_SIMILARITY && !ids.has(index) && unmatched.has(id)) keep(index, id);
   }
-  return contents.map(({ kind, text }, index) => ({ id: ids.get(index) ?? makeId(), kind, text, place: [index + 1] }));
+  return contents.map(({ kind, level, text }, index) => ({
+    id: ids.get(index) ?? makeId(),
+    kind,
+    level,
+    text,
+    place: [index + 1],
+  }));
 }
 
-/** Returns the hexadecimal SHA-256 hash of [{kind, text}] in canonical JSON, with the paragraphs in order. */
+/** Returns the hexadecimal SHA-256 hash of [{kind, level, text}] in canonical JSON, with the paragraphs in order. */
 export function paragraphsHash(paragraphs: readonly ParagraphContent[]): string {
-  return sha256(paragraphs.map(({ kind, text }) => ({ kind, text })));
+  return sha256(paragraphs.map(hashedContent));
+}
+
+/** Leaves out the level of an ordinary paragraph, so that the hashes of texts without levels stay valid. */
+export function hashedContent({ kind, level, text }: ParagraphContent): Readonly<Record<string, string>> {
+  return level === ParagraphLevel.PARAGRAPH ? { kind, text } : { kind, level, text };
 }
 
 /**

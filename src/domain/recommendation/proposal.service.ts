@@ -26,7 +26,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { auditVersion } from "./recommendation.audit.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import { newParagraphs } from "./paragraphs.rules.js";
+import { hashedContent, newParagraphs } from "./paragraphs.rules.js";
 import {
   RecommendationDraftedEvent,
   RecommendationProposedEvent,
@@ -117,7 +117,7 @@ export class ProposalService {
         agendaItemId,
         title,
         locale,
-        wording: contents.map(({ kind, text }) => ({ kind, text })),
+        wording: contents.map(hashedContent),
         ...(topicId && { topicId }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);

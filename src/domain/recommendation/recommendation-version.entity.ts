@@ -71,7 +71,7 @@ registerEnumType(Conformity, {
 
 /** A version in one language: its paragraphs, joined by blank lines. Only a draft translation may be replaced. */
 @Entity("recommendation_text")
-@Check("recommendation_text_length", "length(text) BETWEEN 1 AND 200000")
+@Check("recommendation_text_length", "length(text) BETWEEN 1 AND 1000000")
 @Check("recommendation_text_conformity", "conformity IN ('ORIGINAL', 'DRAFT', 'CONFORMED')")
 export class RecommendationText {
   @ForeignKey(() => RecommendationVersion)

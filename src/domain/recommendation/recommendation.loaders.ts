@@ -3,9 +3,9 @@ import type { Reader } from "../../platform/database/database.js";
 import { groupByKey } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { countParagraphs } from "./numbering.rules.js";
 import { ParagraphText, RecommendationParagraph } from "./paragraph.entity.js";
 import type { OutdatedTranslation, Paragraph as ParagraphObject } from "./paragraph.types.js";
-import { paragraphNumbers } from "./paragraphs.rules.js";
 import type { Place } from "./place.rules.js";
 import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
@@ -26,7 +26,7 @@ export const versionsOf = rowsBy(RecommendationVersion, "recommendationId", { or
 
 export const textsOf = rowsBy(RecommendationText, "versionId", { orderBy: "locale" });
 
-export type PlacedParagraph = ParagraphObject & { readonly place: Place };
+export type PlacedParagraph = Omit<ParagraphObject, "locale"> & { readonly place: Place };
 
 /** Returns the paragraphs of each version, in all languages. `text` is null. The caller sets it for one language. */
 export async function paragraphsOf(reader: Reader, versionIds: readonly string[]): Promise<PlacedParagraph[][]> {
@@ -39,12 +39,14 @@ export async function paragraphsOf(reader: Reader, versionIds: readonly string[]
   const keyOf = (one: { versionId: string; paragraphId: string }): string => `${one.versionId} ${one.paragraphId}`;
   for (const one of texts) byParagraph.set(keyOf(one), [...(byParagraph.get(keyOf(one)) ?? []), one]);
   return groupByKey(versionIds, rows, (row) => row.versionId).map((paragraphs) => {
-    const numbers = paragraphNumbers(paragraphs);
+    const counts = countParagraphs(paragraphs);
     return paragraphs.map((row, index) => ({
       paragraphId: row.paragraphId,
       kind: row.kind,
       place: row.place,
-      number: numbers[index]!,
+      level: row.level,
+      count: counts[index]!,
+      number: counts[index]!.number,
       text: null,
       texts: (byParagraph.get(keyOf(row)) ?? []).map(({ locale, text }) => ({ locale, text })),
     }));

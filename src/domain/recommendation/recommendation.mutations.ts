@@ -4,7 +4,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
-import { ParagraphKind } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import type { ProposalService } from "./proposal.service.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
@@ -17,6 +17,9 @@ class ParagraphInput {
     description: "The kind of paragraph. All preambular paragraphs come before the operative ones.",
   })
   kind!: ParagraphKind;
+
+  @Field(() => ParagraphLevel, { nullable: true, description: "Its place in the structure; PARAGRAPH if omitted." })
+  level?: ParagraphLevel | null;
 
   @Field(() => String, { description: "The text, without blank lines." })
   text!: string;

@@ -1,27 +1,34 @@
 import { requireOneOf, requireText } from "../../platform/graphql/input.js";
 import { refuseInput } from "../refusals.js";
-import { ParagraphKind } from "./paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { isPreambleFirst, joinText, MAX_PARAGRAPHS, type ParagraphContent, splitText } from "./paragraphs.rules.js";
+import { structureProblem } from "./structure.rules.js";
 
 export const MAX_TITLE_LENGTH = 300;
 /** Maximum length of a submitted text, in characters. Adopted amendments may make it longer. */
-export const MAX_TEXT_LENGTH = 20_000;
+export const MAX_TEXT_LENGTH = 300_000;
 /** Maximum length of a stored text in any language, in characters. */
-export const MAX_STORED_TEXT_LENGTH = 200_000;
+export const MAX_STORED_TEXT_LENGTH = 1_000_000;
 
 /** A submitted text: either as one string or as a list of paragraphs. */
 export interface TextInput {
   readonly text?: string | null;
-  readonly paragraphs?: readonly ParagraphContent[] | null;
+  readonly paragraphs?:
+    readonly (Omit<ParagraphContent, "level"> & { readonly level?: ParagraphLevel | null })[] | null;
 }
 
 /** Returns the paragraphs of a submitted text, ready to be stored. Throws `InvalidInput` if the text is not valid. */
 export function requireParagraphs({ text, paragraphs }: TextInput): ParagraphContent[] {
   requireOneOf({ text, paragraphs });
   const contents =
-    paragraphs?.map((one) => ({ kind: one.kind, text: requireParagraphText("paragraphs", one.text) })) ??
+    paragraphs?.map((one) => ({
+      kind: one.kind,
+      level: one.level ?? ParagraphLevel.PARAGRAPH,
+      text: requireParagraphText("paragraphs", one.text),
+    })) ??
     splitText(requireText("text", text!, MAX_TEXT_LENGTH)).map((part) => ({
       kind: ParagraphKind.OPERATIVE,
+      level: ParagraphLevel.PARAGRAPH,
       text: part,
     }));
   requireWithinLimits(text == null ? "paragraphs" : "text", contents);
@@ -45,4 +52,6 @@ function requireWithinLimits(field: string, paragraphs: readonly ParagraphConten
     refuseInput("VALUE_TOO_LONG", field, `The text is longer than ${MAX_TEXT_LENGTH} characters.`);
   if (!isPreambleFirst(paragraphs))
     refuseInput("PARAGRAPH_ORDER", field, "Preambular paragraphs must come before the operative ones.");
+  const problem = structureProblem(paragraphs);
+  if (problem !== null) refuseInput("PARAGRAPH_ORDER", field, problem);
 }

@@ -2,7 +2,6 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
-import type { ParagraphKind } from "./paragraph.enums.js";
 import { joinText, type Paragraph } from "./paragraphs.rules.js";
 import { auditVersion } from "./recommendation.audit.js";
 import type { Recommendation } from "./recommendation.entity.js";
@@ -37,8 +36,8 @@ export async function readCurrentText(
   { id: recommendationId, currentVersion: number }: Pick<Recommendation, "id" | "currentVersion">,
 ): Promise<CurrentText> {
   const version = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
-  const paragraphs: { id: string; kind: ParagraphKind; place: number[]; text: string }[] = await tx.query(
-    `SELECT p.paragraph_id AS id, p.kind, p.place, t.text FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
+  const paragraphs: Paragraph[] = await tx.query(
+    `SELECT p.paragraph_id AS id, p.kind, p.level, p.place, t.text FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
      WHERE p.version_id = $1 AND t.locale = $2 ORDER BY p.position`,
     [version.id, version.originalLocale],
   );
@@ -60,8 +59,8 @@ export async function writeVersion(tx: EntityManager, version: NewVersion): Prom
   );
   const rows = paragraphs.map((one, index) => ({ ...one, position: index + 1 }));
   await tx.query(
-    `INSERT INTO recommendation_paragraph (version_id, paragraph_id, position, kind, place)
-     SELECT $1, p.id, p.position, p.kind, p.place FROM json_to_recordset($2::json) AS p(id uuid, position int, kind text, place int[])`,
+    `INSERT INTO recommendation_paragraph (version_id, paragraph_id, position, kind, level, place)
+     SELECT $1, p.id, p.position, p.kind, p.level, p.place FROM json_to_recordset($2::json) AS p(id uuid, position int, kind text, level text, place int[])`,
     [id, JSON.stringify(rows)],
   );
   await tx.query(

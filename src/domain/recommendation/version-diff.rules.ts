@@ -1,4 +1,5 @@
-import { type Paragraph, paragraphNumbers } from "./paragraphs.rules.js";
+import { paragraphNumbers } from "./numbering.rules.js";
+import type { Paragraph } from "./paragraphs.rules.js";
 import { DiffBudget, type DiffPiece, diffWords } from "./word-diff.rules.js";
 
 /** The difference between two versions of one paragraph. */
@@ -48,7 +49,7 @@ export function compareVersions(before: readonly Paragraph[], after: readonly Pa
       continue;
     }
     const isMoved = !unmoved.has(paragraph.id);
-    const isChanged = before[former]!.text !== paragraph.text;
+    const isChanged = before[former]!.text !== paragraph.text || before[former]!.level !== paragraph.level;
     differences.push({
       change: isChanged ? "CHANGED" : isMoved ? "MOVED" : "UNCHANGED",
       isMoved,

@@ -1,5 +1,6 @@
 import type { Context } from "../../../platform/graphql/context.js";
-import { type Paragraph as PlainParagraph, paragraphNumbers } from "../paragraphs.rules.js";
+import { countParagraphs } from "../numbering.rules.js";
+import type { Paragraph as PlainParagraph } from "../paragraphs.rules.js";
 import type { Paragraph } from "../paragraph.types.js";
 import type { DiffPiece } from "../word-diff.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
@@ -49,11 +50,11 @@ export async function previewOf(context: Context, amendment: Amendment): Promise
   const parent = amendment.parentId ? await context.load(amendmentById, amendment.parentId) : null;
   const change = parent ? { ...changeOf(parent), text: changeOf(amendment).text } : changeOf(amendment);
   const after = applyChange(paragraphs, change);
-  const numbers = paragraphNumbers(after);
-  return after.map(({ id, kind, text }, index) => {
+  const counts = countParagraphs(after);
+  return after.map(({ id, kind, level, text }, index) => {
     const unchanged = graphqlParagraphs.find((one) => one.paragraphId === id && one.text === text);
     const texts = unchanged?.texts ?? [{ locale, text }];
-    return { paragraphId: id, kind, number: numbers[index]!, text, texts };
+    return { paragraphId: id, kind, level, count: counts[index]!, number: counts[index]!.number, locale, text, texts };
   });
 }
 
@@ -155,8 +156,15 @@ async function textOf(context: Context, recommendationId: string, number: number
   const locale = version.originalLocale;
   const graphqlParagraphs = (await context.load(paragraphsOf, version.id)).map((one) => ({
     ...one,
+    locale,
     text: one.texts.find((text) => text.locale === locale)!.text,
   }));
-  const paragraphs = graphqlParagraphs.map(({ paragraphId: id, kind, place, text }) => ({ id, kind, place, text }));
+  const paragraphs = graphqlParagraphs.map(({ paragraphId: id, kind, level, place, text }) => ({
+    id,
+    kind,
+    level,
+    place,
+    text,
+  }));
   return { paragraphs, graphqlParagraphs, locale };
 }

@@ -6,7 +6,7 @@ import type { Edit } from "./word-edits.rules.js";
 
 /** A translation of an amendment. It changes the translation of the paragraph in the same way as the original. */
 @Entity("amendment_text")
-@Check("amendment_text_size", "length(text) BETWEEN 1 AND 200000")
+@Check("amendment_text_size", "length(text) BETWEEN 1 AND 1000000")
 export class AmendmentText {
   @ForeignKey(() => Amendment)
   @PrimaryColumn({ type: "uuid" })

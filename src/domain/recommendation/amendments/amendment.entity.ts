@@ -31,7 +31,7 @@ import type { Edit } from "./word-edits.rules.js";
   "amendment_state",
   "state IN ('PROPOSED', 'IN_ORDER', 'OUT_OF_ORDER', 'ACCEPTED_BY_SPONSORS', 'PUT_TO_VOTE', 'ADOPTED', 'REJECTED', 'WITHDRAWN', 'LAPSED')",
 )
-@Check("amendment_text_length", "length(text) BETWEEN 1 AND 20000")
+@Check("amendment_text_length", "length(text) BETWEEN 1 AND 300000")
 @Check(
   "amendment_shape",
   `CASE WHEN parent_id IS NOT NULL

@@ -1,4 +1,4 @@
-import type { ParagraphKind } from "../paragraph.enums.js";
+import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { type Paragraph, paragraphName, sortParagraphs } from "../paragraphs.rules.js";
 import { comparePlaces, type Place, placeBetween } from "../place.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
@@ -32,7 +32,7 @@ export function applyChange(paragraphs: readonly Paragraph[], change: AmendmentC
     case AmendmentKind.ADD:
       return sortParagraphs([
         ...paragraphs,
-        { id: change.id, kind: change.paragraphKind!, text: text!, place: place! },
+        { id: change.id, kind: change.paragraphKind!, level: ParagraphLevel.PARAGRAPH, text: text!, place: place! },
       ]);
     case AmendmentKind.DELETE:
       return paragraphs.filter(({ id }) => id !== paragraphId);

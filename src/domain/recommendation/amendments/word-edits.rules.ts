@@ -75,8 +75,13 @@ export function keepTypography(before: string, after: string): string {
   });
   return applyEdits(
     before,
-    edits.filter(({ from, to, text }) => /\S/u.test(before.slice(from, to) + text)),
+    edits.filter(({ from, to, text }) => isVisibleChange(before.slice(from, to), text)),
   );
+}
+
+/** A change of white space counts only if it splits the paragraph or takes a split back. */
+function isVisibleChange(removed: string, inserted: string): boolean {
+  return /\S/u.test(removed + inserted) || removed.includes("\n\n") !== inserted.includes("\n\n");
 }
 
 export function byPlace(one: Edit, other: Edit): number {

@@ -1,4 +1,4 @@
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
 
 /** A language of a source text. */
 export interface SourceLanguage {
@@ -11,6 +11,7 @@ export interface SourceLanguage {
 export interface SourceParagraph {
   readonly id: string;
   readonly kind: ParagraphKind;
+  readonly level: ParagraphLevel;
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -34,6 +35,7 @@ export interface ParagraphSource {
 /** A paragraph of the new text, with all source paragraphs that have the same text. */
 export interface AssembledParagraph {
   readonly kind: ParagraphKind;
+  readonly level: ParagraphLevel;
   readonly texts: ReadonlyMap<string, string>;
   readonly origins: readonly ParagraphSource[];
 }
@@ -89,6 +91,7 @@ export function assemble(groups: readonly (readonly ParagraphSource[])[], locale
   });
   const paragraphs = groups.map((origins, index) => ({
     kind: origins[0]!.paragraph.kind,
+    level: origins[0]!.paragraph.level,
     texts: new Map(
       [...chosen[index]!].flatMap(([language, source]) =>
         source ? [[language, source.paragraph.texts.get(language)!] as const] : [],

@@ -3,7 +3,7 @@ import type { Transaction } from "../../../event-log/transactions.js";
 import type { Locale, Translations } from "../../../platform/graphql/locale.js";
 import { uuidv4 } from "../../../platform/kernel/ids.js";
 import { QUOTAS } from "../../quotas.rules.js";
-import type { ParagraphKind } from "../paragraph.enums.js";
+import type { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText } from "../paragraphs.rules.js";
 import { reserveSymbol } from "../proposal.service.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
@@ -39,13 +39,14 @@ export async function readSource(tx: EntityManager, recommendation: Recommendati
      FROM recommendation_text WHERE version_id = $1`,
     [version.id],
   );
-  const rows: { id: string; kind: ParagraphKind; texts: Record<string, string> }[] = await tx.query(
-    `SELECT p.paragraph_id AS id, p.kind, json_object_agg(t.locale, t.text) AS texts
+  const rows: { id: string; kind: ParagraphKind; level: ParagraphLevel; texts: Record<string, string> }[] =
+    await tx.query(
+      `SELECT p.paragraph_id AS id, p.kind, p.level, json_object_agg(t.locale, t.text) AS texts
      FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
-     WHERE p.version_id = $1 GROUP BY p.paragraph_id, p.kind, p.position ORDER BY p.position`,
-    [version.id],
-  );
-  const paragraphs = rows.map(({ id, kind, texts }) => ({ id, kind, texts: new Map(Object.entries(texts)) }));
+     WHERE p.version_id = $1 GROUP BY p.paragraph_id, p.kind, p.level, p.position ORDER BY p.position`,
+      [version.id],
+    );
+  const paragraphs = rows.map(({ texts, ...row }) => ({ ...row, texts: new Map(Object.entries(texts)) }));
   return {
     recommendationId,
     symbol,

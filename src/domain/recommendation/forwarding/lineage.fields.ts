@@ -77,7 +77,11 @@ export class ParagraphLineageResolver {
         const rows = await context.load(paragraphsOf, row.versionId);
         const found = rows.find((one) => one.paragraphId === row.paragraphId)!;
         return {
-          paragraph: { ...found, text: found.texts.find((one) => one.locale === location.locale)!.text },
+          paragraph: {
+            ...found,
+            locale: location.locale,
+            text: found.texts.find((one) => one.locale === location.locale)!.text,
+          },
           recommendation: (await context.load(recommendationById, row.recommendationId))!,
           similarity,
         };

@@ -177,7 +177,7 @@ function findChosen(sources: readonly Source[], chosen: readonly string[]): Para
       ),
   );
   if (paragraphs.length === 0) refuseInput("VALUE_MISSING", "paragraphIds", "Choose at least one paragraph.");
-  if (!isPreambleFirst(paragraphs.map(({ paragraph: { kind } }) => ({ kind, text: "" }))))
+  if (!isPreambleFirst(paragraphs.map(({ paragraph }) => paragraph)))
     refuseInput("PARAGRAPH_ORDER", "paragraphIds", "Preambular paragraphs must come before the operative ones.");
   return paragraphs;
 }
