@@ -59,6 +59,7 @@ import { CreateStrawPoll1764000173000 } from "./1764000173000-CreateStrawPoll.js
 import { IndexForSearch1764000174000 } from "./1764000174000-IndexForSearch.js";
 import { AddParagraphLevel1764000180000 } from "./1764000180000-AddParagraphLevel.js";
 import { AllowLongTexts1764000180100 } from "./1764000180100-AllowLongTexts.js";
+import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -123,4 +124,5 @@ export const MIGRATIONS = [
   IndexForSearch1764000174000,
   AddParagraphLevel1764000180000,
   AllowLongTexts1764000180100,
+  AddMotions1764000181000,
 ];

@@ -46,15 +46,24 @@ function show({ name, title }: Edition, { perBallot, findings, notes }: Recount)
 }
 
 function lineOf(ballot: BallotRecount): string[] {
-  const { symbol, outcome, agrees, ballotId } = ballot;
+  const { symbol, agrees, ballotId } = ballot;
   const numbers = [ballot.for, ballot.against, ballot.abstain, ballot.objections, ballot.present, ballot.quorum];
   return [
     agrees ? "agrees" : "DIFFERS",
     symbol,
-    outcome ?? "none",
+    outcomeOf(ballot),
     ...numbers.map((number) => (number === null ? "withheld" : String(number))),
     ballotId,
   ];
+}
+
+/** ADOPTED and NOT_ADOPTED beside the symbol of a text always mean a decision on it or on an amendment. */
+function outcomeOf({ outcome, motion, objections }: BallotRecount): string {
+  if (outcome === null) return "none";
+  if (motion === null) return outcome;
+  const [yes, no] = motion === "NO_ACTION" ? ["CARRIED", "DEFEATED"] : ["RETAINED", "NOT_RETAINED"];
+  if (outcome === "NOT_ADOPTED") return `${motion}:${objections > 0 ? "NO_CONSENSUS" : no}`;
+  return `${motion}:${outcome === "ADOPTED" ? yes : outcome}`;
 }
 
 function conclude(recounts: readonly Recount[]): void {

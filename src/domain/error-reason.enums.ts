@@ -102,6 +102,7 @@ export const REASONS = {
   CONCLUSIONS_PUBLISHED: "The conclusions are published and can no longer change.",
   HAS_OTHER_SPONSORS: "Other delegations also sponsor the recommendation.",
   NO_CHANGE: "The amendment would change nothing.",
+  NO_OPERATIVE_PARAGRAPH: "The text has no operative paragraph, so it cannot be put to the vote.",
   NO_OTHER_SPONSOR: "No other delegation sponsors the recommendation.",
   NO_PLENARY: "The conference has no plenary, or this is the plenary.",
   NOT_CONFORMED: "A text has no conformed version in this language.",

@@ -7,7 +7,9 @@ import { delegationsOf, participationOf } from "../support/delegations.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
 import { closeWithConclusion, planAction, report } from "../support/follow-up.js";
 import { announce } from "../support/notices.js";
+import { openMotion } from "../support/motions.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { proposeText } from "../support/texts.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { leafFields, publishedSchema, type RootField, rootFields, SOME_UUID } from "../support/published-schema.js";
 import { rawResponse } from "../support/raw-responses.js";
@@ -107,6 +109,8 @@ describe("the query node", () => {
     await rankIdeas();
     await announce(secretariat, viewers.conference.id, "Photo at noon.");
     await expectSuccess(facilitator.mutate("openStrawPoll", { agendaItemId }));
+    const { ballotId: onMotion } = await openMotion(roundTable, (await proposeText(delegate, agendaItemId)).id);
+    await expectSuccess(facilitator.mutate("cancelBallot", { ballotId: onMotion, reason: "Too early" }));
 
     // A former delegate is visible only where she spoke.
     await expectSuccess(facilitator.mutate("openSpeakersList", { agendaItemId }));
@@ -228,10 +232,14 @@ describe("the query node", () => {
     const tables = TYPES.filter(({ name }) => name !== "Viewer").map(({ name }) =>
       name === "AttendanceCall" ? "roll_call" : name.replaceAll(/(?<=.)[A-Z]/g, "_$&").toLowerCase(),
     );
+    const MOTIONS = "(SELECT motion_id AS id FROM ballot WHERE motion_id IS NOT NULL) motion";
     // The newest rows of each table belong to this file; the shared server also has those of other files.
     const rows = await server.sql(
       tables
-        .map((table) => `(SELECT id, '${table}' AS name FROM ${table} ORDER BY id DESC LIMIT 50)`)
+        .map(
+          (table) =>
+            `(SELECT id, '${table}' AS name FROM ${table === "motion" ? MOTIONS : table} ORDER BY id DESC LIMIT 50)`,
+        )
         .join(" UNION ALL "),
     );
     const hidden = (rows as { id: string; name: string }[]).filter(({ id }) => !all.has(id));

@@ -17,6 +17,7 @@ import { useServer } from "../support/server.js";
 import { columnsContaining } from "../support/sql.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 import { createWebhook, Receiver, WEBHOOKS_ON } from "../support/webhooks.js";
+import { openMotion, voteAndDeclare } from "../support/motions.js";
 
 // With this pool, a single connection is left for all transactions.
 const server = useServer(
@@ -143,6 +144,11 @@ describe("the payloads of webhooks", () => {
     const { recommendationId } = plenary;
     for (const locale of ["AR", "FR", "ES"])
       await act("fileTranslation", { recommendationId, expectedVersion: 1, locale, text: locale, isConformed: true });
+    await act("cancelBallot", { ballotId: (await openMotion(plenary, recommendationId)).ballotId, reason: "Unmoved" });
+    const motion = await openMotion(plenary, recommendationId);
+    await voteAndDeclare(plenary, motion.ballotId, ["FOR"]);
+    await expectSuccess(plenary.chair.mutate("proposeAnnulment", { ballotId: motion.ballotId, reason: "Misheard" }));
+    await act("confirmAnnulment", { ballotId: motion.ballotId });
     await act("cancelBallot", { ballotId: await openBallot(plenary), reason: "Too early" });
     const ballotId = await decide(plenary);
     await expectSuccess(plenary.chair.mutate("proposeAnnulment", { ballotId, reason: "Wrong text" }));
@@ -158,10 +164,10 @@ describe("the payloads of webhooks", () => {
     await act("publishConclusions", { conferenceId });
     for (const verb of ["suspend", "resume", "close"]) await act(`${verb}RoundTable`, { roundTableId });
 
-    const log = (await webhook.delivered(16)).reverse();
+    const log = (await webhook.delivered(22)).reverse();
     const payloads = receiver.verified(webhook.secret);
     expect(receiver.ids).toEqual(log.map(({ id }) => id));
-    expect(payloads.map(({ data }) => data.roundTable.id)).toEqual(Array(16).fill(roundTableId));
+    expect(payloads.map(({ data }) => data.roundTable.id)).toEqual(Array(22).fill(roundTableId));
     expect(payloads).toEqual([...payloads].sort((a, b) => a.data.seq - b.data.seq));
     expect(new Set(log.map(({ eventType }) => eventType))).toEqual(new Set(ALL_TYPES));
     const guide = read("docs/webhooks.md");
@@ -176,6 +182,11 @@ describe("the payloads of webhooks", () => {
     for (const part of ["roundTable", "ballot", "decision"])
       expect(Object.keys(data[part])).toEqual(Object.keys(example.data[part]));
     expect(data.decision).toMatchObject({ outcome: "ADOPTED", tally: { for: 6, against: 0, abstain: 0 } });
+    expect(JSON.stringify(payloads)).not.toContain(motion.ballotId);
+    expect(payloads.find(({ type }) => type === "motion.declared").data).toMatchObject({
+      motion: { id: motion.id, kind: "NO_ACTION", recommendationId, paragraphIds: null },
+      result: { outcome: "CARRIED", tally: { for: 1 } },
+    });
   });
 
   it("leave out the withheld counts of a secret ballot", async () => {

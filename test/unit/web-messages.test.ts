@@ -40,6 +40,7 @@ const KINDS = {
   majority: "Majority",
   choice: "VoteChoice",
   outcome: "Outcome",
+  motion: "MotionKind",
   outlook: "Outlook",
   language: "Locale",
   conformity: "Conformity",

@@ -80,7 +80,12 @@ describe("the next step of the facilitator", () => {
   it("can be left out if it sends an adopted text to the plenary", () => {
     expect(alternativeStep({ ...open, mayForward: true, hasNextItem: true })).toBe("nextItem");
     expect(alternativeStep({ ...open, mayForward: true })).toBeNull();
-    expect(alternativeStep({ ...open, question: "TEXT", hasNextItem: true })).toBeNull();
+  });
+
+  it("has a motion beside it before the vote on a text or an amendment, but not before another round", () => {
+    expect(alternativeStep({ ...open, question: "TEXT", hasNextItem: true })).toBe("motion");
+    expect(alternativeStep({ ...open, question: "AMENDMENT" })).toBe("motion");
+    expect(alternativeStep({ ...open, question: "AGAIN" })).toBeNull();
   });
 
   it("is nothing while the board loads, unless the sitting needs the chair", () => {

@@ -5,7 +5,6 @@ import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/ev
 
 const QUORUM = {
   __typename: "QuorumState",
-  basis: "MEMBERS",
   baseCount: 20,
   requiredCount: 11,
   margin: 1,

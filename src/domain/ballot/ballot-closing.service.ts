@@ -13,7 +13,6 @@ import {
   BallotLockingEvent,
   CountdownStoppedEvent,
   DecisionDeclaredEvent,
-  topicsOf,
 } from "./ballot.events.js";
 import { isLive } from "./ballot.policy.js";
 import { BallotMode, BallotState } from "./ballot.enums.js";
@@ -28,6 +27,7 @@ import { closeBallot } from "./close-ballot.js";
 import { Decision } from "./decision.entity.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { releaseSubject, settleSubject } from "./ballot-subject.js";
+import { publishBallotEvent } from "./publish-ballot-event.js";
 
 /** Allowed length of a countdown. */
 const COUNTDOWN_SECONDS = { minimum: 3, maximum: 600 };
@@ -77,7 +77,7 @@ export class BallotClosingService {
           "The ballot is scheduled to close before this countdown would end. Choose a shorter countdown.",
         );
       const details = { seconds: length, closesAt: row!.closes_at.toISOString() };
-      tx.publish(BallotLockingEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
+      publishBallotEvent(tx, BallotLockingEvent, ballot, { ballotId: ballot.id, ...details });
     });
   }
 
@@ -93,7 +93,7 @@ export class BallotClosingService {
                 closes_at_before_countdown = NULL WHERE id = $1`,
         [ballot.id],
       );
-      tx.publish(CountdownStoppedEvent, topicsOf(ballot), { ballotId: ballot.id });
+      publishBallotEvent(tx, CountdownStoppedEvent, ballot, { ballotId: ballot.id });
     });
   }
 
@@ -116,7 +116,10 @@ export class BallotClosingService {
          WHERE id = $1 RETURNING closes_at`,
         [id, seconds],
       );
-      tx.publish(BallotExtendedEvent, topicsOf(ballot), { ballotId: ballot.id, closesAt: row.closes_at.toISOString() });
+      publishBallotEvent(tx, BallotExtendedEvent, ballot, {
+        ballotId: ballot.id,
+        closesAt: row.closes_at.toISOString(),
+      });
     });
   }
 
@@ -158,7 +161,7 @@ export class BallotClosingService {
         );
         if (ballot.mode === BallotMode.SECRET) await this.secrecy.emptyBox(tx, ballot);
         await releaseSubject(tx, ballot);
-        tx.publish(BallotCancelledEvent, topicsOf(ballot), { ballotId: ballot.id, reason: why });
+        publishBallotEvent(tx, BallotCancelledEvent, ballot, { ballotId: ballot.id, reason: why });
       },
     );
   }
@@ -181,7 +184,7 @@ export class BallotClosingService {
           ballot.id,
         ]);
         const decision = await tx.findOneByOrFail(Decision, { ballotId: ballot.id });
-        tx.publish(DecisionDeclaredEvent, topicsOf(ballot), { ballotId: ballot.id });
+        publishBallotEvent(tx, DecisionDeclaredEvent, ballot, { ballotId: ballot.id });
         if (!isLive(ballot)) await settleSubject(tx, ballot, decision.outcome);
       },
     );

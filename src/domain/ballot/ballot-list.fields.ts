@@ -78,7 +78,7 @@ function ballotsAt(
 ): Promise<Page<Ballot>> {
   return loadPage(context, args, {
     name: `${listName} ${orderBy}`,
-    from: "ballot item WHERE round_table_id = ANY($1) AND ($2::text[] IS NULL OR state = ANY($2))",
+    from: "ballot item WHERE round_table_id = ANY($1) AND motion_id IS NULL AND ($2::text[] IS NULL OR state = ANY($2))",
     parameters: [roundTables.map(({ id }) => id), filterBy?.state ?? null],
     orderBy: orderBy.startsWith("CLOSED_AT")
       ? "coalesce(extract(epoch FROM closed_at), 1e12)"

@@ -22,7 +22,7 @@ import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotAlreadyOpen, ModeNotAvailable } from "./ballot.errors.js";
 import { BallotMode, BallotState } from "./ballot.enums.js";
-import { BallotOpenedEvent, topicsOf } from "./ballot.events.js";
+import { BallotOpenedEvent } from "./ballot.events.js";
 import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
@@ -31,9 +31,14 @@ import type { OpenBallotInput } from "./ballot.mutations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { amendmentAsSubject, textAsSubject } from "./ballot-subject.js";
-import { resolveTerms } from "./ballot-terms.js";
+import { type KindOfQuestion, resolveTerms } from "./ballot-terms.js";
 import type { Question } from "./question.rules.js";
 import { allowsAnotherRound, previousRound } from "./rounds.js";
+import { publishBallotEvent } from "./publish-ballot-event.js";
+import { MotionKind } from "./motions/motion.enums.js";
+import type { OpenMotionInput } from "./motions/motion.mutations.js";
+import { motionAsSubject, type MotionRequest, requireMotion } from "./motions/motion-subject.js";
+import { changeState } from "./motions/settle-motion.js";
 
 export interface OpenedBallot {
   readonly ballot: Ballot;
@@ -48,6 +53,7 @@ interface ValidatedRequest extends Omit<OpenBallotInput, "question" | "questionT
   readonly question: Question | null;
   readonly amendmentId: string | null;
   readonly firstCalledId: string | null;
+  readonly motion: MotionRequest | null;
 }
 
 /** Opens ballots. One transaction decides the rules, freezes who may vote and creates the ballot. */
@@ -58,6 +64,14 @@ export class BallotOpeningService {
   ) {}
 
   async open(viewer: Viewer, input: OpenBallotInput): Promise<OpenedBallot> {
+    return this.openOn(viewer, input, null);
+  }
+
+  async openMotion(viewer: Viewer, { kind, paragraphIds, ...input }: OpenMotionInput): Promise<OpenedBallot> {
+    return this.openOn(viewer, input, requireMotion(kind, paragraphIds));
+  }
+
+  private async openOn(viewer: Viewer, input: OpenBallotInput, motion: MotionRequest | null): Promise<OpenedBallot> {
     const recommendationId = requireId(input.recommendationId);
     const amendmentId = input.amendmentId == null ? null : requireId(input.amendmentId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -67,8 +81,8 @@ export class BallotOpeningService {
       // The exclusive lock keeps people from checking in or out while the quorum and the eligible delegations are read.
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, recommendationId, "write");
       const id = uuidv7();
-      const claim = idempotentInput(input, recommendationId, question);
-      const earlier = await claimIdempotencyKey(tx, viewer, "openBallot", key, claim, id);
+      const claim = { ...idempotentInput(input, recommendationId, question), ...motion };
+      const earlier = await claimIdempotencyKey(tx, viewer, motion ? "openMotion" : "openBallot", key, claim, id);
       if (earlier) {
         const ballot = await tx.findOneByOrFail(Ballot, { id: earlier });
         return { ballot, warnings: ballot.warnings };
@@ -77,7 +91,7 @@ export class BallotOpeningService {
       requireOpen(access.roundTable);
       const count = await tx.countBy(Ballot, { roundTableId: access.roundTable.id });
       requireRoom("QUOTA_REACHED", count, QUOTAS.ballots, "A round table can have {quota} ballots.");
-      return this.create(tx, access, recommendation, { ...input, amendmentId, firstCalledId, question, id });
+      return this.create(tx, access, recommendation, { ...input, amendmentId, firstCalledId, question, motion, id });
     });
   }
 
@@ -87,22 +101,22 @@ export class BallotOpeningService {
     recommendation: Recommendation,
     input: ValidatedRequest,
   ): Promise<OpenedBallot> {
-    const { id, amendmentId, closesAt = null } = input;
+    const { id, amendmentId, motion, closesAt = null } = input;
     const recommendationId = recommendation.id;
     const { ruleSet, conference } = await rulesFor(tx, roundTable);
-    const previous = await previousRound(tx, recommendationId, amendmentId);
+    const previous = motion ? null : await previousRound(tx, recommendationId, amendmentId);
     const isAnotherRound =
       previous !== null && allowsAnotherRound(ruleSet.rules.rounds, previous.ballot, previous.decision);
     await this.requireVotable(tx, recommendation, isAnotherRound && amendmentId === null);
     const rules = rulesOf(ruleSet.rules, roundTable.kind);
-    const kind = amendmentId === null ? "RECOMMENDATION" : "AMENDMENT";
-    const terms = resolveTerms(rules, input, kind, previous?.ballot);
+    const terms = resolveTerms(rules, input, kindOfQuestion(input), previous?.ballot);
     if (terms.mode === BallotMode.SECRET) await this.requireSecrecy(tx);
     await requireFuture(tx, "closesAt", closesAt);
     const requiredLanguages = rules.languageGate ? conference.workingLanguages : [];
     const minimum = ruleSet.rules.texts.minimumSponsors;
-    const subject =
-      amendmentId === null
+    const subject = motion
+      ? await motionAsSubject(tx, recommendation, motion)
+      : amendmentId === null
         ? await textAsSubject(tx, recommendation, requiredLanguages, minimum)
         : await amendmentAsSubject(tx, recommendation, amendmentId, isAnotherRound);
     const counts = await this.countMembers(tx, roundTable.id, ruleSet);
@@ -122,7 +136,7 @@ export class BallotOpeningService {
       // Rounds and annulments depend on the order of the ballots on a text. It must hold even if the clock was set back.
       openedAt: () =>
         `(SELECT greatest(clock_timestamp(), max(opened_at) + interval '1 millisecond') FROM ballot WHERE recommendation_id = '${recommendationId}')`,
-      supersedesId: await annulledBefore(tx, recommendationId, amendmentId),
+      supersedesId: await annulledBefore(tx, recommendationId, amendmentId, motion && subject.subjectHash),
       round: (previous?.ballot.round ?? 0) + 1,
       previousRoundId: previous?.ballot.id ?? null,
       openedById: admission.participationId,
@@ -132,11 +146,14 @@ export class BallotOpeningService {
     const sealed = ballot.mode === BallotMode.SECRET ? await this.secrecy.createSeal(tx, ballot) : [];
     const warnings = [...subjectWarnings, ...sealed];
     if (warnings.length > 0) await tx.update(Ballot, { id }, { warnings });
-    await tx.update(Recommendation, { id: recommendationId }, { state: RecommendationState.UNDER_CONSIDERATION });
     await tx.createTopic(id, roundTable.conferenceId, roundTable.id);
     await tx.audit(BALLOT_ROWS, { id });
     const turnout = { voted: 0, eligible, present: counts.presentAtOpen };
-    tx.publish(BallotOpenedEvent, topicsOf(ballot), { ballotId: ballot.id, turnout });
+    publishBallotEvent(tx, BallotOpenedEvent, ballot, { ballotId: ballot.id, turnout });
+    const state = RecommendationState.UNDER_CONSIDERATION;
+    await (motion
+      ? changeState(tx, recommendation, state)
+      : tx.update(Recommendation, { id: recommendationId }, { state }));
     return { ballot, warnings };
   }
 
@@ -199,16 +216,27 @@ export class BallotOpeningService {
   }
 }
 
-/** Returns the id of the latest annulled ballot on the same question that no other ballot replaces yet. */
+/** A separate vote decides on a part of the text, so it needs the majority of the whole. */
+function kindOfQuestion({ amendmentId, motion }: ValidatedRequest): KindOfQuestion {
+  if (motion?.kind === MotionKind.NO_ACTION) return "PROCEDURE";
+  return amendmentId === null ? "RECOMMENDATION" : "AMENDMENT";
+}
+
+/**
+ * Returns the id of the latest annulled ballot on the same question that no other ballot replaces yet. `motionHash` is
+ * the hash of the subject of a motion, and otherwise null.
+ */
 async function annulledBefore(
   tx: EntityManager,
   recommendationId: string,
   amendmentId: string | null,
+  motionHash: string | null,
 ): Promise<string | null> {
   const [row]: { id: string }[] = await tx.query(
     `SELECT id FROM ballot b WHERE recommendation_id = $1 AND amendment_id IS NOT DISTINCT FROM $2 AND state = 'ANNULLED'
+       AND CASE WHEN motion_id IS NOT NULL THEN subject_hash END IS NOT DISTINCT FROM $3
        AND NOT EXISTS (SELECT FROM ballot n WHERE n.supersedes_id = b.id) ORDER BY opened_at DESC LIMIT 1`,
-    [recommendationId, amendmentId],
+    [recommendationId, amendmentId, motionHash],
   );
   return row?.id ?? null;
 }
@@ -225,7 +253,11 @@ function requireQuestion({ question, questionTranslations }: OpenBallotInput): Q
 }
 
 /** Returns the input that is stored with the idempotency key and compared with the input of a retry. */
-function idempotentInput(input: OpenBallotInput, recommendationId: string, asked: Question | null): Json {
+function idempotentInput(
+  input: OpenBallotInput,
+  recommendationId: string,
+  asked: Question | null,
+): Record<string, Json> {
   const { mode = null, majority = null, tallyVisibility = null, closesAt } = input;
   const { firstCalledId, amendmentId, majorityName } = input;
   const common = {

@@ -26,6 +26,9 @@ import { LanguageGateClosed } from "./ballot.errors.js";
 import { BallotMode, Outcome } from "./ballot.enums.js";
 import { Decision } from "./decision.entity.js";
 import { type Question, questionOnAmendment, questionOnText } from "./question.rules.js";
+import { reopenMotion, settleMotion } from "./motions/settle-motion.js";
+import { hasOperativeParagraph } from "./operative.rules.js";
+import { readCurrentText } from "../recommendation/text-versions.js";
 
 /** What a ballot is about: the text or amendment as it was at the opening, with its hashes and the default question. */
 export interface BallotSubject extends Question {
@@ -38,7 +41,7 @@ export interface BallotSubject extends Question {
 
 /**
  * Returns the whole text as the subject of a ballot. Throws a `Refusal` if amendments are undecided, if there are too
- * few sponsors, or if a required language is not conformed.
+ * few sponsors, if the text has no operative paragraph, or if a required language is not conformed.
  */
 export async function textAsSubject(
   tx: EntityManager,
@@ -57,7 +60,13 @@ export async function textAsSubject(
     );
   }
   await requireSponsors(tx, recommendation.id, minimumSponsors);
-  const version = await currentVersionOf(tx, recommendation);
+  const { version, paragraphs } = await readCurrentText(tx, recommendation);
+  if (!hasOperativeParagraph(paragraphs))
+    refuseState(
+      "NO_OPERATIVE_PARAGRAPH",
+      recommendation,
+      "The text has no operative paragraph, so there is nothing to adopt. Headings and annexes do not count.",
+    );
   const texts = await tx.findBy(RecommendationText, { versionId: version.id });
   const ready = texts.filter(({ conformity }) => conformity !== Conformity.DRAFT);
   const missing = requiredLanguages.filter((language) => !ready.some(({ locale }) => locale === language));
@@ -109,6 +118,7 @@ export function isSettled(ballot: Pick<Ballot, "mode">, outcome: Outcome): boole
  * another ballot on it is possible.
  */
 export async function settleSubject(tx: Transaction, ballot: Ballot, outcome: Outcome): Promise<void> {
+  if (ballot.motionId !== null) return settleMotion(tx, ballot, outcome);
   if (!isSettled(ballot, outcome)) return releaseSubject(tx, ballot);
   const isAdopted = outcome === Outcome.ADOPTED;
   if (ballot.amendmentId !== null) return vote.settleAmendment(tx, ballot.amendmentId, isAdopted);
@@ -127,12 +137,13 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
   const later: { id: string; isOpen: boolean }[] = await tx.query(
     `SELECT b.id, b.closed_at IS NULL AS "isOpen" FROM ballot b
      WHERE b.recommendation_id = $1
-       AND (b.closed_at IS NULL OR b.opened_at > (SELECT opened_at FROM ballot WHERE id = $3) AND b.amendment_id IS NOT DISTINCT FROM $2 AND b.state <> 'CANCELLED')`,
+       AND (b.closed_at IS NULL OR b.opened_at > (SELECT opened_at FROM ballot WHERE id = $3) AND b.amendment_id IS NOT DISTINCT FROM $2 AND b.motion_id IS NULL AND b.state <> 'CANCELLED')`,
     [ballot.recommendationId, ballot.amendmentId, ballot.id],
   );
   const open = later.filter(({ isOpen }) => isOpen);
   if (open.length > 0)
     refuseState("BALLOT_OPEN", ballot.state, "A ballot on this text is open. Close or cancel it first.", open);
+  if (ballot.motionId !== null) return reopenMotion(tx, ballot);
   // A later ballot on the same question decides, so this annulment changes nothing.
   if (later.length > 0) return;
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });

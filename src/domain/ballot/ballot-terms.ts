@@ -20,6 +20,9 @@ export interface RequestedTerms {
   readonly firstCalledId?: string | null;
 }
 
+/** Rule sets name no majority for questions of procedure. They need a simple one where that is allowed. */
+export type KindOfQuestion = QuestionKind | "PROCEDURE";
+
 export type BallotTerms = Pick<Ballot, "mode" | "majority" | "majorityName" | "tallyVisibility">;
 
 /**
@@ -29,7 +32,7 @@ export type BallotTerms = Pick<Ballot, "mode" | "majority" | "majorityName" | "t
 export function resolveTerms(
   rules: BodyRules,
   input: RequestedTerms,
-  kind: QuestionKind,
+  kind: KindOfQuestion,
   previous: Pick<Ballot, "majority" | "majorityName"> | null = null,
 ): BallotTerms {
   const mode = input.mode ?? (rules.mode as BallotMode);
@@ -105,9 +108,10 @@ function requestedMajority(input: RequestedTerms): string | null {
  * Returns the majority that the rule set gives for this kind of question. If that is CONSENSUS but the ballot has
  * votes, returns the first other majority that is allowed.
  */
-function defaultMajority(rules: BodyRules, mode: BallotMode, kind: QuestionKind): string {
+function defaultMajority(rules: BodyRules, mode: BallotMode, kind: KindOfQuestion): string {
   if (mode === BallotMode.CONSENSUS) return Majority.CONSENSUS;
-  const majority = majorityFor(rules, kind);
+  if (kind === "PROCEDURE" && rules.majorities.includes(Majority.SIMPLE)) return Majority.SIMPLE;
+  const majority = kind === "PROCEDURE" ? rules.majority : majorityFor(rules, kind);
   const other = rules.majorities.find((one) => one !== CONSENSUS);
   return majority === CONSENSUS ? (other ?? majority) : majority;
 }

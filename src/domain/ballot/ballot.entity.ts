@@ -10,6 +10,7 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { BallotMode, BallotState, Majority, TallyVisibility } from "./ballot.enums.js";
+import type { MotionKind } from "./motions/motion.enums.js";
 
 @ObjectType({
   implements: Node,
@@ -36,6 +37,14 @@ import { BallotMode, BallotState, Majority, TallyVisibility } from "./ballot.enu
 @Check("ballot_locking_at", "state <> 'LOCKING' OR (locking_at IS NOT NULL AND closes_at IS NOT NULL)")
 @Check("ballot_subject", "(subject IS NULL) = (subject_hash IS NULL)")
 @Index("ballot_superseded_once", ["supersedesId"], { unique: true })
+@Index("ballot_motion_once", ["motionId"], { unique: true, where: "motion_id IS NOT NULL" })
+@Check(
+  "ballot_motion",
+  `CASE motion_kind
+    WHEN 'NO_ACTION' THEN motion_id IS NOT NULL AND amendment_id IS NULL AND motion_paragraph_ids IS NULL
+    WHEN 'SEPARATE_VOTE' THEN motion_id IS NOT NULL AND amendment_id IS NULL AND motion_paragraph_ids IS NOT NULL
+    ELSE num_nonnulls(motion_id, motion_kind, motion_paragraph_ids) = 0 END`,
+)
 export class Ballot {
   @Field(() => ID, { description: "Identifier." })
   @PrimaryColumn({ type: "uuid" })
@@ -48,9 +57,20 @@ export class Ballot {
   @Column({ type: "uuid" })
   recommendationId!: string;
 
-  /** The amendment that is voted on; null if the ballot is on the whole text. */
+  /** The amendment that is voted on; null if the ballot is on the whole text or on a motion. */
   @Column({ type: "uuid", nullable: true })
   amendmentId!: string | null;
+
+  /** Set if the ballot is on a motion. Whatever lists ballots as decisions on a text must leave these rows out. */
+  @Column({ type: "uuid", nullable: true })
+  motionId!: string | null;
+
+  @Column({ type: "text", nullable: true })
+  motionKind!: MotionKind | null;
+
+  /** The paragraphs of a separate vote with their sub-paragraphs, in the order of the text. */
+  @Column({ type: "uuid", array: true, nullable: true })
+  motionParagraphIds!: string[] | null;
 
   @Column({ type: "integer" })
   versionNumber!: number;
@@ -65,7 +85,7 @@ export class Ballot {
   @Field(() => String, {
     nullable: true,
     description:
-      "Hexadecimal SHA-256 of everything that is voted on, in canonical JSON, as it was at the opening. For a whole text: {locale, text} of each conformed language, ordered by locale. For an amendment: {kind, paragraphId, paragraphKind, parentId, place, text}. Null in old ballots.",
+      "Hexadecimal SHA-256 of everything that is voted on, in canonical JSON, as it was at the opening. For a whole text: {locale, text} of each conformed language, ordered by locale. For an amendment: {kind, paragraphId, paragraphKind, parentId, place, text}. For a motion: {motion, paragraphIds}. Null in old ballots.",
   })
   @Column({ type: "text", nullable: true })
   subjectHash!: string | null;

@@ -128,8 +128,3 @@ export class BallotExtendedEvent extends BallotStateEvent<{ closesAt: string }> 
     return new Date(this.payload.closesAt);
   }
 }
-
-/** Events of a ballot go to the subscribers of its round table and to those of the ballot. */
-export function topicsOf({ id, roundTableId }: Ballot): string[] {
-  return [roundTableId, id];
-}

@@ -16,7 +16,16 @@ import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admissio
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Ballot } from "./ballot.entity.js";
-import { ballotById, ballotsOf, countsIn, decisionOf, ownVote, voteJustCast, votesOf } from "./ballot.loaders.js";
+import {
+  allBallotsOf,
+  ballotById,
+  ballotsOf,
+  countsIn,
+  decisionOf,
+  ownVote,
+  voteJustCast,
+  votesOf,
+} from "./ballot.loaders.js";
 import { maySeeDecision, maySeeOwnVote, maySeeProof, maySeeTally, maySeeVotes, visibleTo } from "./ballot.policy.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
@@ -88,7 +97,8 @@ export class BallotResolver {
   @shareable
   @FieldResolver(() => Amendment, {
     nullable: true,
-    description: "The amendment that is voted on; null if the ballot is on the whole text.",
+    description:
+      "The amendment that is voted on; null if the ballot is on the whole text, or if it was reached through a motion.",
   })
   amendment(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Amendment | null> | null {
     return ballot.amendmentId === null ? null : context.load(amendmentById, ballot.amendmentId);
@@ -123,14 +133,15 @@ export class BallotResolver {
   @shareable
   @FieldResolver(() => Boolean, {
     description:
-      "Whether the chair may open another ballot on the same question, because the rule set allows it after a tie or a missed majority. False until the decision is declared, and after the next round has been opened.",
+      "Whether the chair may open another ballot on the same question, because the rule set allows it after a tie or a missed majority. False until the decision is declared, and after the next round has been opened. A motion has one round.",
   })
   async allowsAnotherRound(@Root() ballot: Ballot, @Ctx() context: Context): Promise<boolean> {
     const [ruleSet, decision] = await Promise.all([
       context.load(ruleSetById, ballot.ruleSetId),
       context.load(decisionOf, ballot.id),
     ]);
-    if (!decision || !allowsAnotherRound(ruleSet!.rules.rounds, ballot, decision)) return false;
+    if (!decision || ballot.motionId !== null || !allowsAnotherRound(ruleSet!.rules.rounds, ballot, decision))
+      return false;
     const all = await context.load(ballotsOf, ballot.recommendationId);
     return !all.some(({ previousRoundId }) => previousRoundId === ballot.id);
   }
@@ -262,8 +273,16 @@ export class VoteResolver {
 export class RecommendationBallotsResolver {
   @shareable
   @FieldResolver(() => [Ballot], { description: "Ballots on the recommendation and on its amendments, oldest first." })
-  ballots(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<Ballot[]> {
-    return context.load(ballotsOf, recommendation.id);
+  ballots(
+    @Root() recommendation: Recommendation,
+    @Arg("withMotions", () => Boolean, {
+      defaultValue: false,
+      description: "Whether to add the ballots on motions. `Ballot.motion` tells them from the others.",
+    })
+    withMotions: boolean,
+    @Ctx() context: Context,
+  ): Promise<Ballot[]> {
+    return context.load(withMotions ? allBallotsOf : ballotsOf, recommendation.id);
   }
 }
 

@@ -10,8 +10,13 @@ import { Vote } from "./vote.entity.js";
 
 export const ballotById = rowBy(Ballot, "id");
 
-/** Ballots on each recommendation, oldest first. */
-export const ballotsOf = rowsBy(Ballot, "recommendationId", { orderBy: "opened_at, id" });
+export const ballotByMotion = rowBy(Ballot, "motionId");
+
+/** Ballots on each recommendation and on its amendments, oldest first. */
+export const ballotsOf = rowsBy(Ballot, "recommendationId", { where: "motion_id IS NULL", orderBy: "opened_at, id" });
+
+/** The same with the ballots on motions. */
+export const allBallotsOf = rowsBy(Ballot, "recommendationId", { orderBy: "opened_at, id" });
 
 /** Counts by ballot. The caller must check which of them the viewer may see. */
 export async function countsOf(reader: Reader, ballotIds: readonly string[]): Promise<(BallotCounts | null)[]> {

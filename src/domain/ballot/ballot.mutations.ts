@@ -28,23 +28,8 @@ class TranslatedQuestionInput {
   text!: string;
 }
 
-@InputType({
-  description: "The input of openBallot. The rule set of the conference supplies the values that are omitted.",
-})
-export class OpenBallotInput extends RetryableInput {
-  @Field(() => ID, {
-    description:
-      "The recommendation. It must be PROPOSED or UNDER_CONSIDERATION, and its agenda item must be under discussion. It may be NOT_ADOPTED if `Ballot.allowsAnotherRound` is true for the last ballot on it.",
-  })
-  recommendationId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "An amendment to the recommendation, to vote on the amendment instead of the whole text. It must be IN_ORDER or PROPOSED, or REJECTED if the rule set allows another round. If it is PROPOSED, opening the ballot rules that it is in order.",
-  })
-  amendmentId?: string | null;
-
+@InputType()
+export abstract class BallotTermsInput extends RetryableInput {
   @Field(() => BallotMode, { nullable: true, description: "How delegations vote." })
   mode?: BallotMode | null;
 
@@ -75,11 +60,29 @@ export class OpenBallotInput extends RetryableInput {
     description: "The delegation that is called first in a roll-call vote. If omitted, it is drawn by lot.",
   })
   firstCalledId?: string | null;
+}
+
+@InputType({
+  description: "The input of openBallot. The rule set of the conference supplies the values that are omitted.",
+})
+export class OpenBallotInput extends BallotTermsInput {
+  @Field(() => ID, {
+    description:
+      "The recommendation. It must be PROPOSED or UNDER_CONSIDERATION, and its agenda item must be under discussion. It may be NOT_ADOPTED if `Ballot.allowsAnotherRound` is true for the last ballot on it.",
+  })
+  recommendationId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "An amendment to the recommendation, to vote on the amendment instead of the whole text. It must be IN_ORDER or PROPOSED, or REJECTED if the rule set allows another round. If it is PROPOSED, opening the ballot rules that it is in order.",
+  })
+  amendmentId?: string | null;
 
   @Field(() => String, {
     nullable: true,
     description:
-      "The question that is read out, up to 500 characters. If omitted, it is made from the symbol and the title, in all languages.",
+      "The question that is read out, up to 500 characters. If omitted, it is made from the symbol and the title, in all languages. Whatever it says, Yes adopts the text or the amendment; use `openMotion` for other questions.",
   })
   question?: string | null;
 

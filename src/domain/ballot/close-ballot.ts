@@ -4,7 +4,7 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { majorityNamed, type MajorityRule, type Rules } from "../conference/rule-set.rules.js";
 import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import type { Ballot } from "./ballot.entity.js";
-import { BallotClosedEvent, topicsOf } from "./ballot.events.js";
+import { BallotClosedEvent } from "./ballot.events.js";
 import { isLive } from "./ballot.policy.js";
 import { BallotMode } from "./ballot.enums.js";
 import { nameOf } from "./ballot-terms.js";
@@ -16,6 +16,7 @@ import { hashOf } from "./proof.rules.js";
 import { DECISION_ROWS } from "./ballot.audit.js";
 import type { SealingService, SecretCount } from "./secret/sealing.service.js";
 import { settleSubject } from "./ballot-subject.js";
+import { publishBallotEvent } from "./publish-ballot-event.js";
 
 /**
  * Closes a locked ballot, counts it, and writes the decision with its proof.
@@ -60,7 +61,7 @@ export async function closeBallot(
     tally: secret?.isDisclosed === false ? null : tally,
     ...(secret ? { papersHash: secret.papersHash } : {}),
   };
-  tx.publish(BallotClosedEvent, topicsOf(ballot), { ballotId: ballot.id, ...payload });
+  publishBallotEvent(tx, BallotClosedEvent, ballot, { ballotId: ballot.id, ...payload });
   // The new state of the text reveals the decision, so it changes only when the decision is declared, unless the ballot
   // is live.
   if (isLive(ballot)) await settleSubject(tx, ballot, verdict.outcome);

@@ -43,7 +43,7 @@ export class EligibleDelegationsResolver {
   @FieldResolver(() => String, {
     nullable: true,
     description:
-      "What is voted on, in canonical JSON, as it was at the opening. For an amendment: the change it makes; the SHA-256 of this field is subjectHash. For a whole text: the locale and the SHA-256 of each language version that is part of subjectHash. Null in old ballots.",
+      "What is voted on, in canonical JSON, as it was at the opening. For an amendment: the change it makes, and for a motion: its kind and paragraphs; the SHA-256 of this field is subjectHash. For a whole text: the locale and the SHA-256 of each language version that is part of subjectHash. Null in old ballots.",
   })
   subject(@Root() ballot: Ballot, @Ctx() context: Context): Promise<string | null> {
     return context.load(load.subjectOf, ballot.id);

@@ -40,6 +40,9 @@ import { VotingService } from "./voting.service.js";
 import * as ballotEvents from "./ballot.events.js";
 import * as procedureEvents from "./procedure/procedure.events.js";
 import * as secretEvents from "./secret/secret.events.js";
+import * as motionEvents from "./motions/motion.events.js";
+import { BallotMotionResolver, MotionResolver, RecommendationMotionsResolver } from "./motions/motion.fields.js";
+import { MotionMutations } from "./motions/motion.mutations.js";
 
 export const ballotModule: DomainModule = {
   entities: [
@@ -56,9 +59,10 @@ export const ballotModule: DomainModule = {
     VoteIntention,
     Annulment,
   ],
-  events: [ballotEvents, procedureEvents, secretEvents],
+  events: [ballotEvents, procedureEvents, secretEvents, motionEvents],
   create({ transactions, keys, keyStore, isDurable, log }) {
     const sealing = new SealingService(transactions, keyStore, log, isDurable);
+    const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
     const voting = new VotingService(transactions);
     const secretVoting = new SecretVotingService(transactions, keys, sealing);
@@ -66,7 +70,11 @@ export const ballotModule: DomainModule = {
     const checkKeys = (): Promise<void> => sealing.missingKeys.check().then(() => keyCleanup.cleanUp());
     return {
       resolvers: [
-        new BallotMutations(new BallotOpeningService(transactions, sealing), voting, closing),
+        new BallotMutations(opening, voting, closing),
+        new MotionMutations(opening),
+        new MotionResolver(),
+        new BallotMotionResolver(),
+        new RecommendationMotionsResolver(),
         new BallotScheduleMutations(closing),
         new BallotResolver(),
         new EligibleDelegationsResolver(),

@@ -43,6 +43,7 @@ export function proofOf(
     // These members were added later. Older documents must not have them.
     ...(decision.countingVersion === 1 ? {} : { countingVersion: decision.countingVersion, round: ballot.round }),
     ...(ballot.majorityName === null ? {} : { majorityName: ballot.majorityName }),
+    ...(ballot.motionKind === null ? {} : { motion: ballot.motionKind, subjectHash: ballot.subjectHash }),
   };
 }
 

@@ -7,7 +7,7 @@ import type { Outcome } from "../../platform/kernel/batch-queue.js";
 import { Refusal } from "../../platform/kernel/refusal.js";
 import type { Ballot } from "./ballot.entity.js";
 import { type BallotMode, type VoteChoice, VoteSource } from "./ballot.enums.js";
-import { topicsOf, VoteCastEvent, VoteChangedEvent } from "./ballot.events.js";
+import { VoteCastEvent, VoteChangedEvent } from "./ballot.events.js";
 import {
   type BallotForVoting,
   type DatedChoice,
@@ -20,6 +20,7 @@ import { type BallotCounts, countBallot } from "./ballot-counts.js";
 import type { AfterVote } from "./ballot.loaders.js";
 import { Vote } from "./vote.entity.js";
 import { voteAuditRow, type VoteNumber } from "./ballot.audit.js";
+import { publishBallotEvent } from "./publish-ballot-event.js";
 
 /** The result of a recorded vote. */
 export interface VoteReceipt {
@@ -230,5 +231,5 @@ export function publishVote(
   const payload = { ballotId: ballot.id, delegationId, choice, source, turnout, tally };
   const record = { vote_record: [voteAuditRow(ballot.id, vote, recordedVote)] };
   const kind = vote.replaces ? VoteChangedEvent : VoteCastEvent;
-  tx.publish(kind, topicsOf(ballot), payload, by ? { record, by } : { record });
+  publishBallotEvent(tx, kind, ballot, payload, by ? { record, by } : { record });
 }

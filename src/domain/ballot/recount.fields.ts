@@ -30,8 +30,14 @@ export class RecountResolver {
     if (!isUuid(conferenceId)) return null;
     const id = conferenceId.toLowerCase();
     if (!mayManage(await participationIn(context, id))) return null;
-    const { findings, decisions, perBallot } = await recountConference(context.reader, id);
-    return { isConsistent: findings.length === 0, decisionCount: decisions, ballots: perBallot.map(toBallotRecount) };
+    const { findings, perBallot } = await recountConference(context.reader, id);
+    const ballots = perBallot.filter(({ motion }) => motion === null);
+    return {
+      isConsistent: findings.length === 0,
+      decisionCount: ballots.filter(({ outcome }) => outcome !== null).length,
+      ballots: ballots.map(toBallotRecount),
+      motions: perBallot.filter(({ motion }) => motion !== null).map(toBallotRecount),
+    };
   }
 
   @FieldResolver(() => Ballot, { description: "The ballot." })

@@ -41,10 +41,14 @@ export class BallotRecount {
 @ObjectType({ description: "The recount of all ballots of a conference that were closed and counted." })
 @guard(inherited)
 export class Recount {
-  @Field(() => Boolean, { description: "Whether the recount found no difference in any ballot." })
+  @Field(() => Boolean, {
+    description: "Whether the recount found no difference in any ballot, including those on motions.",
+  })
   isConsistent!: boolean;
-  @Field(() => Int, { description: "The number of decisions." })
+  @Field(() => Int, { description: "The number of decisions on texts and amendments." })
   decisionCount!: number;
   @Field(() => [BallotRecount], { description: "The recounted ballots, in the order in which they were opened." })
   ballots!: BallotRecount[];
+  @Field(() => [BallotRecount], { description: "The same for the ballots on motions, which `ballots` leaves out." })
+  motions!: BallotRecount[];
 }

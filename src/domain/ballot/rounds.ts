@@ -12,7 +12,7 @@ interface PreviousRound {
 
 /**
  * Returns the ballot that a new ballot on the same question follows as another round, or null if the new one is the
- * first. `amendmentId` is null for the whole text. Ballots without a decision and annulled ones are not rounds.
+ * first. `amendmentId` is null for the whole text. Motions, ballots without a decision and annulled ones are not rounds.
  */
 export async function previousRound(
   tx: EntityManager,
@@ -21,7 +21,7 @@ export async function previousRound(
 ): Promise<PreviousRound | null> {
   const [row]: { id: string }[] = await tx.query(
     `SELECT b.id FROM ballot b JOIN decision d ON d.ballot_id = b.id
-     WHERE b.recommendation_id = $1 AND b.amendment_id IS NOT DISTINCT FROM $2
+     WHERE b.recommendation_id = $1 AND b.amendment_id IS NOT DISTINCT FROM $2 AND b.motion_id IS NULL
        AND b.state = 'DECLARED' AND b.mode <> 'CONSENSUS' AND d.outcome = 'NOT_ADOPTED'
      ORDER BY b.opened_at DESC LIMIT 1`,
     [recommendationId, amendmentId],

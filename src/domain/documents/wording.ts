@@ -5,6 +5,7 @@ import { ar } from "./wording.ar.js";
 import { en } from "./wording.en.js";
 import { es } from "./wording.es.js";
 import { fr } from "./wording.fr.js";
+import type { MotionResult } from "../ballot/motions/motion.enums.js";
 
 export type MessageKey = keyof typeof en;
 
@@ -32,8 +33,13 @@ export class Wording {
     );
   }
 
-  result(mode: BallotMode, { outcome: code, tally, objectionCount: objections }: Result): string {
-    const outcome = this.text(`outcome.${code}`);
+  /** The result of a motion replaces the outcome of its ballot, which would read as a decision on the text. */
+  result(
+    mode: BallotMode,
+    { outcome: code, tally, objectionCount: objections }: Result,
+    ofMotion?: MotionResult | null,
+  ): string {
+    const outcome = this.text(ofMotion ? `motion.${ofMotion}` : `outcome.${code}`);
     if (mode === BallotMode.CONSENSUS) return this.text("decision.consensus", { outcome, objections });
     return this.text(tally ? "decision.counted" : "decision.withheld", { outcome, ...tally });
   }

@@ -27,7 +27,7 @@ export class RoundTableEventFilter {
 
   @Field(() => [ID], {
     nullable: true,
-    description: `Only events about these recommendations, or about their amendments, comments and ballots. At most ${MAX_FILTER_IDS}.`,
+    description: `Only events about these recommendations, or about their amendments, comments, motions and ballots. At most ${MAX_FILTER_IDS}.`,
   })
   recommendationIds?: string[] | null;
 

@@ -15,6 +15,7 @@ import { ConferenceFeedService, MAX_CURSORS } from "./conference-feed.service.js
 import { RoundTableEventFilter } from "./event-filter.types.js";
 import { EventFilters } from "./event-filters.service.js";
 import { FeedService } from "./feed.service.js";
+import { MotionEvent } from "../ballot/motions/motion.events.js";
 
 @ObjectType({ description: "A new state of a ballot." })
 @guard(inherited)
@@ -59,6 +60,9 @@ async function requireAdmitted(context: Context, roundTableId: string): Promise<
 const FILTER_BY =
   "Which events to send; all if omitted. The numbers in `seq` then have gaps, but `extensions.live.previous` is still the cursor of the last event that you received.";
 
+const MOTIONS_AS_BALLOTS =
+  "Whether to send `MotionEvent.ballotEvent` in place of each `MotionEvent`, for clients that show all ballots alike and read `Ballot.motion`. `filterBy` still selects them as events of motions.";
+
 @ArgsType()
 class RoundTableEventsArgs {
   @Field(() => ID, { description: "The round table." })
@@ -72,6 +76,9 @@ class RoundTableEventsArgs {
 
   @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
   filterBy?: RoundTableEventFilter | null;
+
+  @Field(() => Boolean, { defaultValue: false, description: MOTIONS_AS_BALLOTS })
+  motionsAsBallots!: boolean;
 }
 
 @ArgsType()
@@ -87,6 +94,9 @@ class ConferenceEventsArgs {
 
   @Field(() => RoundTableEventFilter, { nullable: true, description: FILTER_BY })
   filterBy?: RoundTableEventFilter | null;
+
+  @Field(() => Boolean, { defaultValue: false, description: MOTIONS_AS_BALLOTS })
+  motionsAsBallots!: boolean;
 }
 
 @Resolver()
@@ -107,10 +117,10 @@ export class FeedResolver {
   })
   roundTableEvents(
     @Root() event: LiveEvent,
-    @Args(() => RoundTableEventsArgs) _args: RoundTableEventsArgs,
+    @Args(() => RoundTableEventsArgs) args: RoundTableEventsArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context);
+    return this.resolveEvent(event, context, args.motionsAsBallots);
   }
 
   @guard(signedInOrCohort)
@@ -127,10 +137,10 @@ export class FeedResolver {
   })
   conferenceEvents(
     @Root() event: LiveEvent,
-    @Args(() => ConferenceEventsArgs) _args: ConferenceEventsArgs,
+    @Args(() => ConferenceEventsArgs) args: ConferenceEventsArgs,
     @Ctx() context: Context,
   ): Promise<RoundTableEvent> {
-    return this.resolveEvent(event, context);
+    return this.resolveEvent(event, context, args.motionsAsBallots);
   }
 
   @guard(signedInOrCohort)
@@ -151,10 +161,11 @@ export class FeedResolver {
     return new BallotTallyUpdate(event);
   }
 
-  private async resolveEvent(event: LiveEvent, context: Context): Promise<RoundTableEvent> {
+  private async resolveEvent(event: LiveEvent, context: Context, motionsAsBallots: boolean): Promise<RoundTableEvent> {
     await requireAdmitted(context, event.topicId);
     const declaration = this.events.get(event.kind);
     if (!declaration) throw new Error(`There is no GraphQL type for the event kind ${event.kind}`);
-    return new declaration.Class(event) as RoundTableEvent;
+    const resolved = new declaration.Class(event);
+    return (motionsAsBallots && resolved instanceof MotionEvent ? resolved.ballotEvent() : resolved) as RoundTableEvent;
   }
 }

@@ -31,6 +31,13 @@ class OwnBallotEventsArgs {
       "A `liveCursor` of the round table or the `cursor` of an event. If omitted, the subscription starts with the next event.",
   })
   after?: string | null;
+
+  @Field(() => Boolean, {
+    defaultValue: false,
+    description:
+      "Whether to add the same events of the ballots on motions. `Ballot.motion` tells them from the others.",
+  })
+  withMotions!: boolean;
 }
 
 @Resolver()
@@ -49,29 +56,41 @@ export class OwnBallotEventsResolver {
     // A slow client may still be receiving events from before it left the delegation. They show the current vote.
     if ((await ownDelegationId(context, event.topicId)) !== event.payload["delegationId"])
       throw new RequestError("REVOKED", "You no longer belong to this delegation. You receive no further events.");
-    return new (CLASSES.get(event.kind)!)(event) as BallotEvent;
+    return new (CLASSES.get(ballotEventKindOf(event))!)(event) as BallotEvent;
   }
 }
 
-async function subscribe(context: Context, { roundTableId, after }: OwnBallotEventsArgs): Promise<LiveSource> {
+async function subscribe(
+  context: Context,
+  { roundTableId, after, withMotions }: OwnBallotEventsArgs,
+): Promise<LiveSource> {
   const delegationId = isUuid(roundTableId) && (await ownDelegationId(context, roundTableId.toLowerCase()));
   if (!delegationId) throw nothingToSubscribeTo();
   const feed = context.services.get(FeedService);
-  return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId));
+  return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId, withMotions));
 }
 
 async function ownDelegationId(context: Context, roundTableId: string): Promise<string | undefined> {
   return (await admissionOf(context, roundTableId))?.seat?.delegationId;
 }
 
-function filterFor(delegationId: string): EventFilter {
+function filterFor(delegationId: string, withMotions: boolean): EventFilter {
+  const kind = withMotions ? "coalesce(e.body->>'ballotEventKind', e.kind)" : "e.kind";
   return {
-    key: `delegation ${delegationId}`,
+    key: `delegation ${delegationId} ${withMotions}`,
     condition: {
-      sql: "e.kind = ANY($5::text[]) AND e.body->>'delegationId' = $6",
+      sql: `${kind} = ANY($5::text[]) AND e.body->>'delegationId' = $6`,
       values: [[...CLASSES.keys()], delegationId],
     },
     select: (events) =>
-      events.filter(({ kind, payload }) => payload["delegationId"] === delegationId && CLASSES.has(kind)),
+      events.filter(
+        (event) =>
+          event.payload["delegationId"] === delegationId &&
+          CLASSES.has(withMotions ? ballotEventKindOf(event) : event.kind),
+      ),
   };
 }
+
+/** The event of a motion names the kind that it has for other ballots. */
+const ballotEventKindOf = ({ kind, payload }: LiveEvent): string =>
+  (payload["ballotEventKind"] as string | undefined) ?? kind;

@@ -11,6 +11,8 @@ import { viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
 import { tableOf } from "./node.loaders.js";
 import { findIn } from "./node.policy.js";
+import { Ballot } from "../ballot/ballot.entity.js";
+import { Motion } from "../ballot/motions/motion.types.js";
 
 @Resolver()
 export class NodeResolver {
@@ -53,7 +55,10 @@ export class DomainErrorResolver {
   })
   async objects(@Root() error: DomainError, @Ctx() context: Context): Promise<object[]> {
     const found = await Promise.all(error.objectIds.slice(0, LIMITS.pageSize).map((id) => findNode(context, id)));
-    return found.filter((object) => object !== null);
+    // A client that knows no motions must not take the ballot on one for a ballot on the text.
+    return found
+      .filter((object) => object !== null)
+      .map((object) => (object instanceof Ballot && object.motionId !== null ? new Motion(object) : object));
   }
 }
 

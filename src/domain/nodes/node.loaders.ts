@@ -43,11 +43,12 @@ const TABLES = [
   "straw_poll",
   "voting_right_record",
 ] as const;
-export type NodeTable = (typeof TABLES)[number];
+export type NodeTable = (typeof TABLES)[number] | "motion";
 
-const FIND_TABLES = TABLES.map((table) => `SELECT id, '${table}' AS "table" FROM ${table} WHERE id = ANY($1)`).join(
-  " UNION ALL ",
-);
+const FIND_TABLES = [
+  ...TABLES.map((table) => `SELECT id, '${table}' AS "table" FROM ${table} WHERE id = ANY($1)`),
+  "SELECT motion_id, 'motion' FROM ballot WHERE motion_id = ANY($1)",
+].join(" UNION ALL ");
 
 /** The table in which each id is a primary key; null if there is none. */
 export async function tableOf(reader: Reader, ids: readonly string[]): Promise<(NodeTable | null)[]> {

@@ -1,7 +1,7 @@
 import type { Reader } from "../../platform/database/database.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
-import { ballotById } from "../ballot/ballot.loaders.js";
+import { ballotById, ballotByMotion } from "../ballot/ballot.loaders.js";
 import { maySeeProposals } from "../ballot/ballot.policy.js";
 import { readInById } from "../ballot/procedure/procedure.loaders.js";
 import * as breakouts from "../breakout/breakout.loaders.js";
@@ -36,6 +36,7 @@ import { agendaItemById, roundTableById, seatById } from "../round-table/round-t
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
 import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
 import { type Mention, mentionsOf, type NodeTable } from "./node.loaders.js";
+import { Motion } from "../ballot/motions/motion.types.js";
 
 type Find = (context: Context, id: string) => Promise<object | null>;
 
@@ -79,6 +80,10 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   idea: reachable(breakouts.shownIdeaById, isAdmitted),
   idea_topic: reachable(breakouts.topicById, isAdmitted),
   intervention: reachable(interventionById, isAdmitted),
+  motion: async (context, id) => {
+    const ballot = await context.load(ballotByMotion, id);
+    return ballot && (await isAdmitted(context, ballot)) ? new Motion(ballot) : null;
+  },
   notice: reachable(notices.noticeById, notices.mayReadNotice),
   participation: reachable(conferences.participationById, mayReachParticipation),
   poll: reachable(presentations.pollById, mayReadPoll),

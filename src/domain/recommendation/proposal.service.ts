@@ -38,6 +38,7 @@ import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { writeVersion } from "./text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { requireRoomForText } from "./text-quotas.js";
+import { Ballot } from "../ballot/ballot.entity.js";
 
 /** Creates drafts, proposes recommendations, and proposes withdrawn ones again. */
 export class ProposalService {
@@ -90,7 +91,10 @@ export class ProposalService {
       await requireItemOpen(tx, recommendation.agendaItemId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       const { delegationId } = admission.seat!;
-      await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedById: delegationId });
+      // The new proposer may not revise what the round table has voted on.
+      const wasVotedOn = await tx.existsBy(Ballot, { recommendationId: id });
+      const next = wasVotedOn ? RecommendationState.UNDER_CONSIDERATION : RecommendationState.PROPOSED;
+      await tx.update(Recommendation, { id }, { state: next, proposedById: delegationId });
       await addSponsor(tx, id, delegationId, admission.participationId);
       tx.publish(RecommendationTakenUpEvent, roundTable.id, { recommendationId: id });
     });

@@ -211,7 +211,7 @@ export class RecommendationMutations {
 
   @mutation(
     WithdrawRecommendation,
-    "Withdraws a recommendation that has no other sponsors. Only the delegation that proposed it may do this, and only until a ballot on it is opened.",
+    "Withdraws a recommendation that has no other sponsors. Only the delegation that proposed it may do this, and only until the vote on the text itself has begun. Decided amendments and motions, and cancelled or annulled ballots, do not prevent it.",
   )
   async withdrawRecommendation(
     @input(WithdrawRecommendationInput) { recommendationId }: WithdrawRecommendationInput,

@@ -14,7 +14,7 @@ export function versionHash(title: string, locale: string, text: string): string
   return createHash("sha256").update(canonicalJson({ title, locale, text })).digest("hex");
 }
 
-/** Whether the delegation that proposed the recommendation may still change or withdraw it. */
+/** Whether the delegation that proposed the recommendation may still change it. */
 export function isEditable(state: string): boolean {
   return state === "DRAFT" || state === "PROPOSED";
 }

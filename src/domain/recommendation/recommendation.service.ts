@@ -25,6 +25,7 @@ import { isEditable } from "./recommendation.rules.js";
 import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
 import { readCurrentText, replaceText } from "./text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
+import { BallotState } from "../ballot/ballot.enums.js";
 
 /** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
 const MAX_VERSIONS = 100;
@@ -37,6 +38,7 @@ export class RecommendationService {
   async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<Recommendation> {
     const newTitle = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
     return this.asProposer(viewer, input.recommendationId, async (tx, { roundTable, admission }, recommendation) => {
+      await requireRevisable(tx, recommendation);
       const contents = requireParagraphs(input);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
@@ -53,9 +55,10 @@ export class RecommendationService {
     });
   }
 
-  /** Withdraws a recommendation without other sponsors. Possible only until a ballot on it is opened. */
+  /** Withdraws a recommendation without other sponsors. Possible until the vote on the text itself has begun. */
   async withdraw(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
     return this.asProposer(viewer, recommendationId, async (tx, { roundTable }, recommendation) => {
+      await requireWithdrawable(tx, recommendation);
       const { id, state } = recommendation;
       const sponsors = await sponsorsOf(tx, id);
       if (sponsors.length > 1)
@@ -117,18 +120,40 @@ export class RecommendationService {
       ) {
         refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the recommendation may do this.");
       }
-      const { state } = recommendation;
-      if (!isEditable(state))
-        refuseState(
-          state === RecommendationState.UNDER_CONSIDERATION ? "TEXT_PUT_TO_VOTE" : "RECOMMENDATION_STATE",
-          recommendation,
-          `The recommendation is ${state} and can no longer be changed.`,
-        );
-      await requireNoOrigins(tx, recommendation);
       await work(tx, access, recommendation);
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+async function requireRevisable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
+  const { state } = recommendation;
+  if (!isEditable(state))
+    refuseState(
+      state === RecommendationState.UNDER_CONSIDERATION ? "TEXT_PUT_TO_VOTE" : "RECOMMENDATION_STATE",
+      recommendation,
+      `The recommendation is ${state} and can no longer be changed.`,
+    );
+  await requireNoOrigins(tx, recommendation);
+}
+
+/**
+ * Ballots on amendments and motions prevent a withdrawal only until their decision is declared. Cancelled and annulled
+ * ballots never do.
+ */
+async function requireWithdrawable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
+  const { id, state } = recommendation;
+  if (state !== RecommendationState.UNDER_CONSIDERATION) return requireRevisable(tx, recommendation);
+  const ballots = await tx.findBy(Ballot, { recommendationId: id });
+  const standing = ballots.filter((one) => one.state !== BallotState.CANCELLED && one.state !== BallotState.ANNULLED);
+  if (standing.some(({ amendmentId, motionId }) => amendmentId === null && motionId === null))
+    refuseState("TEXT_PUT_TO_VOTE", recommendation, "The vote on the text has begun, so it cannot be withdrawn.");
+  const open = standing.filter(({ closedAt }) => closedAt === null);
+  if (open.length > 0) refuseState("BALLOT_OPEN", state, "A ballot is open. Wait for its decision.", open);
+  const undeclared = standing.filter(({ declaredAt }) => declaredAt === null);
+  if (undeclared.length > 0)
+    refuseState("DECISION_NOT_DECLARED", state, "A ballot is closed. Its decision must be declared first.", undeclared);
+  await requireNoOrigins(tx, recommendation);
 }
 
 /** Throws `InvalidState` if the text is part of the record of a decision: by a ballot, or by its origin or use. */

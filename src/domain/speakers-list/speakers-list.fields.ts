@@ -15,6 +15,7 @@ import { Intervention } from "./intervention.entity.js";
 import * as load from "./speakers-list.loaders.js";
 import type { QueuePosition } from "./speakers-list.rules.js";
 import { SpeakersListObject } from "./speakers-list.types.js";
+import { Motion } from "../ballot/motions/motion.types.js";
 
 @Resolver(() => Intervention)
 export class InterventionResolver {
@@ -58,10 +59,18 @@ export class InterventionResolver {
   @FieldResolver(() => Ballot, {
     nullable: true,
     description:
-      "The ballot concerned; null unless this is an explanation after a vote or a point of order during a vote.",
+      "The ballot concerned; null unless this is an explanation after a vote or a point of order during a vote. Also null if the vote is on a motion.",
   })
-  ballot(@Root() one: Intervention, @Ctx() context: Context): Promise<Ballot | null> | null {
-    return one.ballotId === null ? null : context.load(ballotById, one.ballotId);
+  async ballot(@Root() one: Intervention, @Ctx() context: Context): Promise<Ballot | null> {
+    const ballot = one.ballotId === null ? null : await context.load(ballotById, one.ballotId);
+    return ballot?.motionId === null ? ballot : null;
+  }
+
+  @shareable
+  @FieldResolver(() => Motion, { nullable: true, description: "The same as `ballot`, for a vote on a motion." })
+  async motion(@Root() one: Intervention, @Ctx() context: Context): Promise<Motion | null> {
+    const ballot = one.ballotId === null ? null : await context.load(ballotById, one.ballotId);
+    return ballot?.motionId ? new Motion(ballot) : null;
   }
 
   @shareable

@@ -4,6 +4,7 @@ import { Decision } from "../ballot/decision.entity.js";
 import { tallyOf } from "../ballot/proof.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { WebhookEventType } from "./webhook.enums.js";
+import { resultOf } from "../ballot/motions/motion.rules.js";
 
 /** What a payload needs of an event in the event log. */
 export interface SourceEvent {
@@ -25,6 +26,7 @@ export async function buildPayload(
 ): Promise<string> {
   const roundTable = await tx.findOneByOrFail(RoundTable, { id: roundTableId });
   const { id, conferenceId, code, title, titleTranslations } = roundTable;
+  const ballot = ballotId ? await tx.findOneByOrFail(Ballot, { id: ballotId }) : null;
   return JSON.stringify({
     type: kind.toLowerCase().replace(/^(round_table|[a-z]+)_/, "$1."),
     timestamp: at.toISOString(),
@@ -32,15 +34,27 @@ export async function buildPayload(
       conferenceId,
       seq,
       roundTable: { id, kind: roundTable.kind, code, title, titleTranslations },
-      ballot: ballotId ? await readBallot(tx, ballotId) : undefined,
+      ballot: ballot?.motionId === null ? ballotOf(ballot) : undefined,
+      motion: ballot?.motionId ? motionOf(ballot) : undefined,
+      result: kind === WebhookEventType.MOTION_DECLARED ? await readResult(tx, ballot!) : undefined,
       decision: kind === WebhookEventType.DECISION_DECLARED ? await readDecision(tx, ballotId!) : undefined,
     },
   });
 }
 
-async function readBallot(tx: EntityManager, id: string): Promise<object> {
-  const ballot = await tx.findOneByOrFail(Ballot, { id });
-  const { question, questionTranslations, mode, majority, round, recommendationId, amendmentId } = ballot;
+function motionOf(ballot: Ballot): object {
+  const { motionId: id, motionKind: kind, motionParagraphIds: paragraphIds } = ballot;
+  const { question, questionTranslations, mode, majority, recommendationId } = ballot;
+  return { id, kind, question, questionTranslations, mode, majority, recommendationId, paragraphIds };
+}
+
+async function readResult(tx: EntityManager, { id, motionKind, mode }: Ballot): Promise<object> {
+  const decision = await tx.findOneByOrFail(Decision, { ballotId: id });
+  return { outcome: resultOf(motionKind!, mode, decision.outcome), tally: tallyOf(decision) };
+}
+
+function ballotOf(ballot: Ballot): object {
+  const { id, question, questionTranslations, mode, majority, round, recommendationId, amendmentId } = ballot;
   return { id, question, questionTranslations, mode, majority, round, recommendationId, amendmentId };
 }
 

@@ -5,6 +5,7 @@ import { adopts, type Counted, definitionOf, fewestForQuorum, fewestThatAdopt } 
 import { checkPresence, participantsOf } from "./presence.js";
 import type { BallotRow, DecisionRow, RecordRow, SeatRow, VoteRow } from "./rows.js";
 import { checkSubject } from "./subject.js";
+import { checkMotion } from "./motion.js";
 
 /**
  * Recounts a ballot from its rows and compares the result with everything that is stored about it. Without `comparesTimes`, it
@@ -21,7 +22,8 @@ export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[], compar
   const annulment = (is: boolean): string => (is ? "annulled by two persons" : "not annulled");
   sheet.compare("DECISION", annulment(ballot.isAnnulled), annulment(ballot.state === "ANNULLED"));
   checkText(sheet, ballot);
-  checkSubject(sheet, ballot);
+  if (ballot.motion) checkMotion(sheet, ballot, ballot.motion);
+  else checkSubject(sheet, ballot);
   checkRound(sheet, ballot);
   if (ballot.mode === "SECRET") checkSecret(sheet, ballot);
   else checkVotes(sheet, ballot, comparesTimes);
@@ -282,6 +284,7 @@ function proofOf(ballot: BallotRow, decision: DecisionRow): Value {
     ...(decision.papers === null ? {} : { papers: decision.papers }),
     ...(decision.countingVersion === 1 ? {} : { countingVersion: decision.countingVersion, round: ballot.round }),
     ...(ballot.majorityName === null ? {} : { majorityName: ballot.majorityName }),
+    ...(ballot.motion ? { motion: ballot.motion.kind, subjectHash: ballot.subjectHash } : {}),
   };
 }
 

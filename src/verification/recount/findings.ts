@@ -16,7 +16,7 @@ export const CHECKS = {
   THRESHOLD: "The threshold and the margin follow from the votes and the majority that the rule set defines.",
   ROUND:
     "A further round follows a tie or a missed majority on the same question, with the same majority, as the rule set allows.",
-  TEXT: "The text or amendment that was voted on, in all its languages, has the hashes that the ballot stores.",
+  TEXT: "The text or amendment that was voted on, in all its languages, has the hashes that the ballot stores. The result of a motion was applied to its text.",
   ROLL_HASH: "The hash of the eligible delegations and their choices matches the stored rows.",
   PROOF_HASH: "The hash of the proof matches the numbers of the decision.",
 } as const;

@@ -9,6 +9,8 @@ export interface BallotRecount {
   readonly conferenceId: string;
   readonly symbol: string;
   readonly question: string;
+  /** The kind of the motion that was voted on; null for a text or an amendment. */
+  readonly motion: string | null;
   readonly agrees: boolean;
   /** Null if the decision is missing. */
   readonly outcome: string | null;
@@ -94,6 +96,7 @@ async function recountOf(query: Query, ballot: BallotRow, seats: readonly SeatRo
     conferenceId: ballot.conferenceId,
     symbol: ballot.symbol,
     question: ballot.question,
+    motion: ballot.motion?.kind ?? null,
     agrees: findings.length === 0,
     outcome: decision?.outcome ?? null,
     for: decision ? decision.for : 0,

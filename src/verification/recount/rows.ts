@@ -1,5 +1,6 @@
 import type { Value } from "./canonical.js";
 import type { MajorityRow, QuorumRow } from "./formulas.js";
+import { MOTION, type MotionRow } from "./motion-rows.js";
 
 /** Runs one SQL statement and returns its rows. */
 export type Query = (sql: string, parameters: readonly unknown[]) => Promise<unknown[]>;
@@ -128,6 +129,8 @@ export interface BallotRow {
   readonly texts: readonly { readonly locale: string; readonly text: string }[];
   /** The amendment that is voted on; null if the ballot is on the whole text. */
   readonly amendment: AmendmentRow | null;
+  /** The motion that is voted on; null in other ballots. */
+  readonly motion: MotionRow | null;
   readonly ruleSet: RuleSetRow;
   readonly decision: DecisionRow | null;
   readonly isAnnulled: boolean;
@@ -188,11 +191,13 @@ const BALLOTS = `
            AND p.paragraph_id = coalesce(a.paragraph_id, a.id))) END)
      FROM amendment a WHERE a.id = b.amendment_id) AS amendment,
     (SELECT json_build_object('round', p.round, 'majority', coalesce(p.majority_name, p.majority),
-       'isSameQuestion', p.recommendation_id = b.recommendation_id AND p.amendment_id IS NOT DISTINCT FROM b.amendment_id,
+       'isSameQuestion', p.recommendation_id = b.recommendation_id AND p.amendment_id IS NOT DISTINCT FROM b.amendment_id
+         AND p.motion_id IS NULL AND b.motion_id IS NULL,
        'outcome', d.outcome, 'for', d.votes_for, 'against', d.votes_against)
      FROM ballot p LEFT JOIN decision d ON d.ballot_id = p.id WHERE p.id = b.previous_round_id) AS "previousRound",
     json_build_object('code', s.code, 'version', s.version, 'quorum', s.rules->'quorum',
       'majorities', s.rules->'majorities', 'rounds', s.rules->'rounds') AS "ruleSet",
+    ${MOTION} AS motion,
     ${DECISION} AS decision,
     EXISTS (SELECT FROM annulment a WHERE a.ballot_id = b.id AND a.confirmed_at IS NOT NULL) AS "isAnnulled",
     ${rowsOf("ballot_eligibility", { delegation: "x.delegation_id", presentAtOpen: "x.present_at_open", presentAtClose: "x.present_at_close", admittedAt: micros("x.admitted_at"), absentAt: micros("x.absent_at"), voted: "x.has_voted" })} AS roll,

@@ -4,11 +4,13 @@ import { Locale } from "../../../src/platform/graphql/locale.js";
 import type { Viewer } from "../../../src/domain/identity/viewer.policy.js";
 import type { SeededRandom } from "./seeded-random.js";
 import type { RandomConference, Services } from "./random-conference.js";
+import { MotionKind } from "../../../src/domain/ballot/motions/motion.enums.js";
 
 /** The ids that earlier actions have returned. */
 interface KnownIds {
   readonly texts: string[];
   readonly amendments: string[];
+  readonly motions: string[];
   readonly ballots: string[];
   readonly readIns: string[];
   readonly secret: SecretVotes;
@@ -33,7 +35,7 @@ export async function runRandomActions(
   waves: number,
   counts: ActionCounts,
 ): Promise<SecretVotes> {
-  const knownIds: KnownIds = { texts: [], amendments: [], ballots: [], readIns: [], secret: new Map() };
+  const knownIds: KnownIds = { texts: [], amendments: [], motions: [], ballots: [], readIns: [], secret: new Map() };
   for (let wave = 0; wave < waves; wave += 1) {
     const mutations = Array.from({ length: random.int(1, 6) }, () =>
       pickAction(services, conference, random, knownIds),
@@ -185,11 +187,59 @@ const TEXT_KINDS: readonly ActionKind[] = [
             knownIds.ballots.push(ballot.id);
           },
   ],
+  ["move", (context) => (context.knownIds.texts.length === 0 ? nothing : () => openMotion(context))],
+  ["decide a motion", (context) => (context.knownIds.texts.length === 0 ? nothing : () => decideMotion(context))],
+  [
+    "annul a motion",
+    ({ services, conference, random, knownIds }) =>
+      knownIds.motions.length === 0
+        ? nothing
+        : async () => {
+            const ballotId = mostlyLast(knownIds.motions, random);
+            await services.annulments.propose(conference.chair, ballotId, "Misheard.");
+            await services.annulments.confirm(conference.secretary, ballotId);
+          },
+  ],
 ];
+
+/** Returns the id of the ballot. Without `mode`, it is drawn. */
+async function openMotion(
+  { services, random, knownIds, conductor }: ActionContext,
+  mode?: "RECORDED",
+): Promise<string> {
+  const recommendationId = mostlyLast(knownIds.texts, random);
+  const isSeparate = random.maybe(0.7);
+  const { ballot } = await services.opening.openMotion(conductor, {
+    recommendationId,
+    kind: isSeparate ? MotionKind.SEPARATE_VOTE : MotionKind.NO_ACTION,
+    paragraphIds: isSeparate ? random.sample(await services.paragraphIdsOf(recommendationId)) : null,
+    mode: (mode ?? random.pick(["RECORDED", "ROLL_CALL", "CONSENSUS", "SECRET"])) as never,
+    tallyVisibility: random.pick([null, "LIVE", "TURNOUT", "HIDDEN"] as never[]),
+  });
+  knownIds.ballots.push(ballot.id);
+  knownIds.motions.push(ballot.id);
+  return ballot.id;
+}
+
+/** Takes a motion from its opening to its declaration. Other actions can come in between. */
+async function decideMotion(context: ActionContext): Promise<void> {
+  const { services, conference, random, conductor } = context;
+  const ballotId = await openMotion(context, "RECORDED");
+  for (const { people } of conference.delegations)
+    await services.casting
+      .cast(people[0]!.viewer, { ballotId, choice: random.pick(CHOICES) as never })
+      .catch((error: unknown) => {
+        if (!(error instanceof Refusal)) throw error;
+      });
+  await services.closing.close(conductor, ballotId);
+  await services.closing.declare(conductor, ballotId);
+}
 
 /** The relative frequency of each action by name. Default: 1. */
 const WEIGHTS: Readonly<Record<string, number>> = {
-  open: 6,
+  open: 8,
+  move: 2,
+  "decide a motion": 2,
   propose: 3,
   cast: 8,
   "all cast": 6,

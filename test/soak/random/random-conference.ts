@@ -26,6 +26,8 @@ import { SealingService } from "../../../src/domain/ballot/secret/sealing.servic
 import { SittingService } from "../../../src/domain/round-table/sitting.service.js";
 import type { Infrastructure } from "../../../src/server/infrastructure.js";
 import type { SeededRandom } from "./seeded-random.js";
+import { Recommendation } from "../../../src/domain/recommendation/recommendation.entity.js";
+import { readCurrentText } from "../../../src/domain/recommendation/text-versions.js";
 
 const COUNTRIES = ["ZM", "KE", "NG", "GH", "TZ", "UG", "RW", "SN", "CI"];
 const MODES = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"];
@@ -45,6 +47,11 @@ export function createServices({ database, transactions, keys, keyStore }: Infra
       const kept = await database.read((tx) => tx.findOneBy(BallotSeal, { ballotId }));
       return (kept && sealing.optionIds(kept)) ?? [];
     },
+    paragraphIdsOf: (id: string): Promise<string[]> =>
+      database.read(async (tx) => {
+        const { paragraphs } = await readCurrentText(tx, await tx.findOneByOrFail(Recommendation, { id }));
+        return paragraphs.map((one) => one.id);
+      }),
     consensus: new ConsensusService(transactions),
     readIns: new ReadInVoteService(transactions),
     intentions: new VoteIntentionService(transactions),

@@ -15,7 +15,9 @@ const AT_ONCE = 4;
 const SEED = Number(process.env["RANDOM_SEED"] ?? Date.now() % 1_000_000);
 
 /** The test proves something only if all of these have occurred. */
-const OUTCOMES = ["ADOPTED", "NOT_ADOPTED", "NO_QUORUM"];
+const OUTCOMES = ["", "NO_ACTION ", "SEPARATE_VOTE "].flatMap((motion) =>
+  ["ADOPTED", "NOT_ADOPTED", "NO_QUORUM"].map((outcome) => motion + outcome),
+);
 const ACTIONS = [
   "object",
   "call",
@@ -24,6 +26,7 @@ const ACTIONS = [
   "change",
   "confirm a vote",
   "annul",
+  "annul a motion",
   "intend",
   "declare",
   "all cast secretly",
@@ -60,8 +63,10 @@ it(`${CONFERENCES} random conferences follow the procedure, and their events, ro
     for (const finding of recount.findings) findings.push({ conference: number, what: JSON.stringify(finding) });
     const trail = await verifiedTrail(app, conference.conferenceId);
     for (const what of trail.findings) findings.push({ conference: number, what });
-    for (const { outcome } of recount.perBallot)
-      outcomes.set(outcome ?? "none", (outcomes.get(outcome ?? "none") ?? 0) + 1);
+    for (const { outcome, motion } of recount.perBallot) {
+      const key = motion ? `${motion} ${outcome}` : (outcome ?? "none");
+      outcomes.set(key, (outcomes.get(key) ?? 0) + 1);
+    }
   };
   const missing = (): string[] => [
     ...OUTCOMES.filter((one) => !outcomes.get(one)),

@@ -19,6 +19,9 @@ interface BallotRow {
   readonly majority_name: string | null;
   readonly recommendation_id: string;
   readonly amendment_id: string | null;
+  readonly motion_kind: string | null;
+  /** Whether a separate vote is on all paragraphs of its version. */
+  readonly is_on_all: boolean;
   readonly members: number;
   readonly quorum_base: number;
   readonly tally_visibility: string;
@@ -115,7 +118,11 @@ export class ReferenceModel {
     if (this.pendingClose) throw new Error("an objection did not close its ballot");
   }
 
-  private step({ kind, body }: LoggedEvent): void {
+  private step(event: LoggedEvent): void {
+    const { motionId, ballotEventKind: kind = event.kind, ...body } = event.body;
+    const isOnMotion = Boolean(this.rows.get(body["ballotId"])?.motion_kind);
+    expectThat(isOnMotion === event.kind.startsWith("MOTION_"), "events of motions for their ballots, and only those");
+    expectThat(isOnMotion === (motionId !== undefined), "the id of the motion");
     if (this.pendingClose && kind !== "BALLOT_CLOSED")
       throw new Error("expected the close of the ballot after an objection");
     if (kind === "BALLOT_OPENED") return this.opened(body);
@@ -131,7 +138,7 @@ export class ReferenceModel {
       if (other.row.recommendation_id === facts.recommendation_id)
         expectThat(!other.isOpen, "one open ballot per text");
     const state = this.texts.get(facts.recommendation_id)!;
-    const previous = this.previousRound(facts);
+    const previous = facts.motion_kind ? null : this.previousRound(facts);
     const isAnotherRound = previous !== null && this.allowsAnotherRound(previous);
     const isReopened = isAnotherRound && facts.amendment_id === null && state === "NOT_ADOPTED";
     expectThat(
@@ -139,7 +146,8 @@ export class ReferenceModel {
       `a ballot on a text that is ${state}`,
     );
     expectThat(body["turnout"].eligible === facts.roll.length, "the number of eligible delegations at the opening");
-    if (facts.amendment_id === null) {
+    if (facts.motion_kind) expectThat(this.previousRound(facts) === null, "no motion between two rounds");
+    else if (facts.amendment_id === null) {
       for (const [id, amendment] of this.amendments)
         if (id.startsWith(facts.recommendation_id))
           expectThat(!["PROPOSED", "IN_ORDER", "PUT_TO_VOTE"].includes(amendment), "no pending amendments");
@@ -158,7 +166,9 @@ export class ReferenceModel {
     const earlier = [...this.ballots.values()].filter(
       ({ row, state, outcome }) =>
         [row.recommendation_id, row.amendment_id, state, outcome].join() ===
-          [text, amendment, "DECLARED", "NOT_ADOPTED"].join() && row.mode !== "CONSENSUS",
+          [text, amendment, "DECLARED", "NOT_ADOPTED"].join() &&
+        row.mode !== "CONSENSUS" &&
+        !row.motion_kind,
     );
     return earlier.at(-1) ?? null;
   }
@@ -312,6 +322,7 @@ export class ReferenceModel {
 
   private settle({ row, outcome }: BallotModel): void {
     if (outcome !== "ADOPTED" && (outcome === "NO_QUORUM" || row.mode === "CONSENSUS")) return this.release(row);
+    if (row.motion_kind) return void this.texts.set(row.recommendation_id, stateAfterMotion(row, outcome));
     // An amendment changes its state with its own event, which follows this one.
     if (row.amendment_id === null)
       this.texts.set(row.recommendation_id, outcome === "ADOPTED" ? "ADOPTED" : "NOT_ADOPTED");
@@ -332,6 +343,13 @@ export class ReferenceModel {
         "an amendment that is not part of the text",
       );
       this.amendments.set(key, "IN_ORDER");
+    } else if (row.motion_kind) {
+      const isApplied = ballot.state === "DECLARED" || (row.tally_visibility === "LIVE" && row.mode !== "SECRET");
+      if (settled && isApplied) {
+        const state = stateAfterMotion(row, ballot.outcome);
+        expectThat(this.texts.get(row.recommendation_id) === state, `a text that is still ${state}`);
+        this.texts.set(row.recommendation_id, "UNDER_CONSIDERATION");
+      }
     } else if (settled) this.texts.set(row.recommendation_id, "UNDER_CONSIDERATION");
     ballot.state = "ANNULLED";
   }
@@ -349,6 +367,12 @@ export class ReferenceModel {
       return void (body["complete"] && this.amendments.set(key, "ACCEPTED_BY_SPONSORS"));
     this.amendments.set(key, kind.replace("AMENDMENT_", ""));
   }
+}
+
+/** The texts of these conferences have only operative paragraphs. */
+function stateAfterMotion({ motion_kind: kind, is_on_all: isOnAll }: BallotRow, outcome: string | null): string {
+  if (kind === "NO_ACTION") return outcome === "ADOPTED" ? "DEFERRED" : "UNDER_CONSIDERATION";
+  return outcome === "NOT_ADOPTED" && isOnAll ? "NOT_ADOPTED" : "UNDER_CONSIDERATION";
 }
 
 function expectThat(condition: boolean, expected: string): void {
@@ -378,6 +402,8 @@ export async function compareWithReference(
   >(
     `SELECT b.*, d.outcome, coalesce(d.quorum_base, b.quorum_base) AS quorum_base, (SELECT json_object_agg(delegation_id, choice) FROM vote v WHERE v.ballot_id = b.id) AS votes,
             ARRAY(SELECT delegation_id::text FROM ballot_eligibility e WHERE e.ballot_id = b.id AND admitted_at IS NULL) AS roll,
+            (SELECT bool_and(p.paragraph_id = ANY(b.motion_paragraph_ids)) FROM recommendation_version w JOIN recommendation_paragraph p ON p.version_id = w.id
+              WHERE w.recommendation_id = b.recommendation_id AND w.number = b.version_number) AS is_on_all,
             ARRAY(SELECT delegation_id::text FROM ballot_eligibility e WHERE e.ballot_id = b.id AND has_voted) AS marks,
             (SELECT count(*)::int FROM ballot_eligibility e WHERE e.ballot_id = b.id AND (present_at_close OR has_voted
               OR delegation_id IN (SELECT delegation_id FROM vote v WHERE v.ballot_id = b.id))) AS eligible_present

@@ -16,10 +16,7 @@ const TURNOUT = fragment("Ballot", "id turnout { voted eligible present }");
 const TALLY = fragment("Ballot", "id tally { for against abstain }");
 const CALLS = fragment("Ballot", "id calledDelegations { number calledAt delegation { id } }");
 const VOTER = fragment("EligibleDelegation", "id hasVoted vote { choice }");
-const QUORUM = fragment(
-  "RoundTable",
-  "id presentCount quorum { basis baseCount requiredCount presentCount margin isMet }",
-);
+const QUORUM = fragment("RoundTable", "id presentCount quorum { baseCount requiredCount presentCount margin isMet }");
 const SEATS = fragment("RoundTable", "id seats { id delegation { id } }");
 const SEAT = fragment("Seat", "id isPresent");
 const ITEM = fragment("AgendaItem", "id state");

@@ -19,6 +19,7 @@ import type refusals from "../../messages/refusals/en.json";
 import type search from "../../messages/search/en.json";
 import type secretariat from "../../messages/secretariat/en.json";
 import type shell from "../../messages/shell/en.json";
+import type motions from "../../messages/motions/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
 import type texts from "../../messages/texts/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
@@ -37,6 +38,7 @@ export type Part =
   | "identity"
   | "search"
   | "secretariat"
+  | "motions"
   | "strawPoll"
   | "texts"
   | "tokens"
@@ -61,6 +63,7 @@ export type Key = keyof (typeof shell &
   typeof identity &
   typeof search &
   typeof secretariat &
+  typeof motions &
   typeof strawPoll &
   typeof texts &
   typeof tokens &

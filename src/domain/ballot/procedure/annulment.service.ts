@@ -6,7 +6,6 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseState } from "../../refusals.js";
 import { type Admission, isChair } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
-import { topicsOf } from "../ballot.events.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
 import { BallotState } from "../ballot.enums.js";
 import { AnnullingOffice } from "./procedure.enums.js";
@@ -14,6 +13,7 @@ import { Annulment } from "./procedure.entity.js";
 import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
 import { reopenSubject } from "../ballot-subject.js";
 import { AnnulmentProposedEvent, AnnulmentWithdrawnEvent, BallotAnnulledEvent } from "./procedure.events.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /**
  * Annuls closed ballots. The chair and the secretariat must agree: one proposes and the other confirms. The ballot and
@@ -44,7 +44,7 @@ export class AnnulmentService {
         proposedById,
         proposedAs: officeOf(admission),
       });
-      tx.publish(AnnulmentProposedEvent, topicsOf(ballot), { ballotId: ballot.id, reason: why });
+      publishBallotEvent(tx, AnnulmentProposedEvent, ballot, { ballotId: ballot.id, reason: why });
     });
   }
 
@@ -57,7 +57,7 @@ export class AnnulmentService {
         ballot.id,
         current.number,
       ]);
-      tx.publish(AnnulmentWithdrawnEvent, topicsOf(ballot), { ballotId: ballot.id });
+      publishBallotEvent(tx, AnnulmentWithdrawnEvent, ballot, { ballotId: ballot.id });
     });
   }
 
@@ -74,7 +74,7 @@ export class AnnulmentService {
       if (current.confirmedById === admission.participationId) return;
       requireClosed(ballot);
       requireOtherOffice(locked, current);
-      tx.publish(BallotAnnulledEvent, topicsOf(ballot), { ballotId: ballot.id, reason: current.reason });
+      publishBallotEvent(tx, BallotAnnulledEvent, ballot, { ballotId: ballot.id, reason: current.reason });
       await reopenSubject(tx, roundTable, ballot);
       await tx.query(
         "UPDATE annulment SET confirmed_at = clock_timestamp(), confirmed_by_id = $3 WHERE ballot_id = $1 AND number = $2",

@@ -5,12 +5,12 @@ import { requireCheckedIn } from "../../round-table/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotMode } from "../ballot.enums.js";
-import { topicsOf } from "../ballot.events.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallot } from "../lock-ballot.js";
 import { ConsensusObjection } from "./procedure.entity.js";
 import { closeBallot } from "../close-ballot.js";
 import { ConsensusObjectedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /** Records objections to a consensus. Without an objection, the text is adopted when the chair closes the ballot. */
 export class ConsensusService {
@@ -33,7 +33,7 @@ export class ConsensusService {
       await requireCheckedIn(tx, seat);
       const { delegationId, delegateId } = seat;
       await tx.insert(ConsensusObjection, { ballotId: ballot.id, delegationId, delegateId, reason: why });
-      tx.publish(ConsensusObjectedEvent, topicsOf(ballot), { ballotId: ballot.id, delegationId });
+      publishBallotEvent(tx, ConsensusObjectedEvent, ballot, { ballotId: ballot.id, delegationId });
       await closeBallot(tx, ballot, admission.participationId, null);
     });
   }

@@ -14,7 +14,6 @@ import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
 import type { Ballot } from "../ballot.entity.js";
 import { AlreadyVoted, NotCalled, VotesNotTaken } from "../ballot.errors.js";
-import { topicsOf } from "../ballot.events.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
 import { BallotMode, VoteSource } from "../ballot.enums.js";
 import { ReadIn } from "./procedure.entity.js";
@@ -30,6 +29,7 @@ import { Vote } from "../vote.entity.js";
 import { ReadInProposedEvent, ReadInRejectedEvent } from "./procedure.events.js";
 import type { ProposeReadInInput } from "./procedure.mutations.js";
 import { isEligible } from "./voter-checks.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 interface ReadInDelegate {
   delegation_id: string;
@@ -83,7 +83,7 @@ export class ReadInVoteService {
           proposedById: locked.admission.participationId,
         });
         const details = { delegationId: delegate.delegation_id, readInId: id };
-        tx.publish(ReadInProposedEvent, topicsOf(locked.ballot), { ballotId: locked.ballot.id, ...details });
+        publishBallotEvent(tx, ReadInProposedEvent, locked.ballot, { ballotId: locked.ballot.id, ...details });
         proposed = await tx.findOneByOrFail(ReadIn, { id });
       },
     );
@@ -120,7 +120,7 @@ export class ReadInVoteService {
       requirePending(readIn);
       await tx.query("UPDATE read_in SET rejected_at = clock_timestamp() WHERE id = $1", [readIn.id]);
       const details = { delegationId: readIn.delegationId, readInId: readIn.id };
-      tx.publish(ReadInRejectedEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
+      publishBallotEvent(tx, ReadInRejectedEvent, ballot, { ballotId: ballot.id, ...details });
     });
   }
 

@@ -4,7 +4,6 @@ import { requireId, requireIdempotencyKey } from "../../../platform/graphql/inpu
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { refuseState, refuseViewer } from "../../refusals.js";
-import { topicsOf } from "../ballot.events.js";
 import { requireAcceptingVotes, requireBeforeClose, withLockedBallotAsChair } from "../lock-ballot.js";
 import type { Ballot } from "../ballot.entity.js";
 import { RuleSetForbids } from "../ballot.errors.js";
@@ -20,6 +19,7 @@ import { AdmittedToBallotEvent, DelegationCalledEvent, DelegationsPassedOverEven
 import { type CallableDelegation, nextToCall } from "./roll-call-vote.rules.js";
 import { isEligible } from "./voter-checks.js";
 import { ErrorReason } from "../../error-reason.enums.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 export interface DelegationCall {
   /** Number of the latest call that the chair saw. If there is a newer one, `StaleVersion` is thrown. */
@@ -69,7 +69,7 @@ export class RollCallVoteService {
           );
         const call = { number: last + 1, delegationId: calledId };
         await tx.insert(BallotCall, { ...call, ballotId: ballot.id, calledById: admission.participationId });
-        tx.publish(DelegationCalledEvent, topicsOf(ballot), { ballotId: ballot.id, ...call });
+        publishBallotEvent(tx, DelegationCalledEvent, ballot, { ballotId: ballot.id, ...call });
       },
     );
   }
@@ -102,7 +102,7 @@ export class RollCallVoteService {
         );
         const { turnout } = await countBallot(tx, ballot.id);
         const details = { delegationId: id, turnout };
-        tx.publish(AdmittedToBallotEvent, topicsOf(ballot), { ballotId: ballot.id, ...details });
+        publishBallotEvent(tx, AdmittedToBallotEvent, ballot, { ballotId: ballot.id, ...details });
       },
     );
   }
@@ -159,7 +159,7 @@ async function markAbsent(tx: Transaction, ballot: Ballot, delegationIds: readon
     "UPDATE ballot_eligibility SET absent_at = clock_timestamp() WHERE ballot_id = $1 AND delegation_id = ANY($2)",
     [ballot.id, delegationIds],
   );
-  tx.publish(DelegationsPassedOverEvent, topicsOf(ballot), { ballotId: ballot.id, delegationIds });
+  publishBallotEvent(tx, DelegationsPassedOverEvent, ballot, { ballotId: ballot.id, delegationIds });
 }
 
 async function requireEntitledSeat(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {

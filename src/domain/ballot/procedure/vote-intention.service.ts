@@ -4,11 +4,11 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseState } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
 import { BallotMode, BallotState, type VoteChoice } from "../ballot.enums.js";
-import { topicsOf } from "../ballot.events.js";
 import { VoteIntention } from "./procedure.entity.js";
 import { withLockedBallot } from "../lock-ballot.js";
 import { VoteIntentionRecordedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /** Records, after the close, how a delegation intended to vote. The result does not change. */
 export class VoteIntentionService {
@@ -42,7 +42,7 @@ export class VoteIntentionService {
           [ballot],
         );
       await tx.insert(VoteIntention, { ballotId: ballot.id, delegationId, delegateId, choice, statement: text });
-      tx.publish(VoteIntentionRecordedEvent, topicsOf(ballot), { ballotId: ballot.id, delegationId });
+      publishBallotEvent(tx, VoteIntentionRecordedEvent, ballot, { ballotId: ballot.id, delegationId });
     });
   }
 }

@@ -35,7 +35,8 @@ interface DisclosedBallot {
 /**
  * Returns the voters of each earlier secret ballot on the same question whose counts were published, even if it was
  * annulled. Two questions are the same if they are about the same recommendation or amendment, in any version, or if
- * their words are alike. Ballots that share no voter with `voters`, not even through other ballots, reveal nothing.
+ * their words are alike. A motion counts as a question about its text, because delegations vote alike on both.
+ * Ballots that share no voter with `voters`, not even through other ballots, reveal nothing.
  */
 export async function votersOfDisclosedBallots(
   tx: EntityManager,

@@ -1,8 +1,8 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { Ballot } from "../ballot.entity.js";
 import type { SealFault } from "../ballot.enums.js";
-import { topicsOf } from "../ballot.events.js";
 import { SealFaultFoundEvent, SealFaultGoneEvent } from "./secret.events.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 /**
  * Stores the fault of an open secret ballot, or null if the fault is gone, and publishes an event about it. A fault
@@ -19,7 +19,7 @@ export async function recordSealFault(tx: Transaction, ballotId: string, fault: 
     .then((result: [unknown[], number]) => result[0]);
   if (changed.length === 0) return false;
   const ballot = await tx.findOneByOrFail(Ballot, { id: ballotId });
-  if (fault === null) tx.publish(SealFaultGoneEvent, topicsOf(ballot), { ballotId: ballot.id });
-  else tx.publish(SealFaultFoundEvent, topicsOf(ballot), { ballotId: ballot.id, fault });
+  if (fault === null) publishBallotEvent(tx, SealFaultGoneEvent, ballot, { ballotId: ballot.id });
+  else publishBallotEvent(tx, SealFaultFoundEvent, ballot, { ballotId: ballot.id, fault });
   return true;
 }

@@ -7,7 +7,6 @@ import { BatchQueue, type Outcome } from "../../../platform/kernel/batch-queue.j
 import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import { refuseInput } from "../../refusals.js";
 import type { Ballot } from "../ballot.entity.js";
-import { topicsOf } from "../ballot.events.js";
 import { AlreadyVoted, BallotSealFaulty, ModeMismatch } from "../ballot.errors.js";
 import { BallotMode, SealFault } from "../ballot.enums.js";
 import {
@@ -26,6 +25,7 @@ import type { CastSecretVoteInput } from "./secret.resolver.js";
 import { signReceipt } from "./sign-receipt.js";
 import type { SealingService } from "./sealing.service.js";
 import { BallotSeal } from "./secret.entity.js";
+import { publishBallotEvent } from "../publish-ballot-event.js";
 
 export interface SecretVoteReceipt {
   readonly ballot: Ballot;
@@ -188,7 +188,7 @@ export class SecretVotingService {
     ]);
     if (coarseTurnout(voted + accepted.length, eligible) === coarseTurnout(voted, eligible)) return;
     const { turnout } = await countBallot(tx, ballot.id);
-    tx.publish(TurnoutChangedEvent, topicsOf(ballot), { ballotId: ballot.id, turnout });
+    publishBallotEvent(tx, TurnoutChangedEvent, ballot, { ballotId: ballot.id, turnout });
   }
 }
 

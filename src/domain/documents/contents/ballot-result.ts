@@ -14,6 +14,7 @@ import {
   sortByName,
   type WithDelegation,
 } from "./query.js";
+import type { MotionResult } from "../../ballot/motions/motion.enums.js";
 
 export async function readBallotResult(query: Query, locale: Locale): Promise<Document> {
   const ballot = await query<Ballot>(BALLOT);
@@ -22,15 +23,16 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   const votes = sortByName(votesOf(ballot), wording);
   const { symbol } = ballot.amendment ?? ballot.recommendation;
   return {
-    reference: ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol,
+    reference: ballot.motion ? `${symbol}/motion` : ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol,
     pages: pagesOf(wording, wording.text("ballot.title"), roundTable, [
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
+      ...optionalBlock("paragraph", ballot.meaningOfYes),
       ...optionalBlock(
         "strong",
         !ballot.declaredAt && wording.text(decision ? "ballot.notAnnouncedYet" : "ballot.notAnnounced"),
       ),
-      ...optionalBlock("strong", decision && wording.result(ballot.mode, decision)),
+      ...optionalBlock("strong", decision && wording.result(ballot.mode, decision, ballot.motion?.result)),
       ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
       factsOf(ballot, wording),
       ...votesByChoice(votes, wording),
@@ -123,7 +125,9 @@ function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[]): DataTab
       " ",
     ),
     rows: [
-      { record: "RESULT", ...common, text: question, outcome: decision?.outcome, ...tally },
+      ballot.motion
+        ? { record: "MOTION", ...common, text: question, outcome: ballot.motion.result, ...tally }
+        : { record: "RESULT", ...common, text: question, outcome: decision?.outcome, ...tally },
       ...rowsOf("VOTE", votes),
       ...rowsOf("OBJECTION", objections),
       ...rowsOf("INTENTION", intentions ?? []),
@@ -138,6 +142,8 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
     roundTable { ${ROUND_TABLE} }
     recommendation { symbol }
     amendment { symbol }
+    motion { result }
+    meaningOfYes(locale: $locale)
     decision {
       outcome objectionCount threshold quorum quorumBase quorumCount quorumMeasure presentCountAtClose
       tally { for against abstain }
@@ -169,6 +175,8 @@ interface Ballot {
   roundTable: RoundTableData;
   recommendation: { symbol: string };
   amendment: { symbol: string } | null;
+  motion: { result: MotionResult | null } | null;
+  meaningOfYes: string | null;
   decision: Decision | null;
   votes: unknown[] | null;
   eligibleDelegations: (WithDelegation & { vote: { choice: VoteChoice } | null })[];

@@ -2,7 +2,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
-import { ballotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
+import { allBallotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
 import { maySeeDecision } from "../../ballot/ballot.policy.js";
 import { tallyOf } from "../../ballot/proof.js";
 import { participationById } from "../../conference/conference.loaders.js";
@@ -23,6 +23,9 @@ import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
+import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
+import { resultOf } from "../../ballot/motions/motion.rules.js";
+import { Motion } from "../../ballot/motions/motion.types.js";
 
 /** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {
@@ -105,7 +108,7 @@ class SentenceWriter {
   async text(source: Recommendation): Promise<TimedSentence[]> {
     const { context, wording } = this;
     const { id, symbol, proposedAt: at } = source;
-    const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(ballotsOf, id)]);
+    const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(allBallotsOf, id)]);
     const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
       ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
@@ -114,12 +117,19 @@ class SentenceWriter {
     const title = textIn(wording.locale, source.title, source.titleTranslations);
     // A withdrawn text may never have been proposed.
     const keys: MessageKey[] = [
-      source.state === RecommendationState.WITHDRAWN ? "record.withdrawnText" : "record.text",
+      source.state === RecommendationState.WITHDRAWN && ballots.length === 0 ? "record.withdrawnText" : "record.text",
     ];
     // Conference files can contain texts that were adopted without Rotunda.
     const isAdopted = [RecommendationState.ADOPTED, RecommendationState.ENDORSED].includes(source.state);
     if (isAdopted && ballots.length === 0) keys.push("record.adoptedWithoutBallot");
-    return [...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })), ...others.flat()];
+    const sentences = [
+      ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
+      ...others.flat(),
+    ];
+    const last = ballots.findLast(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
+    if (source.state === RecommendationState.NOT_ADOPTED && last?.motionId && last.declaredAt)
+      sentences.push({ source, at: last.declaredAt, text: wording.text("record.nothingRetained", { symbol }) });
+    return sentences;
   }
 
   /** Only states that no ballot explains have a sentence, such as WITHDRAWN. */
@@ -140,13 +150,19 @@ class SentenceWriter {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
     const decision = (await context.load(decisionOf, source.id))!;
-    const result = wording.result(source.mode, {
-      outcome: source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome,
-      tally: tallyOf(decision),
-      objectionCount: decision.objections,
-    });
-    const text = wording.text("record.decision", { symbol, mode: wording.text(`mode.${source.mode}`), result });
-    return [{ source, text, at: source.closedAt! }];
+    const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
+    const result = wording.result(
+      source.mode,
+      { outcome, tally: tallyOf(decision), objectionCount: decision.objections },
+      source.motionKind && resultOf(source.motionKind, source.mode, outcome),
+    );
+    const [at, mode] = [source.closedAt!, wording.text(`mode.${source.mode}`)];
+    const question = textIn(wording.locale, source.question, source.questionTranslations);
+    if (source.motionId !== null)
+      return [{ source: new Motion(source), text: wording.text("record.motion", { question, mode, result }), at }];
+    const meaning = meaningOfYes(source, wording.locale);
+    const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
+    return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
   }
 
   private async nameOf(delegationId: string): Promise<string> {

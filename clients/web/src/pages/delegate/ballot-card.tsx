@@ -14,6 +14,7 @@ import { RecordedVote } from "./recorded-vote.js";
 import { Result } from "./result.js";
 import { voteSenderOf } from "./vote-sender.js";
 import { Vote } from "./vote.js";
+import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 interface CardProps {
   readonly id: string;
@@ -40,14 +41,27 @@ export function BallotCard({ id, viewer, read }: CardProps) {
         </div>
       )}
       <h2 id={heading} tabIndex={-1}>
-        {ballot ? t(ballot.amendment ? "delegate.ballot.change" : "delegate.ballot.text") : t("page.loading")}
+        {ballot
+          ? t(
+              ballot.motion
+                ? `motion.question.${ballot.motion.kind}`
+                : ballot.amendment
+                  ? "delegate.ballot.change"
+                  : "delegate.ballot.text",
+            )
+          : t("page.loading")}
       </h2>
       {!ballot && error && <Loading error={error} retry={refetch} />}
       {ballot && (
         <>
-          <p className="passage" dir="auto">
-            {ballot.amendment ? <Pieces pieces={ballot.amendment.pieces} /> : ballot.recommendation.title}
+          <p className={ballot.motion ? "passage is-lines" : "passage"} dir="auto">
+            {ballot.amendment ? (
+              <Pieces pieces={ballot.amendment.pieces} />
+            ) : (
+              (separatedLines(ballot) ?? ballot.recommendation.title)
+            )}
           </p>
+          {ballot.motion && <p>{ballot.meaningOfYes}</p>}
           <button type="button" className="button is-small" onClick={() => read(ballot.recommendation.id)}>
             {t("delegate.ballot.read")}
           </button>
@@ -59,7 +73,8 @@ export function BallotCard({ id, viewer, read }: CardProps) {
 }
 
 /** The amendment, such as "Amendment 1 of 3, by Angola", and the mode of the ballot unless it is an ordinary vote. */
-export function subjectOf({ amendment, recommendation, mode }: Ballot, { roundTable }: Viewer): string {
+export function subjectOf({ amendment, motion, recommendation, mode }: Ballot, { roundTable }: Viewer): string {
+  if (motion) return `${t(`motion.${motion.kind}`)} · ${enumLabel("mode", mode)}`;
   if (!amendment) return mode === "RECORDED" ? "" : enumLabel("mode", mode);
   const author = roundTable.seats.find(({ delegation }) => delegation.id === amendment.proposedBy.id)?.delegation;
   const subject = t("ballot.amendment", {

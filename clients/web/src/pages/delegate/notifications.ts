@@ -44,7 +44,7 @@ export function useNotifications({ roundTable }: Viewer): {
     if (seconds !== null && ANNOUNCED_SECONDS.includes(seconds))
       announce("say-politely", t("delegate.say.left", { seconds }));
   }, [seconds]);
-  const sentence = newest?.decision && newest.declaredAt ? decisionSentence(newest.decision, newest.turnout) : null;
+  const sentence = newest?.decision && newest.declaredAt ? decisionSentence(newest.decision, newest) : null;
   const announced = useRef({ id: newest?.id, sentence });
   useEffect(() => {
     const isNews = announced.current.id === newest?.id && announced.current.sentence === null && sentence !== null;

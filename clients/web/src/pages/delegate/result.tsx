@@ -18,7 +18,7 @@ export function Result({ ballot }: { readonly ballot: Ballot }) {
   return (
     <div className="result stack">
       {state === "ANNULLED" && <p className="notice is-warning">{t("delegate.result.annulled")}</p>}
-      <p className="result-sentence">{decisionSentence(decision, ballot.turnout)}</p>
+      <p className="result-sentence">{decisionSentence(decision, ballot)}</p>
       {ballot.tally && ballot.mode !== "CONSENSUS" && (
         <TallyBars turnout={ballot.turnout} tally={ballot.tally} caption={t("tally.title")} />
       )}

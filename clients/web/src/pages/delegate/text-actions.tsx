@@ -66,7 +66,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
             {t("delegate.write.sponsor")}
           </button>
         )}
-        {isSponsor && (isEditable || hasOthers) && (
+        {isSponsor && (hasOthers || text.ballots.every(allowsWithdrawal)) && (
           <button type="button" className="button is-small" onClick={() => ask(end)}>
             {t(`delegate.write.${end}`)}
           </button>
@@ -86,3 +86,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
     </>
   );
 }
+
+/** A text can be withdrawn until the vote on the text itself has begun, but not while another ballot awaits its result. */
+const allowsWithdrawal = ({ state, amendment, motion }: Text["ballots"][number]): boolean =>
+  state === "CANCELLED" || state === "ANNULLED" || (state === "DECLARED" && (amendment ?? motion) !== null);

@@ -33,7 +33,7 @@ function announcementFor(event: RoundTableEvent): string | null {
       return enumLabel("ballotState", "LOCKING");
     case "BallotClosedEvent":
     case "DecisionDeclaredEvent":
-      return event.ballot.decision ? decisionSentence(event.ballot.decision, event.ballot.turnout) : t("said.closed");
+      return event.ballot.decision ? decisionSentence(event.ballot.decision, event.ballot) : t("said.closed");
     case "QuorumLostEvent":
       return t("said.quorumLost");
     case "QuorumReachedEvent":

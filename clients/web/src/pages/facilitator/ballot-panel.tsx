@@ -25,6 +25,7 @@ import { type Seat, useRoundTable } from "./round-table-context.js";
 import { placeOf, useText } from "./text-query.js";
 import type { Ballot } from "./types.js";
 import { useQuestion } from "./use-question.js";
+import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 /** Events that change this panel but do not contain the new values. */
 const CHANGED_BY =
@@ -86,9 +87,12 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
   const { text, error, refetch } = useText(ballot.recommendation.id);
   const question = useQuestion(ballot);
   const amendment = text?.amendments.find(({ id }) => id === ballot.amendment?.id);
-  const subject = amendment
-    ? t("ballot.amendment", { ...placeOf(text!, amendment.id), name: nameOf(amendment.proposedBy) })
-    : text && t("text.proposedBy", { name: nameOf(text.proposedBy) });
+  const separated = separatedLines(ballot);
+  const subject = ballot.motion
+    ? `${t(`motion.${ballot.motion.kind}`)} · ${ballot.recommendation.title}`
+    : amendment
+      ? t("ballot.amendment", { ...placeOf(text!, amendment.id), name: nameOf(amendment.proposedBy) })
+      : text && t("text.proposedBy", { name: nameOf(text.proposedBy) });
   return (
     <>
       <div className="question">
@@ -97,6 +101,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
           <h1 id={`question-${ballot.id}`} dir="auto">
             {question}
           </h1>
+          {ballot.meaningOfYes && <p>{ballot.meaningOfYes}</p>}
         </div>
         <Timing ballot={ballot} />
       </div>
@@ -110,7 +115,13 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
           tabIndex={0}
           aria-label={t("text.title")}
         >
-          {amendment ? <Pieces pieces={amendment.pieces} /> : <Paragraphs version={text.currentVersion} />}
+          {amendment ? (
+            <Pieces pieces={amendment.pieces} />
+          ) : separated ? (
+            <p className="is-lines">{separated}</p>
+          ) : (
+            <Paragraphs version={text.currentVersion} />
+          )}
         </div>
       )}
     </>

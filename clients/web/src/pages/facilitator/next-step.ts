@@ -45,6 +45,7 @@ export const PLACES = {
   voteAgain: 1,
   voteOnAmendment: 1,
   voteOnText: 1,
+  motion: 1,
   forward: 1,
   nextItem: 1,
   backToBoard: 1,
@@ -94,10 +95,12 @@ function breakoutStep({ ideaCount, topicCount, ranking }: BreakoutSituation): Br
 
 /**
  * Returns a step that the chair can take instead of the next one. A text does not have to go to the plenary before the next item
- * begins.
+ * begins, and a motion takes precedence over the vote on a text or an amendment.
  */
 export function alternativeStep(situation: Situation): Step | null {
-  return nextStep(situation) === "forward" && situation.hasNextItem ? "nextItem" : null;
+  const next = nextStep(situation);
+  if (next === "voteOnText" || next === "voteOnAmendment") return "motion";
+  return next === "forward" && situation.hasNextItem ? "nextItem" : null;
 }
 
 /**

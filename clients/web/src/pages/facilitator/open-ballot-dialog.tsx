@@ -1,19 +1,24 @@
-import { type FormEvent, type ReactNode, useState } from "react";
-import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
+import { type FormEvent, useId, useState } from "react";
 import { FacilitatorOpenBallotDocument } from "../../api/generated/facilitator-actions.js";
 import type { BallotMode, TallyVisibility } from "../../api/generated/types.js";
-import { useApp } from "../../parts/app-context.js";
-import { enumLabel, idempotencyKey, useAction } from "../../parts/action.js";
+import { idempotencyKey, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
-import { isStandardMajority, majorityLabel } from "../../parts/ballot/majority-label.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { useQuery } from "../../parts/use-query.js";
-import { locale, t } from "../../messages/messages.js";
+import { t } from "../../messages/messages.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, placeOf } from "./text-query.js";
-import { Icon } from "../../parts/icon.js";
 import type { TextDetails } from "./types.js";
 import { Problem } from "../../parts/problem.js";
+import {
+  ApplicableRules,
+  Deadlines,
+  hasDeadline,
+  majorityFor,
+  Terms,
+  termsOf,
+  useCurrentText,
+  useDeadline,
+} from "./ballot-terms.js";
 
 interface OpenBallotDialogProps {
   /** The text when the dialog was opened. */
@@ -23,14 +28,6 @@ interface OpenBallotDialogProps {
   readonly mode?: BallotMode;
   readonly onClose: () => void;
 }
-
-type BodyRules = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["bodies"][number];
-type MajorityRule = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["majorities"][number];
-
-/** Minutes until the ballot closes automatically, or "none" if the chair closes it. */
-const DEADLINES = ["none", "1", "2", "3", "5", "10", "15"];
-
-const VISIBILITIES: readonly TallyVisibility[] = ["LIVE", "TURNOUT", "HIDDEN"];
 
 /**
  * The dialog that opens a ballot. It says in words what will apply, and starts with the values that the rules prescribe.
@@ -49,7 +46,8 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const [majority, setMajority] = useState(() => previous?.majorityRule?.name ?? majorityFor(amendmentId, rules));
   const [tallyVisibility, setVisibility] = useState<TallyVisibility>(rules?.tallyVisibility ?? "TURNOUT");
   const deadline = useDeadline();
-  const [key] = useState(idempotencyKey);
+  const [question, setQuestion] = useState("");
+  const [key, setKey] = useState(idempotencyKey);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const closesAt = hasDeadline(mode) ? deadline.closesAt() : null;
@@ -57,6 +55,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       recommendationId: text.id,
       ...(amendmentId ? { amendmentId } : {}),
       ...termsOf(mode, majority, tallyVisibility),
+      ...(question.trim() ? { question } : {}),
       ...(closesAt ? { closesAt } : {}),
       // The same key opens the same ballot again only if the same values were chosen.
       idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt}`,
@@ -107,6 +106,11 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
             onVisibility={setVisibility}
           >
             {hasDeadline(mode) && <Deadlines minutes={deadline.minutes} onChoose={deadline.choose} />}
+            <OwnQuestion
+              value={question}
+              isOnAmendment={amendmentId !== null}
+              onChange={(value) => (setQuestion(value), setKey(idempotencyKey()))}
+            />
           </Terms>
         )}
         <ApplicableRules
@@ -124,77 +128,6 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   );
 }
 
-/** Returns the majority that the rules prescribe for a vote on the text or an amendment. */
-function majorityFor(amendmentId: string | null, rules: BodyRules | undefined): string {
-  const question = rules?.questions.find((one) => one.question === (amendmentId ? "AMENDMENT" : "RECOMMENDATION"));
-  const names = [question?.majority, rules?.majority, ...(rules?.majorities ?? [])];
-  return names.find((name) => name !== undefined && name !== "CONSENSUS") ?? "SIMPLE";
-}
-
-interface TermsProps {
-  readonly terms: {
-    readonly mode: BallotMode;
-    readonly majority: string;
-    readonly tallyVisibility: TallyVisibility;
-  };
-  readonly rules: BodyRules | undefined;
-  readonly isAnotherRound: boolean;
-  readonly onMode: (mode: BallotMode) => void;
-  readonly onMajority: (majority: string) => void;
-  readonly onVisibility: (visibility: TallyVisibility) => void;
-  readonly children: ReactNode;
-}
-
-/** The fields for a vote in another way than usual. */
-function Terms({ terms, rules, isAnotherRound, onMode, onMajority, onVisibility, children }: TermsProps) {
-  const { mode, majority, tallyVisibility } = terms;
-  const majorities = isAnotherRound ? [majority] : (rules?.majorities ?? [majority]);
-  return (
-    <>
-      <Choice
-        label={t("opening.mode")}
-        kind="mode"
-        value={mode}
-        of={rules?.modes ?? [mode]}
-        onChoose={(one) => onMode(one as BallotMode)}
-      />
-      {mode !== "CONSENSUS" && (
-        <Choice
-          label={t("opening.majority")}
-          kind="majority"
-          value={majority}
-          of={majorities.filter((one) => one !== "CONSENSUS")}
-          onChoose={onMajority}
-        />
-      )}
-      {(mode === "RECORDED" || mode === "ROLL_CALL") && (
-        <Choice
-          label={t("opening.visibility")}
-          kind="visibility"
-          value={tallyVisibility}
-          of={VISIBILITIES}
-          onChoose={(one) => onVisibility(one as TallyVisibility)}
-        />
-      )}
-      {children}
-    </>
-  );
-}
-
-/** The chair decides when a consensus is found and when the last delegation has been called. */
-const hasDeadline = (mode: BallotMode): boolean => mode === "RECORDED" || mode === "SECRET";
-
-/** A consensus has no majority, and only recorded votes and roll calls have a tally that can be shown. */
-const termsOf = (mode: BallotMode, majorityName: string, tallyVisibility: TallyVisibility) =>
-  mode === "CONSENSUS" ? { mode } : { mode, majorityName, ...(mode === "SECRET" ? {} : { tallyVisibility }) };
-
-/** Returns the text as it is now. It may change while the dialog is open, for example when a translation is approved. */
-function useCurrentText(shown: TextDetails): TextDetails {
-  const variables = { id: shown.id, locale: locale() };
-  const [{ data }] = useQuery({ query: FacilitatorTextDocument, variables, requestPolicy: "cache-only" });
-  return data?.recommendation ?? shown;
-}
-
 /** The paragraph as it would read, so that the chair can read it aloud. */
 function AmendedText({ text: shown, amendmentId }: { readonly text: TextDetails; readonly amendmentId: string }) {
   const text = useCurrentText(shown);
@@ -206,127 +139,27 @@ function AmendedText({ text: shown, amendmentId }: { readonly text: TextDetails;
   );
 }
 
-interface ChoiceProps {
-  readonly label: string;
-  readonly kind: string;
+/** A question in the chair's own words changes what is read out, not what is decided. */
+function OwnQuestion(props: {
   readonly value: string;
-  readonly of: readonly string[];
-  readonly onChoose: (value: string) => void;
-}
-
-function Choice({ label, kind, value, of, onChoose }: ChoiceProps) {
-  const { majorities } = useRoundTable().roundTable.conference.ruleSet;
-  const labelOf = (one: string): string =>
-    kind === "majority"
-      ? majorityLabel(
-          one,
-          majorities.find(({ name }) => name === one),
-        )
-      : enumLabel(kind, one);
+  readonly isOnAmendment: boolean;
+  readonly onChange: (value: string) => void;
+}) {
+  const note = useId();
   return (
-    <label>
-      {label}
-      <select value={value} onChange={({ target }) => onChoose(target.value)}>
-        {of.map((one) => (
-          <option key={one} value={one}>
-            {labelOf(one)}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
-
-function adoptionSentence(majority: MajorityRule, members: number): string {
-  if (!isStandardMajority(majority.name))
-    return t("opening.adopts.OTHER", { majority: majorityLabel(majority.name, majority) });
-  return t(`opening.adopts.${majority.name}` as "opening.adopts.SIMPLE", { members });
-}
-
-interface ApplicableRulesProps {
-  readonly text: TextDetails;
-  readonly mode: BallotMode;
-  readonly majority: string;
-  readonly visibility: TallyVisibility;
-  readonly minutes: string;
-  readonly isNewAmendment: boolean;
-  readonly hasLanguageGate: boolean;
-}
-
-/** What will apply, in words: who may vote, the majority, what others see, and what is still missing. */
-function ApplicableRules({ text: shown, mode, majority, visibility, minutes, ...rest }: ApplicableRulesProps) {
-  const text = useCurrentText(shown);
-  const { roundTable } = useRoundTable();
-  const { quorum, seats } = roundTable;
-  const { ruleSet } = roundTable.conference;
-  const rule = ruleSet.majorities.find(({ name }) => name === majority);
-  const entitled = seats.filter(({ delegation }) => delegation.mayVote);
-  const present = entitled.filter(({ isPresent }) => isPresent).length;
-  const missing = text.currentVersion.languages.filter(
-    ({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED",
-  );
-  const lines = [
-    rest.isNewAmendment && t("opening.admissible"),
-    t("opening.entitled", { entitled: entitled.length, present }),
-    mode === "CONSENSUS" ? t("opening.consensus") : rule && adoptionSentence(rule, quorum.baseCount),
-    mode === "SECRET" && t("opening.secret", { papers: ruleSet.disclosure.minimumPapers }),
-    (mode === "RECORDED" || mode === "ROLL_CALL") && t(`opening.sees.${visibility}`),
-    hasDeadline(mode) &&
-      (minutes === "none" ? t("opening.noDeadline") : t("opening.closesAfter", { count: Number(minutes) })),
-  ];
-  return (
-    <ul className="objects">
-      {lines.filter(Boolean).map((line) => (
-        <li key={line as string}>
-          <Icon name="check" /> {line}
-        </li>
-      ))}
-      {!quorum.isMet && (
-        <li data-wrong>
-          <Icon name="warning" /> {t("quorum.notMet", { required: quorum.requiredCount, missing: -quorum.margin })}
-        </li>
-      )}
-      {rest.hasLanguageGate && missing.length > 0 && (
-        <li data-wrong>
-          <Icon name="warning" /> {t("opening.gate", { count: missing.length })}{" "}
-          {missing.map(({ locale: one }) => enumLabel("language", one)).join(" · ")}
-        </li>
-      )}
-    </ul>
-  );
-}
-
-/**
- * The time at which the ballot closes, as minutes from now. A request without an answer may have opened the ballot, so its time is
- * remembered and a retry repeats it.
- */
-function useDeadline() {
-  const { clock } = useApp();
-  const [minutes, setMinutes] = useState("2");
-  const [unanswered, remember] = useState<string | null>(null);
-  return {
-    minutes,
-    remember,
-    choose: (chosen: string): void => {
-      setMinutes(chosen);
-      remember(null);
-    },
-    closesAt: (): string | null =>
-      minutes === "none" ? null : (unanswered ?? new Date(clock.now() + Number(minutes) * 60_000).toISOString()),
-  };
-}
-
-function Deadlines({ minutes, onChoose }: { readonly minutes: string; readonly onChoose: (minutes: string) => void }) {
-  return (
-    <label>
-      {t("opening.deadline")}
-      <select value={minutes} onChange={({ target }) => onChoose(target.value)}>
-        {DEADLINES.map((one) => (
-          <option key={one} value={one}>
-            {one === "none" ? t("opening.noDeadline") : t("opening.minutes", { count: Number(one) })}
-          </option>
-        ))}
-      </select>
-    </label>
+    <>
+      <label>
+        {t("opening.question")}
+        <input
+          dir="auto"
+          aria-describedby={note}
+          value={props.value}
+          onInput={({ currentTarget }) => props.onChange(currentTarget.value)}
+        />
+      </label>
+      <p id={note} className={props.value.trim() === "" ? "quiet small" : "notice is-warning"}>
+        {t(props.isOnAmendment ? "opening.yesAdopts.amendment" : "opening.yesAdopts.text")}
+      </p>
+    </>
   );
 }

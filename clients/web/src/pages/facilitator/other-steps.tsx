@@ -18,6 +18,7 @@ import {
   CloseSittingDialog,
   HallScreenDialog,
   EndTodayDialog,
+  MotionDialog,
   OpenBallotDialog,
   SuspendDialog,
 } from "./lazy-dialogs.js";
@@ -75,6 +76,11 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       t("other.consensus"),
       () =>
         openDialog((close) => <OpenBallotDialog text={text!} amendmentId={null} mode="CONSENSUS" onClose={close} />),
+    ],
+    [
+      isFree && (text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION"),
+      t("other.motion"),
+      () => openDialog((close) => <MotionDialog text={text!} onClose={close} />),
     ],
     [
       isFree && item !== undefined && !item.breakout?.isOpen,

@@ -71,8 +71,14 @@ function Verdict({ ballot }: { readonly ballot: Ballot }): ReactNode {
   const { text } = useText(ballot.recommendation.id);
   const decision = ballot.decision!;
   const { outcome, tally } = decision;
+  if (ballot.motion)
+    return (
+      <>
+        {ballot.localQuestion} <strong>{decisionSentence(decision, ballot)}</strong>
+      </>
+    );
   if (!text || !tally || ballot.mode === "CONSENSUS" || (outcome !== "ADOPTED" && outcome !== "NOT_ADOPTED"))
-    return decisionSentence(decision, ballot.turnout);
+    return decisionSentence(decision, ballot);
   const amendment = text.amendments.find(({ id }) => id === ballot.amendment?.id);
   const subject = amendment
     ? t("verdict.amendment", { number: placeOf(text, amendment.id).number, name: nameOf(amendment.proposedBy) })

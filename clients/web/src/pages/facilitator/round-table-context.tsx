@@ -13,7 +13,7 @@ export type Item = RoundTable["agendaItems"][number];
 export type Text = Item["recommendations"][number];
 export type Seat = RoundTable["seats"][number];
 
-const DECIDED: readonly string[] = ["ADOPTED", "NOT_ADOPTED", "FORWARDED", "ENDORSED"];
+const DECIDED: readonly string[] = ["ADOPTED", "NOT_ADOPTED", "FORWARDED", "ENDORSED", "DEFERRED"];
 
 /** Whether the round table has decided on the text. */
 export const isDecided = ({ state }: Pick<Text, "state">): boolean => DECIDED.includes(state);

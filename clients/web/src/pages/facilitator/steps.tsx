@@ -23,7 +23,7 @@ import {
   type Step,
   textStep,
 } from "./next-step.js";
-import { CloseSittingDialog, ForwardDialog } from "./lazy-dialogs.js";
+import { CloseSittingDialog, ForwardDialog, MotionDialog } from "./lazy-dialogs.js";
 import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
 import { StepButton } from "./step-button.js";
@@ -234,6 +234,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     voteAgain: vote,
     voteOnAmendment: vote,
     voteOnText: vote,
+    motion: () => openDialog((close) => <MotionDialog text={text!} onClose={close} />),
     forward: () => openDialog((close) => <ForwardDialog text={text!} onClose={close} />),
     nextItem: changeItem.run,
     backToBoard: () => chooseText(null),
@@ -243,7 +244,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     announce: async () => {
       const outcome = await declare.run({ input: { ballotId: ballot!.id } });
       // After a vote on the text, the next step decides which text comes next.
-      if (outcome?.kind === "done" && !ballot!.amendment) chooseText(null);
+      if (outcome?.kind === "done" && !ballot!.amendment && !ballot!.motion) chooseText(null);
     },
   };
   const label = (step: Step): string => {

@@ -28,7 +28,7 @@ export function ballotToRepeat(
   amendmentId: string | null,
 ): TextDetails["ballots"][number] | undefined {
   const last = text.ballots.findLast(
-    ({ amendment, state }) => (amendment?.id ?? null) === amendmentId && state !== "CANCELLED",
+    ({ amendment, motion, state }) => !motion && (amendment?.id ?? null) === amendmentId && state !== "CANCELLED",
   );
   return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
 }

@@ -7,8 +7,9 @@ import type { Ballot } from "./types.js";
  * Returns the question of a ballot. The default question of the server names the text by its symbol, as a record must.
  * On the screen, words replace it. A question that the chair has written stays.
  */
-export function useQuestion({ question, localQuestion, amendment, recommendation }: Ballot): string {
+export function useQuestion({ question, localQuestion, amendment, motion, recommendation }: Ballot): string {
   const { text } = useText(recommendation.id);
+  if (motion) return t(`motion.question.${motion.kind}`);
   if (!isDefaultQuestion(question, amendment?.symbol ?? recommendation.symbol)) return localQuestion;
   if (!amendment) return t("question.text", { title: recommendation.title });
   const details = text?.amendments.find(({ id }) => id === amendment.id);

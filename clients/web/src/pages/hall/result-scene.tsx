@@ -1,5 +1,5 @@
 import { type CSSProperties, useEffect, useState } from "react";
-import { ruleSentence } from "../../parts/ballot/decision-sentences.js";
+import { outcomeOf, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
 import { t } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
@@ -23,7 +23,7 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
   const isByName = mode !== "SECRET" && mode !== "CONSENSUS";
   const showsNames = useTurns(isByName && fitByName(roundTable));
   if (!decision) return null;
-  const verdict = <Multilingual text={({ enumText }) => enumText("outcome", decision.outcome)} />;
+  const verdict = <Multilingual text={({ enumText }) => enumText(...outcomeOf(decision, ballot.motion))} />;
   if (showsNames)
     return (
       <>
@@ -41,7 +41,7 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
           {ballot.amendment ? (
             <Headline ballot={ballot} roundTable={roundTable} />
           ) : (
-            <p dir="auto">{ballot.recommendation.title}</p>
+            <p dir="auto">{ballot.motion?.division ? ballot.localQuestion : ballot.recommendation.title}</p>
           )}
         </div>
         <p className="hall-name" data-outcome={decision.outcome}>

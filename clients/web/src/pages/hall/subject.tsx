@@ -2,16 +2,18 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { placeOf } from "../../parts/text/voting-order.js";
 import { delegationNameIn, Multilingual } from "./hall-languages.js";
 import type { HallBallot, HallRoundTable } from "./scene.js";
+import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 /** What the ballot is about: "Amendment 1 of 3, by Angola". */
 export function Headline({
-  ballot: { amendment, recommendation },
+  ballot: { amendment, motion, recommendation },
   roundTable,
 }: {
   readonly ballot: HallBallot;
   readonly roundTable: HallRoundTable;
 }) {
-  if (!amendment) return <Multilingual text={({ t }) => t("hall.wholeText")} />;
+  if (!amendment)
+    return <Multilingual text={({ t }) => t(motion ? `motion.question.${motion.kind}` : "hall.wholeText")} />;
   const place = placeOf(recommendation, amendment.id);
   return (
     <Multilingual
@@ -28,13 +30,18 @@ const SIZES = { largest: 2.75, area: 33 };
 const MAX_LENGTH = 350;
 const KEPT = 60;
 
-/** The paragraph with its change, or the title of the text. */
-export function Passage({ ballot: { amendment, recommendation } }: { readonly ballot: HallBallot }) {
+/** The paragraph with its change, the paragraphs of a separate vote, or the title of the text. */
+export function Passage({ ballot }: { readonly ballot: HallBallot }) {
+  const { amendment, recommendation } = ballot;
   const pieces = amendment ? shortened(amendment.pieces) : [];
-  const size = Math.min(SIZES.largest, SIZES.area / Math.sqrt(lengthOf(pieces)));
+  const words = separatedLines(ballot) ?? recommendation.title;
+  const size = Math.min(
+    SIZES.largest,
+    SIZES.area / Math.sqrt(ballot.motion ? Math.min(words.length, 2 * MAX_LENGTH) : lengthOf(pieces)),
+  );
   return (
     <p className="hall-passage" dir="auto" style={{ fontSize: `${size}rem` }}>
-      {amendment ? <Pieces pieces={pieces} /> : recommendation.title}
+      {amendment ? <Pieces pieces={pieces} /> : words}
     </p>
   );
 }

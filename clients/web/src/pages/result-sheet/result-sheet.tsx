@@ -12,6 +12,7 @@ import { nameOf, sortByName } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../files/downloads.js";
+import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 type Ballot = NonNullable<ResultSheetQuery["ballot"]>;
 
@@ -59,6 +60,12 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
           <bdi dir="ltr">{(amendment ?? recommendation).symbol}</bdi> · {recommendation.title}
         </p>
       </header>
+      {ballot.meaningOfYes && <p>{ballot.meaningOfYes}</p>}
+      {ballot.motion?.division && (
+        <p className="passage is-lines" dir="auto">
+          {separatedLines(ballot)}
+        </p>
+      )}
       {amendment && (
         <p className="passage" dir="auto">
           <Pieces pieces={amendment.pieces} />
@@ -66,7 +73,7 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
       )}
       {decision && declaredAt ? (
         <>
-          <p className="sheet-verdict">{decisionSentence(decision, ballot.turnout)}</p>
+          <p className="sheet-verdict">{decisionSentence(decision, ballot)}</p>
           {ballot.state === "ANNULLED" && <p className="notice is-warning">{t("outcome.ANNULLED")}</p>}
           <p>
             {ruleSentence(decision, ballot.majorityRule)} {quorumSentence(decision)}

@@ -1,11 +1,26 @@
-import type { DecisionFieldsFragment, MajorityFieldsFragment } from "../../api/generated/types.js";
+import type { DecisionFieldsFragment, MajorityFieldsFragment, MotionKind } from "../../api/generated/types.js";
 import { enumLabel } from "../action.js";
 import { t } from "../../messages/messages.js";
 import { majorityLabel } from "./majority-label.js";
 
+type Motion = { readonly kind: MotionKind } | null;
+
+/** Returns the outcome for `enumLabel()`. A motion has words of its own, because "Adopted" would seem to be about the text. */
+export function outcomeOf(
+  { outcome, majority }: DecisionFieldsFragment,
+  motion: Motion,
+): [kind: string, value: string] {
+  if (!motion || !outcome.endsWith("ADOPTED")) return ["outcome", outcome];
+  const [yes, no] = motion.kind === "NO_ACTION" ? ["CARRIED", "DEFEATED"] : ["RETAINED", "NOT_RETAINED"];
+  return ["motionResult", outcome === "ADOPTED" ? yes : majority === "CONSENSUS" ? "NO_CONSENSUS" : no];
+}
+
 /** Returns the result as a sentence that the chair can read out. The server has counted every number in it. */
-export function decisionSentence(decision: DecisionFieldsFragment, turnout: { readonly voted: number }): string {
-  const outcome = enumLabel("outcome", decision.outcome);
+export function decisionSentence(
+  decision: DecisionFieldsFragment,
+  { turnout, motion }: { readonly turnout: { readonly voted: number }; readonly motion: Motion },
+): string {
+  const outcome = enumLabel(...outcomeOf(decision, motion));
   if (decision.majority === "CONSENSUS")
     return t("decision.consensus", { outcome, objections: decision.objectionCount });
   const { tally } = decision;

@@ -1,0 +1,183 @@
+import "./motion-dialog.css";
+import { type FormEvent, useState } from "react";
+import {
+  FacilitatorOpenMotionDocument,
+  MotionDivisionDocument,
+  MotionParagraphsDocument,
+} from "../../api/generated/motions.js";
+import type { BallotMode, MotionKind, TallyVisibility } from "../../api/generated/types.js";
+import { locale, t } from "../../messages/messages.js";
+import { idempotencyKey, useAction } from "../../parts/action.js";
+import { Dialog } from "../../parts/dialog.js";
+import { Loading } from "../../parts/loading.js";
+import { Problem } from "../../parts/problem.js";
+import { useQuery } from "../../parts/use-query.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
+import { useRoundTable } from "./round-table-context.js";
+import { changesText } from "./text-query.js";
+import type { TextDetails } from "./types.js";
+
+const KINDS: readonly MotionKind[] = ["NO_ACTION", "SEPARATE_VOTE"];
+
+/** The most paragraphs that the server accepts in one separate vote. */
+const MAX_PARAGRAPHS = 50;
+
+/** The dialog in which the chair puts a motion to the vote. It says what Yes will do. */
+export default function MotionDialog({ text, onClose }: { readonly text: TextDetails; readonly onClose: () => void }) {
+  const open = useAction(FacilitatorOpenMotionDocument);
+  const [kind, setKind] = useState<MotionKind>("NO_ACTION");
+  const [chosen, choose] = useState<readonly string[]>([]);
+  const [isChanging, change] = useState(false);
+  const { rules, terms, setters, deadline } = useTerms(kind);
+  const { mode, majority, tallyVisibility } = terms;
+  // The same key opens the same motion again only if the same values were chosen.
+  const [keys] = useState(() => new Map<string, string>());
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const closesAt = hasDeadline(mode) ? deadline.closesAt() : null;
+    const paragraphIds = kind === "SEPARATE_VOTE" ? [...chosen] : null;
+    const input = {
+      recommendationId: text.id,
+      kind,
+      paragraphIds,
+      closesAt,
+      ...termsOf(mode, majority, tallyVisibility),
+    };
+    const values = JSON.stringify(input);
+    keys.set(values, keys.get(values) ?? idempotencyKey());
+    const outcome = await open.run({ input: { ...input, idempotencyKey: keys.get(values)! } });
+    if (outcome) deadline.remember(outcome.kind === "unanswered" ? closesAt : null);
+    if (outcome?.kind === "done") onClose();
+  };
+  const isIncomplete = kind === "SEPARATE_VOTE" && chosen.length === 0;
+  return (
+    <Dialog
+      title={t("motions.title")}
+      onClose={onClose}
+      actions={
+        <>
+          {!isChanging && (
+            <button type="button" className="button is-plain first" onClick={() => change(true)}>
+              {t("opening.another")}
+            </button>
+          )}
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.cancel")}
+          </button>
+          <button type="submit" form="motion" className="button is-main" disabled={open.isBusy || isIncomplete}>
+            {t(`opening.open.${mode}`)}
+          </button>
+        </>
+      }
+    >
+      <form id="motion" className="form" onSubmit={(event) => void submit(event)}>
+        <Kinds title={text.title} kind={kind} onChoose={setKind} />
+        {kind === "SEPARATE_VOTE" && <ParagraphChoice textId={text.id} chosen={chosen} onChoose={choose} />}
+        <p className="notice">{t(mode === "CONSENSUS" ? `motions.consensus.${kind}` : `motions.yes.${kind}`)}</p>
+        {isChanging && (
+          <Terms terms={terms} rules={rules} isAnotherRound={false} {...setters}>
+            {hasDeadline(mode) && <Deadlines minutes={deadline.minutes} onChoose={deadline.choose} />}
+          </Terms>
+        )}
+        <ApplicableRules
+          text={text}
+          mode={mode}
+          majority={majority}
+          visibility={tallyVisibility}
+          minutes={deadline.minutes}
+          isNewAmendment={false}
+          hasLanguageGate={false}
+        />
+        <Problem message={open.problem} />
+      </form>
+    </Dialog>
+  );
+}
+
+/** How the delegations decide. The majority follows the kind of motion, as on the server, until the chair chooses one. */
+function useTerms(kind: MotionKind) {
+  const { roundTable } = useRoundTable();
+  const rules = roundTable.conference.ruleSet.bodies.find((one) => one.kind === roundTable.kind);
+  const [mode, onMode] = useState<BallotMode>(rules?.mode ?? "RECORDED");
+  const [chosen, onMajority] = useState<string | null>(null);
+  const [tallyVisibility, onVisibility] = useState<TallyVisibility>(rules?.tallyVisibility ?? "TURNOUT");
+  const isSimple = kind === "NO_ACTION" && rules?.majorities.includes("SIMPLE");
+  const majority = chosen ?? (isSimple ? "SIMPLE" : majorityFor(null, rules));
+  const setters = { onMode, onMajority, onVisibility };
+  return { rules, terms: { mode, majority, tallyVisibility }, setters, deadline: useDeadline() };
+}
+
+function Kinds(props: {
+  readonly title: string;
+  readonly kind: MotionKind;
+  readonly onChoose: (kind: MotionKind) => void;
+}) {
+  return (
+    <fieldset className="motion-choice">
+      <legend dir="auto">{props.title}</legend>
+      {KINDS.map((one) => (
+        <label key={one}>
+          <input type="radio" name="kind" checked={props.kind === one} onChange={() => props.onChoose(one)} />
+          {t(`motion.${one}`)}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface ParagraphChoiceProps {
+  readonly textId: string;
+  readonly chosen: readonly string[];
+  readonly onChoose: (paragraphIds: readonly string[]) => void;
+}
+
+/** The paragraphs with a box each. The server says which sub-paragraphs go with the chosen ones. */
+function ParagraphChoice({ textId: id, chosen, onChoose }: ParagraphChoiceProps) {
+  const { data, error, refetch } = useRoundTableQuery(
+    MotionParagraphsDocument,
+    { id, locale: locale() },
+    { changedBy: changesText(id) },
+  );
+  const [preview] = useQuery({
+    query: MotionDivisionDocument,
+    variables: { id, paragraphIds: [...chosen] },
+    pause: chosen.length === 0,
+    requestPolicy: "network-only",
+  });
+  const version = data?.recommendation?.currentVersion;
+  if (!version) return <Loading error={error} retry={refetch} />;
+  const division = chosen.length > 0 && !preview.fetching ? preview.data?.recommendation?.division : undefined;
+  const separated = new Set(division?.separated.map(({ paragraphId }) => paragraphId));
+  // A paragraph that has left the text meanwhile has no box, so the next choice drops it.
+  const current = chosen.filter((one) => version.paragraphs.some(({ paragraphId }) => paragraphId === one));
+  return (
+    <>
+      <fieldset className="motion-choice motion-paragraphs">
+        <legend>{t("motions.paragraphs", { count: MAX_PARAGRAPHS })}</legend>
+        {version.paragraphs.map(({ paragraphId, level, label, text }, index) => {
+          const isChosen = current.includes(paragraphId);
+          const isIncluded = !isChosen && separated.has(paragraphId);
+          return (
+            <label key={paragraphId} data-level={level}>
+              <input
+                type="checkbox"
+                checked={isChosen || isIncluded}
+                disabled={isIncluded || (!isChosen && current.length >= MAX_PARAGRAPHS)}
+                onChange={() =>
+                  onChoose(isChosen ? current.filter((one) => one !== paragraphId) : [...current, paragraphId])
+                }
+              />
+              {label && <bdi>{label}</bdi>} <span dir="auto">{text ?? version.original[index]?.text}</span>
+            </label>
+          );
+        })}
+      </fieldset>
+      {division?.hasOperativeParagraph === false && (
+        <p className="notice is-warning" role="status">
+          {t("motions.nothingRemains")}
+        </p>
+      )}
+    </>
+  );
+}

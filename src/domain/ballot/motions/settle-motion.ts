@@ -1,0 +1,136 @@
+import type { EntityManager } from "typeorm";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { adaptAmendmentsToRevision } from "../../recommendation/amendments/settle-amendments.js";
+import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
+import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
+import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
+import {
+  type CurrentText,
+  type MergedTranslation,
+  readCurrentText,
+  replaceText,
+} from "../../recommendation/text-versions.js";
+import { refuseState } from "../../refusals.js";
+import { returnToAgenda } from "../../round-table/agenda.service.js";
+import type { Ballot } from "../ballot.entity.js";
+import type { Outcome } from "../ballot.enums.js";
+import { isLive } from "../ballot.policy.js";
+import { Decision } from "../decision.entity.js";
+import { hasOperativeParagraph } from "../operative.rules.js";
+import { MotionResult } from "./motion.enums.js";
+import { RecommendationStateChangedEvent } from "./motion.events.js";
+import { divide, resultOf } from "./motion.rules.js";
+
+const { DEFERRED, NOT_ADOPTED, UNDER_CONSIDERATION } = RecommendationState;
+
+/** Applies the result of a motion to its text. The caller must have locked the text. */
+export async function settleMotion(tx: Transaction, ballot: Ballot, outcome: Outcome): Promise<void> {
+  const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
+  const effect = await effectOf(tx, ballot, outcome);
+  if (!effect) return;
+  await changeState(tx, text, effect.state);
+  if (effect.remaining) await revise(tx, text, effect.votedOn, effect.votedOn.paragraphs, effect.remaining, []);
+}
+
+/** Throws a `Refusal` if later steps rest on the result of a motion, so that its ballot cannot be annulled. */
+export async function requireMotionReopenable(tx: EntityManager, ballot: Ballot): Promise<void> {
+  const effect = await appliedEffectOf(tx, ballot);
+  if (!effect) return;
+  const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
+  if (text.state !== effect.state)
+    refuseState(
+      "RECOMMENDATION_STATE",
+      text,
+      `The recommendation is ${text.state}. The ballot cannot be annulled, because later steps depend on its decision.`,
+    );
+  if (!effect.remaining) return;
+  const later: { id: string }[] = await tx.query(
+    `SELECT b.id FROM ballot b JOIN decision d ON d.ballot_id = b.id
+     WHERE b.recommendation_id = $1 AND b.version_number > $2 AND (b.state = 'CLOSED'
+       OR b.state = 'DECLARED' AND (d.outcome = 'ADOPTED' OR d.outcome = 'NOT_ADOPTED' AND b.mode <> 'CONSENSUS'))`,
+    [text.id, ballot.versionNumber],
+  );
+  if (later.length > 0)
+    refuseState("TEXT_PUT_TO_VOTE", text.state, "Later ballots rest on this separate vote. Annul them first.", later);
+  const { paragraphs, version } = await readCurrentText(tx, text);
+  if (wordingOf(paragraphs) !== wordingOf(effect.remaining) || version.title !== effect.votedOn.version.title)
+    refuseState(
+      "TEXT_CHANGED",
+      text,
+      "The text has changed since this separate vote. Propose an amendment to bring the paragraphs back.",
+    );
+}
+
+/** Undoes the result of a motion whose ballot is being annulled. Throws like `requireMotionReopenable()`. */
+export async function reopenMotion(tx: Transaction, ballot: Ballot): Promise<void> {
+  await requireMotionReopenable(tx, ballot);
+  const effect = await appliedEffectOf(tx, ballot);
+  if (!effect) return;
+  const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
+  await changeState(tx, text, UNDER_CONSIDERATION);
+  if (effect.remaining) {
+    const current = await readCurrentText(tx, text);
+    const { votedOn } = effect;
+    await revise(tx, text, votedOn, current.paragraphs, votedOn.paragraphs, await filedSince(tx, votedOn, current));
+  }
+  await returnToAgenda(tx, text.agendaItemId);
+}
+
+/** Sets the state of a text for a motion, and publishes it if it is new. */
+export async function changeState(tx: Transaction, text: Recommendation, state: RecommendationState): Promise<void> {
+  if (text.state === state) return;
+  await tx.update(Recommendation, { id: text.id }, { state });
+  tx.publish(RecommendationStateChangedEvent, text.roundTableId, { recommendationId: text.id });
+}
+
+/** What the result of a motion does to its text. */
+interface Effect {
+  readonly state: RecommendationState;
+  readonly votedOn: CurrentText;
+  /** The paragraphs of the new version; null if there is none. */
+  readonly remaining: readonly Paragraph[] | null;
+}
+
+/** Returns null if nothing was decided. */
+async function effectOf(tx: EntityManager, ballot: Ballot, outcome: Outcome): Promise<Effect | null> {
+  const result = resultOf(ballot.motionKind!, ballot.mode, outcome);
+  if (result === MotionResult.NO_QUORUM || result === MotionResult.NO_CONSENSUS) return null;
+  const votedOn = await readCurrentText(tx, { id: ballot.recommendationId, currentVersion: ballot.versionNumber });
+  if (result === MotionResult.CARRIED) return { state: DEFERRED, votedOn, remaining: null };
+  if (result !== MotionResult.NOT_RETAINED) return { state: UNDER_CONSIDERATION, votedOn, remaining: null };
+  const { remaining } = divide(votedOn.paragraphs, ballot.motionParagraphIds!);
+  if (!hasOperativeParagraph(remaining)) return { state: NOT_ADOPTED, votedOn, remaining: null };
+  return { state: UNDER_CONSIDERATION, votedOn, remaining };
+}
+
+/** Returns null also if the result waits for its declaration. */
+async function appliedEffectOf(tx: EntityManager, ballot: Ballot): Promise<Effect | null> {
+  if (ballot.declaredAt === null && !isLive(ballot)) return null;
+  return effectOf(tx, ballot, (await tx.findOneByOrFail(Decision, { ballotId: ballot.id })).outcome);
+}
+
+/** Replaces the paragraphs `current` by `paragraphs` in a new version, which takes its translations from `source`. */
+async function revise(
+  tx: Transaction,
+  text: Recommendation,
+  source: CurrentText,
+  current: readonly Paragraph[],
+  paragraphs: readonly Paragraph[],
+  translations: readonly MergedTranslation[],
+): Promise<void> {
+  const version = await replaceText(tx, text, source, { paragraphs, translations, by: null });
+  tx.publish(RecommendationRevisedEvent, text.roundTableId, { recommendationId: text.id, version });
+  await adaptAmendmentsToRevision(tx, text, current, paragraphs);
+}
+
+/** Returns the translations of paragraphs that the later version has and the earlier one lacks. */
+function filedSince(tx: EntityManager, earlier: CurrentText, later: CurrentText): Promise<MergedTranslation[]> {
+  return tx.query(
+    `SELECT paragraph_id AS id, locale, text FROM paragraph_text t WHERE version_id = $2 AND NOT EXISTS (
+       SELECT FROM paragraph_text e WHERE e.version_id = $1 AND e.paragraph_id = t.paragraph_id AND e.locale = t.locale)`,
+    [earlier.version.id, later.version.id],
+  );
+}
+
+const wordingOf = (paragraphs: readonly Paragraph[]): string =>
+  JSON.stringify(paragraphs.map(({ id, kind, level, text }) => [id, kind, level, text]));

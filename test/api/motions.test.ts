@@ -1,0 +1,307 @@
+import { beforeAll, describe, expect, it } from "@jest/globals";
+import { buildSchema, parse, validate } from "graphql";
+import type { Client } from "../support/client.js";
+import { buildConference, type TestConference } from "../support/conference.js";
+import { eventsDuring } from "../support/events.js";
+import { downloadRows } from "../support/files.js";
+import { openMotion, proposeStructuredText, STRUCTURED_PARAGRAPHS, voteAndDeclare } from "../support/motions.js";
+import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { expectSuccess } from "../support/presentation.js";
+import { recountAfter } from "../support/recount.js";
+import { readReleaseFile, RELEASES } from "../support/releases.js";
+import { castSecretVotes } from "../support/secret-ballots.js";
+import { useServer } from "../support/server.js";
+import { recommendationOf } from "../support/texts.js";
+import { verifiedTrail } from "../support/verified-trail.js";
+
+const server = useServer();
+let conference: TestConference;
+let roundTable: OpenRoundTable;
+let chair: Client;
+let secretariat: Client;
+let zambia: Client;
+let kenya: Client;
+beforeAll(async () => {
+  conference = await buildConference(server, { africanDelegations: 4 });
+  roundTable = await openRoundTable(conference);
+  [chair, secretariat] = [roundTable.chair, await conference.as("secretariat")];
+  [zambia, kenya] = [roundTable.heads.get("head-zm")!, roundTable.heads.get("head-ke")!];
+});
+
+const ALL = STRUCTURED_PARAGRAPHS.map(({ text }) => text);
+const [YES, TIE] = [["FOR"], ["FOR", "AGAINST"]];
+const propose = (paragraphs?: readonly object[]) => proposeStructuredText(roundTable, paragraphs);
+
+async function read(id: string, client = chair) {
+  const fields = "state motions { result } currentVersion { number paragraphs { text } }";
+  const { state, motions, currentVersion } = await recommendationOf(client, id, fields);
+  const texts = currentVersion.paragraphs.map((one: any) => one.text);
+  return { state, results: motions.map((one: any) => one.result), version: currentVersion.number, texts };
+}
+
+async function decide(id: string, paragraphIds: readonly string[] | null, choices: string[]): Promise<string> {
+  const { ballotId } = await openMotion(roundTable, id, paragraphIds);
+  await voteAndDeclare(roundTable, ballotId, choices);
+  return ballotId;
+}
+
+/** Returns the first refusal, or the answer to the confirmation. */
+async function annul(ballotId: string): Promise<any> {
+  const proposal = await chair.mutate("proposeAnnulment", { ballotId, reason: "Misheard" });
+  return proposal.code ? proposal : secretariat.mutate("confirmAnnulment", { ballotId });
+}
+
+async function amend(recommendationId: string, paragraphId: string): Promise<string> {
+  const input = { recommendationId, expectedVersion: 1, kind: "REPLACE", paragraphId, text: "Other words." };
+  return (await expectSuccess(kenya.mutate("proposeAmendment", input, "amendment { id }"))).amendment.id;
+}
+
+async function record(): Promise<string[]> {
+  const query = `{ roundTable(id: "${roundTable.id}") { summaryRecord(locale: EN) { sections { sentences { text } } } } }`;
+  const { sections } = (await chair.send(query)).data.roundTable.summaryRecord;
+  return sections.flatMap(({ sentences }: any) => sentences.map((one: any) => one.text));
+}
+
+describe("a motion to take no action", () => {
+  it("sets the text aside when it is declared carried, until it is annulled", async () => {
+    const { id } = await propose();
+    const { ballotId } = await openMotion(roundTable, id, null, { tallyVisibility: "HIDDEN" });
+    await expectSuccess(zambia.mutate("castVote", { ballotId, choice: "FOR" }));
+    await expectSuccess(chair.mutate("closeBallot", { ballotId }));
+    expect(await read(id, zambia)).toMatchObject({ state: "UNDER_CONSIDERATION", results: [null] });
+    await expectSuccess(chair.mutate("declareDecision", { ballotId }));
+    expect(await read(id, zambia)).toEqual({ state: "DEFERRED", results: ["CARRIED"], version: 1, texts: ALL });
+    expect((await chair.mutate("openBallot", { recommendationId: id })).reason).toBe("RECOMMENDATION_STATE");
+    expect(await record()).toContainEqual(
+      expect.stringMatching(/^Motion: Shall no action be taken on .* Carried: no action is taken on the text: 1 for/),
+    );
+    expect((await downloadRows(chair, "ballot-result", ballotId))[0]).toMatchObject({
+      record: "MOTION",
+      outcome: "CARRIED",
+    });
+    await expectSuccess(annul(ballotId));
+    expect(await read(id)).toMatchObject({ state: "UNDER_CONSIDERATION", results: ["ANNULLED"] });
+  });
+
+  it("is no round of the ballot on the text, and rests once the text is decided", async () => {
+    const { id } = await propose();
+    await expectSuccess(annul(await decide(id, null, YES)));
+    const defeated = await decide(id, null, TIE);
+    const fields = "ballot { id round supersedes { id } previousRound { id } }";
+    const { ballot } = await chair.mutate("openBallot", { recommendationId: id }, fields);
+    expect(ballot).toMatchObject({ round: 1, supersedes: null, previousRound: null });
+    await voteAndDeclare(roundTable, ballot.id, YES);
+    expect(await read(id)).toMatchObject({ state: "ADOPTED", results: ["ANNULLED", "DEFEATED"] });
+    expect((await annul(defeated)).reason).toBe("RECOMMENDATION_STATE");
+  });
+
+  it("can be decided by a secret ballot", async () => {
+    const { id } = await propose();
+    const { ballotId } = await openMotion(roundTable, id, null, { mode: "SECRET" });
+    await castSecretVotes(roundTable, ballotId, ["FOR", "FOR", "FOR", "AGAINST"]);
+    await voteAndDeclare(roundTable, ballotId, []);
+    expect(await read(id)).toMatchObject({ state: "DEFERRED", results: ["CARRIED"] });
+  });
+});
+
+describe("a separate vote", () => {
+  it("removes paragraphs with their sub-paragraphs after a tie, and its annulment brings them back", async () => {
+    const { id, paragraphIds } = await propose();
+    const chosen = [paragraphIds[3]!, paragraphIds[2]!, paragraphIds[0]!];
+    const division = "separated { number } remaining { number text } hasOperativeParagraph";
+    const preview = await recommendationOf(
+      chair,
+      id,
+      `division(paragraphIds: ${JSON.stringify(chosen)}) { ${division} }`,
+    );
+    expect(preview.division.separated.map((one: any) => one.number)).toEqual([null, "1", "1 (a)", "1 (b)"]);
+    expect(preview.division.remaining.map((one: any) => one.number)).toEqual([null, "1", null, "I/1"]);
+    const ballotId = await decide(id, chosen, TIE);
+    const texts = [ALL[1], ...ALL.slice(5)];
+    expect(await read(id)).toEqual({ state: "UNDER_CONSIDERATION", results: ["NOT_RETAINED"], version: 2, texts });
+    const { motions } = await recommendationOf(chair, id, `motions { division { ${division} } ballot { question } }`);
+    expect(motions[0].division).toEqual(preview.division);
+    expect(motions[0].ballot.question).toMatch(/^Shall preambular paragraph 1 and paragraph 1 of \S+ be retained\?$/);
+    const later = await decide(id, [paragraphIds[6]!], TIE);
+    expect(await annul(ballotId)).toMatchObject({ reason: "TEXT_PUT_TO_VOTE", objects: [{ __typename: "Motion" }] });
+    await expectSuccess(annul(later));
+    await expectSuccess(annul(ballotId));
+    expect(await read(id)).toMatchObject({ version: 5, texts: ALL });
+  });
+
+  it("changes nothing if the paragraphs are retained, or without a consensus or a quorum", async () => {
+    const { id, paragraphIds } = await propose();
+    const chosen = [paragraphIds[2]!];
+    await decide(id, chosen, YES);
+    const consensus = await openMotion(roundTable, id, chosen, { mode: "CONSENSUS" });
+    await expectSuccess(kenya.mutate("objectToConsensus", { ballotId: consensus.ballotId }));
+    await expectSuccess(chair.mutate("declareDecision", { ballotId: consensus.ballotId }));
+    const { ballotId } = await openMotion(roundTable, id, chosen);
+    const others = [...roundTable.heads.values()].slice(1);
+    for (const head of others) await expectSuccess(head.mutate("checkOut", { roundTableId: roundTable.id }));
+    await voteAndDeclare(roundTable, ballotId, ["AGAINST"]);
+    for (const head of others) await expectSuccess(head.mutate("checkIn", { roundTableId: roundTable.id }));
+    const results = ["RETAINED", "NO_CONSENSUS", "NO_QUORUM"];
+    expect(await read(id)).toEqual({ state: "UNDER_CONSIDERATION", results, version: 1, texts: ALL });
+  });
+
+  it("leaves a text without operative paragraphs not adopted", async () => {
+    const { id, paragraphIds } = await propose();
+    const ballotId = await decide(id, [paragraphIds[2]!, paragraphIds[5]!], ["AGAINST"]);
+    expect(await read(id)).toEqual({ state: "NOT_ADOPTED", results: ["NOT_RETAINED"], version: 1, texts: ALL });
+    expect(await record()).toContainEqual(expect.stringMatching(/^No operative paragraph of \S+ remained/));
+    await expectSuccess(annul(ballotId));
+    expect((await read(id)).state).toBe("UNDER_CONSIDERATION");
+  });
+
+  it("waits for amendments to its paragraphs, and keeps the others", async () => {
+    const { id, paragraphIds } = await propose();
+    const amendmentId = await amend(id, paragraphIds[3]!);
+    const input = { recommendationId: id, kind: "SEPARATE_VOTE", paragraphIds: [paragraphIds[2]] };
+    expect(await chair.mutate("openMotion", input)).toMatchObject({
+      reason: "AMENDMENTS_PENDING",
+      objects: [{ id: amendmentId }],
+    });
+    await decide(id, [paragraphIds[0]!], TIE);
+    await voteAndDeclare(roundTable, await openBallot({ ...roundTable, recommendationId: id }, { amendmentId }), YES);
+    expect((await read(id)).texts).toEqual(ALL.with(3, "Other words." as never).slice(1));
+  });
+
+  it("is opened only by the chair, on known paragraphs, and once for a retry", async () => {
+    const { id, paragraphIds } = await propose();
+    const [first] = paragraphIds;
+    const input = { recommendationId: id, kind: "SEPARATE_VOTE", paragraphIds: [first], idempotencyKey: "once" };
+    const send = (change: object, client = chair) =>
+      client.mutate("openMotion", { ...input, ...change }, "motion { id }");
+    expect((await send({}, zambia)).reason).toBe("CHAIR_ONLY");
+    expect((await send({ paragraphIds: [] })).reason).toBe("VALUE_MISSING");
+    expect((await send({ paragraphIds: [first, first] })).reason).toBe("VALUE_REPEATED");
+    expect((await send({ paragraphIds: Array(51).fill(first) })).reason).toBe("VALUE_OUT_OF_RANGE");
+    expect((await send({ paragraphIds: [first, "2"] })).message).toMatch(/^Entry 2 .* not a paragraph/);
+    expect((await send({ kind: "NO_ACTION" })).reason).toBe("VALUES_CONFLICT");
+    const opened = await expectSuccess(send({}));
+    expect(await send({})).toEqual(opened);
+    expect((await send({ paragraphIds: [paragraphIds[2]] })).code).toBe("IDEMPOTENCY_CONFLICT");
+    const { motions } = await recommendationOf(chair, id, "motions { ballot { id } }");
+    await expectSuccess(chair.mutate("cancelBallot", { ballotId: motions[0].ballot.id, reason: "Wrong paragraph" }));
+  });
+});
+
+describe("a program that knows no motions", () => {
+  it("meets their ballots in no field, event or error of the last release", async () => {
+    const { id } = await propose();
+    const { agendaItemId } = roundTable;
+    const query = `{
+      recommendation(id: "${id}") { state ballots { id } }
+      roundTable(id: "${roundTable.id}") { ballots(last: 100) { nodes { id } } summaryRecord(locale: EN) { sections { sentences { source { id } } } } }
+      conference(id: "${conference.id}") { ballots(last: 100) { nodes { id } } }
+      recount(conferenceId: "${conference.id}") { decisionCount ballots { ballot { id } } } }`;
+    expect(validate(buildSchema(readReleaseFile(RELEASES.at(-1)!, "schema.graphql")), parse(query))).toEqual([]);
+    const before = (await secretariat.send(query)).data;
+    const cursor = (await chair.send(`{ roundTable(id: "${roundTable.id}") { liveCursor } }`)).data.roundTable
+      .liveCursor;
+    const own = (more: string) =>
+      zambia.subscribe(
+        `subscription { myBallotEvents(roundTableId: "${roundTable.id}", after: "${cursor}" ${more}) { ballot { id } } }`,
+      );
+    const [released, withMotions] = [own(""), own("withMotions: true")];
+    const seen: unknown[] = [];
+    let ballotId = "";
+    const selection = "... on BallotEvent { ballot { id } } ... on RecommendationEvent { recommendation { id } }";
+    const events = await eventsDuring(
+      roundTable,
+      async () => {
+        ({ ballotId } = await openMotion(roundTable, id, null, { tallyVisibility: "HIDDEN" }));
+        const refusals = [
+          await chair.mutate("openBallot", { recommendationId: id }),
+          await kenya.mutate("requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" }),
+        ];
+        for (const { objects } of refusals) expect(objects).toEqual([{ __typename: "Motion", id: expect.any(String) }]);
+        const point = { agendaItemId, kind: "POINT_OF_ORDER", ballotId };
+        const { intervention } = await kenya.mutate(
+          "requestFloor",
+          point,
+          "intervention { id ballot { id } motion { kind } }",
+        );
+        expect(intervention).toMatchObject({ ballot: null, motion: { kind: "NO_ACTION" } });
+        await expectSuccess(chair.mutate("extendBallot", { ballotId, seconds: 600 }));
+        seen.push((await secretariat.send(query)).data);
+        await voteAndDeclare(roundTable, ballotId, YES);
+        seen.push((await secretariat.send(query)).data);
+      },
+      selection,
+    );
+    expect(JSON.stringify([seen, events])).not.toContain(ballotId);
+    expect(seen[1]).toMatchObject({ recommendation: { state: "DEFERRED", ballots: [] }, recount: before.recount });
+    expect(events.map((one) => one.__typename).filter((type) => /^(Motion|Recommendation)/.test(type))).toEqual(
+      "MotionOpened RecommendationStateChanged MotionUpdated MotionVoteRecorded MotionClosed MotionDeclared RecommendationStateChanged"
+        .split(" ")
+        .map((name) => `${name}Event`),
+    );
+    const ordinary = await openBallot(roundTable);
+    await voteAndDeclare(roundTable, ordinary, YES);
+    await Promise.all([released.until(1), withMotions.until(2)]);
+    const idsIn = ({ messages }: typeof released) => messages.map(({ data }) => data.myBallotEvents.ballot.id);
+    expect([idsIn(released), idsIn(withMotions)]).toEqual([[ordinary], [ballotId, ordinary]]);
+  });
+
+  it("cannot close their ballots, even if it is a server", async () => {
+    const { ballotId } = await openMotion(roundTable, (await propose()).id);
+    const close = server.sql("UPDATE ballot SET state = 'CLOSED', closed_at = now() WHERE id = $1", [ballotId]);
+    await expect(close).rejects.toThrow("only a release that knows motions");
+    await expectSuccess(chair.mutate("cancelBallot", { ballotId, reason: "Withdrawn by its mover" }));
+  });
+});
+
+describe("the ballot on a text", () => {
+  it("is not opened without an operative paragraph outside of headings and annexes", async () => {
+    const { id } = await propose([0, 1, 6, 7].map((index) => STRUCTURED_PARAGRAPHS[index]!));
+    expect((await chair.mutate("openBallot", { recommendationId: id })).reason).toBe("NO_OPERATIVE_PARAGRAPH");
+  });
+
+  it("says what Yes does if the question is in the chair's own words", async () => {
+    const ballotId = await openBallot(
+      { ...roundTable, recommendationId: (await propose()).id },
+      { question: "Shall we move on?" },
+    );
+    await voteAndDeclare(roundTable, ballotId, YES);
+    const asked = (await record()).filter((sentence) => sentence.startsWith("The chair asked"));
+    expect(asked).toEqual([expect.stringContaining("“Shall we move on?” Yes adopts the whole text. Decision on")]);
+  });
+
+  it("ends the right to withdraw it, but amendments, motions and cancelled ballots do not", async () => {
+    const { id: recommendationId, paragraphIds } = await propose();
+    const open = (terms = {}) => openBallot({ ...roundTable, recommendationId }, terms);
+    const withdraw = () => zambia.mutate("withdrawRecommendation", { recommendationId });
+    const onAmendment = await open({ amendmentId: await amend(recommendationId, paragraphIds[5]!) });
+    expect((await withdraw()).reason).toBe("BALLOT_OPEN");
+    await voteAndDeclare(roundTable, onAmendment, TIE);
+    await decide(recommendationId, null, TIE);
+    const onText = await open();
+    expect((await withdraw()).reason).toBe("TEXT_PUT_TO_VOTE");
+    await expectSuccess(chair.mutate("cancelBallot", { ballotId: onText, reason: "Too early" }));
+    await expectSuccess(withdraw());
+    await expectSuccess(kenya.mutate("takeUpRecommendation", { recommendationId }));
+    const revision = { recommendationId, expectedVersion: 1, text: "Decides otherwise." };
+    expect((await kenya.mutate("reviseRecommendation", revision)).reason).toBe("TEXT_PUT_TO_VOTE");
+  });
+});
+
+it("the recount and the audit trail agree with motions, and the recount finds a changed one", async () => {
+  const [aside, divided] = [await propose(), await propose()];
+  const carried = await decide(aside.id, null, YES);
+  const lost = await decide(divided.id, [divided.paragraphIds[2]!], TIE);
+  expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
+  const found = async (...statements: string[]) =>
+    new Set((await recountAfter(server, conference.id, statements)).findings.map(({ ballotId }) => ballotId));
+  expect(await found()).toEqual(new Set());
+  expect(
+    await found(
+      `UPDATE recommendation SET state = 'ADOPTED' WHERE id = '${aside.id}'`,
+      `UPDATE ballot SET motion_paragraph_ids = motion_paragraph_ids[1:2] WHERE id = '${lost}'`,
+    ),
+  ).toEqual(new Set([carried, lost]));
+  expect(await found(`UPDATE ballot SET motion_id = NULL, motion_kind = NULL WHERE id = '${carried}'`)).toEqual(
+    new Set([carried]),
+  );
+});
