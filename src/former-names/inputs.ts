@@ -64,7 +64,7 @@ export function withRenamedInput(resolve: Resolver, rename: InputRename): Resolv
     const result = await resolve(source, { ...args, input: { ...input, [current]: value } }, context, info);
     // Clients find the place of a mistake by the name that they have sent.
     if (!(result instanceof InvalidInput) || result.field !== current) return result;
-    return new InvalidInput(result.errorReason, former, result.message.replaceAll(current, former));
+    return new InvalidInput(result.errorReason, former, result.message.replaceAll(current, former), result);
   };
   const resolveEither: Resolver = (source, args: { input: Input }, context, info) => {
     const usesFormer = args.input[former] != null && (args.input[current] ?? defaultValue) === defaultValue;

@@ -42,14 +42,14 @@ describe("texts and times in inputs", () => {
     [
       "a text",
       "text",
-      20_000,
+      300_000,
       (text) =>
         mutationResult(head, "proposeRecommendation", { agendaItemId: roundTable.agendaItemId, title: "x", text }),
     ],
     [
       "a revision",
       "text",
-      20_000,
+      300_000,
       (text) =>
         mutationResult(head, "reviseRecommendation", {
           recommendationId: roundTable.recommendationId,
@@ -105,7 +105,7 @@ describe("texts and times in inputs", () => {
         "a\ud800b",
         "\udfff",
         "a\u202eb",
-        "\u2067x",
+        "\u202dx",
         "\u001b[31m",
         "\u007f",
         "x".repeat(maximum + 1),

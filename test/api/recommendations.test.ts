@@ -91,12 +91,12 @@ describe("a text", () => {
       "paragraphs",
       "before",
     ],
-    ["with more than 200 paragraphs", { text: Array(201).fill("x").join("\n\n") }, "text", "200"],
+    ["with more than 1,000 paragraphs", { text: Array(1_001).fill("x").join("\n\n") }, "text", "1000"],
     [
-      "with more than 20,000 characters",
-      { paragraphs: paragraphs("OPERATIVE", "x".repeat(15_000), "y".repeat(5_001)) },
+      "with more than 300,000 characters",
+      { paragraphs: paragraphs("OPERATIVE", "x".repeat(295_000), "y".repeat(5_001)) },
       "paragraphs",
-      "20000",
+      "300000",
     ],
   ])("is rejected %s", async (_case, input, field, messagePart) => {
     const proposal = { agendaItemId: roundTable.agendaItemId, title: "T", ...input };

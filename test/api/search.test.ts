@@ -72,7 +72,7 @@ describe("the search", () => {
     ["EN", "We trained the analysts.", "TRAINING analyst", "We [trained] the [analysts]."],
     ["EN", "Cybercrime hurts <b>us</b> on I-24/7.", "cyber 24/7 us", "[Cybercrime] hurts <b>[us]</b> on I-[24]/[7]."],
     ["FR", "L’accès aux ÉQUIPES spécialisées.", "acces équipe spécialisé", "L’[accès] aux [ÉQUIPES] [spécialisées]."],
-    ["FR", "Au cœur de la sé\u00adcurité.", "coeur securite", "Au [cœur] de la [sé\u00adcurité]."],
+    ["FR", "Au cœur de la sé\u00adcurité.", "coeur securite", "Au [cœur] de la [sécurité]."],
     ["ES", "¿Las investigaciones del Estado?", "investigación estado", "¿Las [investigaciones] del [Estado]?"],
     ["AR", "تدريبُ الضباط في الإدارة، فوراً", "التدريب ضباط الاداره", "[تدريبُ] [الضباط] في [الإدارة]، فوراً"],
   ])("finds and marks the usual forms of words in %s: %s", async (locale, body, text, marked) => {

@@ -24,7 +24,7 @@ const HOSTILE_TEXTS = [
   "a\ud800b",
   "\udc00",
   "a\u202eb",
-  "\u2066x",
+  "\u202dx",
   "a\u0007b",
   "\u007f",
   "x".repeat(30_000),

@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { COUNTRY_CODES, LANGUAGES } from "../conference/country-names.rules.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../consultation/consultation.rules.js";
+import { ParagraphLevel } from "../recommendation/paragraph.enums.js";
 import { MAX_PARAGRAPHS } from "../recommendation/paragraphs.rules.js";
+import { MAX_TEXT_LENGTH } from "../recommendation/text-input.js";
 import { list } from "./list.rules.js";
 import { code, line, prose, ref } from "./plain-text.rules.js";
 import { BODY_KINDS, ruleSet } from "./rule-set.rules.js";
@@ -78,14 +80,15 @@ const role = z.discriminatedUnion("role", [
 const amendment = z.strictObject({
   proposedBy: ref,
   paragraph: z.int().min(1).max(MAX_PARAGRAPHS),
-  text: prose(20_000),
+  text: prose(MAX_TEXT_LENGTH),
 });
 
 const recommendation = z.strictObject({
   title: line(300),
   titles: z.exactOptional(perLanguage(line(300))),
-  texts: perLanguage(prose(20_000)),
-  preambular: z.int().min(0).max(MAX_PARAGRAPHS).default(0),
+  texts: perLanguage(prose(MAX_TEXT_LENGTH)),
+  preambular: z.exactOptional(z.int().min(0).max(MAX_PARAGRAPHS)),
+  levels: z.exactOptional(list(z.enum(ParagraphLevel), MAX_PARAGRAPHS)),
   proposedBy: ref,
   sponsors: list(ref, 400).default([]),
   state: z.enum(["DRAFT", "PROPOSED", "ADOPTED"]).default("PROPOSED"),

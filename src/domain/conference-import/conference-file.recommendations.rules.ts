@@ -1,10 +1,13 @@
 import { MAX_AMENDED_CHARACTERS, proposedEdits } from "../recommendation/amendments/apply-amendment.rules.js";
 import { MAX_PARAGRAPHS, splitText } from "../recommendation/paragraphs.rules.js";
+import { ParagraphKind } from "../recommendation/paragraph.enums.js";
+import { structureProblem } from "../recommendation/structure.rules.js";
 import { LANGUAGES } from "../conference/country-names.rules.js";
 import type { LooseFile } from "./conference-file.format.rules.js";
 import { checkLanguages, checkUnique, readableItems } from "./conference-file.references.rules.js";
 import { isObserver, seatedIndexes } from "./conference-file.seats.rules.js";
 import type { Findings, Path } from "./problem.rules.js";
+import { amendedWording, type FileText, readFileText } from "./read-file-text.rules.js";
 
 type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
 type Item = NonNullable<NonNullable<FileRoundTable["agenda"]>[number]>;
@@ -22,8 +25,11 @@ export function checkRecommendations(
       const path = ["roundTables", index, "agenda", at, "recommendations", nth];
       checkTexts(found, path, one, file);
       checkLanguages(found, [...path, "titles"], one.titles ?? {}, file);
-      checkPreamble(found, path, one);
-      checkAmendments(found, path, one);
+      if (LANGUAGES.some((language) => one.texts?.[language] !== undefined)) {
+        const text = readFileText({ ...one, texts: one.texts! });
+        checkStructure(found, path, one, text);
+        checkAmendments(found, path, one, text);
+      }
       if (one.state === "ADOPTED" && (file.state ?? "PLANNED") === "PLANNED") {
         found.add([...path, "state"], "A recommendation cannot be ADOPTED while the conference is PLANNED.");
       }
@@ -72,29 +78,33 @@ function seatsAreReadable({ seats, region }: FileRoundTable): boolean {
   return seats === "ALL" || (seats === "REGION" && region !== undefined);
 }
 
-/** If a text has a preamble, all its languages must have the same number of paragraphs. */
-function checkPreamble(found: Findings, path: Path, { texts, preambular }: Recommendation): void {
-  if (!texts || !preambular) return;
-  const counts = LANGUAGES.flatMap((language) =>
-    texts[language] === undefined ? [] : splitText(texts[language]).length,
-  );
-  const where = [...path, "preambular"];
-  if (new Set(counts).size > 1) {
+/** `preambular` and `levels` must fit the paragraphs, of which all languages must then have the same number. */
+function checkStructure(found: Findings, path: Path, { preambular, levels }: Recommendation, text: FileText): void {
+  if (!preambular && !levels) return;
+  const where = [...path, levels ? "levels" : "preambular"];
+  if (!text.isDivided) {
     found.add(
       where,
-      "With preambular paragraphs, the text must have the same number of paragraphs in all languages. Separate paragraphs with empty lines.",
+      `With ${levels ? "levels" : "preambular paragraphs"}, the text must have the same number of paragraphs in all languages, at most ${MAX_PARAGRAPHS}. Separate paragraphs with empty lines.`,
     );
-  } else if (counts.some((count) => count < preambular)) {
-    found.add(where, "The text has fewer paragraphs than this number.");
+  } else if (text.count < (preambular ?? 0)) {
+    found.add([...path, "preambular"], "The text has fewer paragraphs than this number.");
+  } else if (levels && levels.length !== text.count) {
+    found.add(where, `The text has ${text.count} paragraphs. Give one level for each.`);
+  } else if (levels) {
+    const kindAt = (index: number): ParagraphKind =>
+      index < (preambular ?? 0) ? ParagraphKind.PREAMBULAR : text.rows[index]!.kind;
+    const problem = structureProblem(
+      text.rows.map(({ level }, index) => ({ kind: kindAt(index), level: levels[index] ?? level })),
+    );
+    if (problem !== null) found.add(where, problem);
   }
 }
 
 /** Each amendment gives an existing paragraph another wording in the original language. */
-function checkAmendments(found: Findings, path: Path, { texts, amendments, state }: Recommendation): void {
-  if (!texts) return;
-  const all = LANGUAGES.flatMap((language) => (texts[language] === undefined ? [] : [splitText(texts[language])]));
-  const original = texts.en === undefined ? all[0] : splitText(texts.en);
-  const lengths = [...(original ?? []), ...readableItems(amendments).map(([, { text = "" }]) => text)];
+function checkAmendments(found: Findings, path: Path, { amendments, state }: Recommendation, read: FileText): void {
+  const original = read.languages[0]!.parts;
+  const lengths = [...original, ...readableItems(amendments).map(([, { text = "" }]) => text)];
   if (amendments?.length && lengths.reduce((sum, { length }) => sum + length, 0) > MAX_AMENDED_CHARACTERS)
     found.add(
       [...path, "amendments"],
@@ -103,14 +113,21 @@ function checkAmendments(found: Findings, path: Path, { texts, amendments, state
   for (const [at, { paragraph, text }] of readableItems(amendments)) {
     const where = [...path, "amendments", at];
     if (state !== undefined && state !== "PROPOSED") found.add(where, "Only a PROPOSED text can have amendments.");
-    else if (all.some(({ length }) => length !== all[0]!.length))
-      found.add(where, "With amendments, the text must have the same number of paragraphs in all languages.");
-    else if (paragraph === undefined || text === undefined || !original) continue;
-    else if (original.length > MAX_PARAGRAPHS)
+    else if (read.count > MAX_PARAGRAPHS)
       found.add(where, `A text with more than ${MAX_PARAGRAPHS} paragraphs cannot have amendments.`);
+    else if (!read.isDivided)
+      found.add(where, "With amendments, the text must have the same number of paragraphs in all languages.");
+    else if (paragraph === undefined || text === undefined) continue;
     else if (paragraph > original.length) found.add([...where, "paragraph"], "The text has fewer paragraphs.");
     else if (splitText(text).length > 1) found.add([...where, "text"], "This must be one paragraph.");
-    else if (proposedEdits(original[paragraph - 1]!, text, { number: 1, parent: null }, []).length === 0)
+    else if (
+      proposedEdits(
+        original[paragraph - 1]!,
+        amendedWording(text, read.rows[paragraph - 1]!),
+        { number: 1, parent: null },
+        [],
+      ).length === 0
+    )
       found.add([...where, "text"], "The amendment changes no words.");
   }
 }

@@ -1,12 +1,11 @@
 import type { EntityManager, EntityTarget, ObjectLiteral } from "typeorm";
 import type { QueryDeepPartialEntity } from "typeorm/query-builder/QueryPartialEntity.js";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
-import { Locale } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { ParagraphText, RecommendationParagraph } from "../recommendation/paragraph.entity.js";
-import { ParagraphKind } from "../recommendation/paragraph.enums.js";
-import { joinText, MAX_PARAGRAPHS, splitText } from "../recommendation/paragraphs.rules.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { symbolOf, versionHash } from "../recommendation/recommendation.rules.js";
 import {
@@ -15,11 +14,13 @@ import {
   RecommendationVersion,
 } from "../recommendation/recommendation-version.entity.js";
 import { Sponsorship } from "../recommendation/sponsorship.entity.js";
+import type { Structured } from "../recommendation/structure.rules.js";
 import type { ConferenceFile } from "./conference-file.rules.js";
 import { amendmentRows } from "./import-amendments.js";
 import { type ImportedConference, localeOf } from "./import-conference.js";
 import type { ImportedParticipants } from "./import-participants.js";
 import type { Path } from "./problem.rules.js";
+import { amendedWording, readFileText } from "./read-file-text.rules.js";
 
 type FileRecommendation = ConferenceFile["roundTables"][number]["agenda"][number]["recommendations"][number];
 
@@ -68,12 +69,17 @@ export async function importRecommendations(
 
 function rowsOf({ file }: ImportedConference, delegations: ReadonlyMap<string, string>, item: RecommendationToImport) {
   const { agendaItemId, roundTableId, roundTableCode, number } = item;
-  const { title, titles, texts, state, proposedBy, sponsors, preambular, amendments } = item.recommendation;
-  const all = textsIn(texts);
-  const original = all.find(({ locale }) => locale === Locale.EN) ?? all[0]!;
+  const { title, titles, state, proposedBy, sponsors } = item.recommendation;
+  const { rows, languages } = readFileText(item.recommendation);
+  const all = languages.map(({ language, parts }) => ({ locale: localeOf(language), parts }));
+  const original = all[0]!;
+  const amendments = item.recommendation.amendments.map((one) => ({
+    ...one,
+    text: amendedWording(one.text, rows[one.paragraph - 1]!),
+  }));
   const by = [proposedBy, ...sponsors].map((ref) => delegations.get(ref)!);
   const [id, versionId] = [uuidv7(), uuidv7()];
-  const { paragraphs, paragraphTexts } = paragraphRows(versionId, all, preambular);
+  const { paragraphs, paragraphTexts } = paragraphRows(versionId, all, rows);
   const amendable = paragraphs.map(({ paragraphId }, index) => ({ id: paragraphId, text: original.parts[index]! }));
   return {
     recommendation: {
@@ -118,30 +124,17 @@ function rowsOf({ file }: ImportedConference, delegations: ReadonlyMap<string, s
   };
 }
 
-function paragraphRows(versionId: string, all: readonly LanguageVersion[], preambular: number) {
-  const paragraphs = all[0]!.parts.map((_, index) => ({
+function paragraphRows(versionId: string, all: readonly LanguageVersion[], rows: readonly Structured[]) {
+  const paragraphs = rows.map(({ kind, level }, index) => ({
     versionId,
     paragraphId: uuidv4(),
     position: index + 1,
     place: [index + 1],
-    kind: index < preambular ? ParagraphKind.PREAMBULAR : ParagraphKind.OPERATIVE,
+    kind,
+    level,
   }));
   const paragraphTexts = all.flatMap(({ locale, parts }) =>
     parts.map((text, index) => ({ versionId, paragraphId: paragraphs[index]!.paragraphId, locale, text })),
   );
   return { paragraphs, paragraphTexts };
-}
-
-/**
- * Splits the texts into paragraphs at empty lines. If the languages have different numbers of paragraphs, each text is
- * one paragraph.
- */
-function textsIn(texts: FileRecommendation["texts"]): LanguageVersion[] {
-  const found = (["ar", "en", "fr", "es"] as const).flatMap((tag) => {
-    const text = texts[tag];
-    return text === undefined ? [] : { locale: localeOf(tag), text, parts: splitText(text) };
-  });
-  const counts = new Set(found.map(({ parts }) => parts.length));
-  const areAligned = counts.size === 1 && !counts.has(0) && Math.max(...counts) <= MAX_PARAGRAPHS;
-  return found.map(({ locale, text, parts }) => ({ locale, parts: areAligned ? parts : [text] }));
 }

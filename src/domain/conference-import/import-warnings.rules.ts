@@ -1,4 +1,5 @@
 import type { ConferenceFile } from "./conference-file.rules.js";
+import { readFileText } from "./read-file-text.rules.js";
 
 type Item = ConferenceFile["roundTables"][number]["agenda"][number];
 
@@ -22,7 +23,22 @@ export function importWarnings(file: ConferenceFile): string[] {
   const empty = file.delegations.filter(({ delegates }) => delegates.length === 0).map(({ ref }) => ref);
   if (empty.length > 0)
     warnings.push(`These delegations cannot speak or vote, because they have no delegates: ${named(empty)}.`);
-  return warnings;
+  return [...warnings, ...recommendationsOf(file).flatMap(textWarnings)];
+}
+
+function textWarnings(recommendation: Item["recommendations"][number]): string[] {
+  const { isDivided, notes } = readFileText(recommendation);
+  const name = `The text “${recommendation.title}”`;
+  if (!isDivided)
+    return [`${name} becomes one paragraph, because its languages have different numbers of paragraphs or too many.`];
+  if (notes.length === 0) return [];
+  const more = notes.length > 3 ? ` There are ${notes.length - 3} more such places.` : "";
+  return [
+    `${name} needs a check. ${notes
+      .slice(0, 3)
+      .map(({ message }) => message)
+      .join(" ")}${more}`,
+  ];
 }
 
 /**

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { normalizeText, textProblem } from "../../platform/kernel/text.js";
+import { normalizeText, placeOf, textProblem } from "../../platform/kernel/text.js";
 
 const CONTROL_OR_BREAK = /[\p{Cc}\u2028\u2029]/u;
 const CONTROL_BUT_BREAK = /[^\P{Cc}\n\t]/u;
@@ -34,7 +34,7 @@ function readable(maximum: number, forbidden: RegExp, forbiddenMessage: string) 
       const message =
         textProblem(context.value, maximum) ??
         (VISIBLE.test(context.value) ? null : "The text is empty.") ??
-        (forbidden.test(context.value) ? forbiddenMessage : null);
+        (forbidden.test(context.value) ? `${forbiddenMessage} It has ${placeOf(context.value, forbidden)}.` : null);
       if (message !== null) context.issues.push({ code: "custom", message, input: context.value });
     });
 }

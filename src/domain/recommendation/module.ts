@@ -44,6 +44,7 @@ import {
   VersionParagraphsResolver,
 } from "./paragraph.fields.js";
 import { ProposalService } from "./proposal.service.js";
+import { ReadingResolver } from "./reading/reading.fields.js";
 import { ConferenceRecommendationsResolver } from "./recommendation-list.fields.js";
 import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
@@ -100,6 +101,7 @@ export const recommendationModule: DomainModule = {
       new VersionLanguageResolver(),
       new OutdatedTranslationResolver(),
       new ParagraphResolver(),
+      new ReadingResolver(),
       new ConferenceRecommendationsResolver(),
       new RecommendationSponsorsResolver(),
       new SponsorshipResolver(),

@@ -1,14 +1,13 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
+import { normalizeText } from "../../platform/kernel/text.js";
 import { countParagraphs, labelOf, roman } from "./numbering.rules.js";
+import { pairTexts } from "./pair-texts.rules.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { comparePlaces, type Place } from "./place.rules.js";
 import { parentIndexes, type Structured } from "./structure.rules.js";
-import { similarity, wordsOf } from "./word-diff.rules.js";
 
 export const MAX_PARAGRAPHS = 1_000;
-/** A revised paragraph keeps its id only if it has at least this share of words in common with the old text. */
-const MIN_SIMILARITY = 0.4;
 
 /** The content of a paragraph in the original language. */
 export interface ParagraphContent extends Structured {
@@ -77,33 +76,22 @@ export function matchParagraphs(
   contents: readonly ParagraphContent[],
   makeId: () => string,
 ): Paragraph[] {
-  const ids = new Map<number, string>();
-  const unmatched = new Map(before.map((one) => [one.id, one]));
-  const keep = (index: number, id: string): void => {
-    ids.set(index, id);
-    unmatched.delete(id);
-  };
-  for (const [index, { kind, text }] of contents.entries()) {
-    const same = [...unmatched.values()].find((one) => one.kind === kind && one.text === text);
-    if (same) keep(index, same.id);
+  const earlier = new Map<number, Paragraph | undefined>();
+  for (const kind of Object.values(ParagraphKind)) {
+    const old = before.filter((one) => one.kind === kind);
+    const now = [...contents.entries()].filter(([, one]) => one.kind === kind);
+    const pairs = pairTexts(
+      old.map(({ text }) => text),
+      now.map(([, { text }]) => text),
+    );
+    for (const [nth, [index]] of now.entries()) earlier.set(index, old[pairs[nth] ?? -1]);
   }
-  const candidates = [...unmatched.values()].map((one) => ({ ...one, words: wordsOf(one.text) }));
-  const pairs = [...contents.entries()].flatMap(([index, { kind, text }]) => {
-    if (ids.has(index)) return [];
-    const words = wordsOf(text);
-    const sameKind = candidates.filter((one) => one.kind === kind);
-    return sameKind.map((one) => ({ index, id: one.id, score: similarity(one.words, words) }));
+  return contents.map(({ kind, level, text }, index) => {
+    const old = earlier.get(index);
+    // A paragraph that only the cleaning of input has changed stays as it is stored, and so keeps its translations.
+    const isUnchanged = old !== undefined && normalizeText(old.text) === text;
+    return { id: old?.id ?? makeId(), kind, level, text: isUnchanged ? old.text : text, place: [index + 1] };
   });
-  for (const { index, id, score } of pairs.sort((one, other) => other.score - one.score)) {
-    if (score >= MIN_SIMILARITY && !ids.has(index) && unmatched.has(id)) keep(index, id);
-  }
-  return contents.map(({ kind, level, text }, index) => ({
-    id: ids.get(index) ?? makeId(),
-    kind,
-    level,
-    text,
-    place: [index + 1],
-  }));
 }
 
 /** Returns the hexadecimal SHA-256 hash of [{kind, level, text}] in canonical JSON, with the paragraphs in order. */

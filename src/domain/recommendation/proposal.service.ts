@@ -32,7 +32,8 @@ import {
   RecommendationProposedEvent,
   RecommendationTakenUpEvent,
 } from "./recommendation.events.js";
-import type { NewRecommendationInput } from "./recommendation.mutations.js";
+import type { NewRecommendationInput } from "./recommendation.types.js";
+import type { Note } from "./reading/read-text.rules.js";
 import { symbolOf } from "./recommendation.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { writeVersion } from "./text-versions.js";
@@ -40,17 +41,23 @@ import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { requireRoomForText } from "./text-quotas.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 
+/** A new or revised recommendation, and what its author should check in the reading of its text. */
+export interface SubmittedText {
+  readonly recommendation: Recommendation;
+  readonly notes: readonly Note[];
+}
+
 /** Creates drafts, proposes recommendations, and proposes withdrawn ones again. */
 export class ProposalService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Proposes a new recommendation. The round table must be open. */
-  propose(viewer: Viewer, input: NewRecommendationInput): Promise<Recommendation> {
+  propose(viewer: Viewer, input: NewRecommendationInput): Promise<SubmittedText> {
     return this.create(viewer, input, "proposeRecommendation", RecommendationState.PROPOSED);
   }
 
   /** Creates a draft. Unlike `propose`, this also works before the round table opens or while it is suspended. */
-  draft(viewer: Viewer, input: NewRecommendationInput): Promise<Recommendation> {
+  draft(viewer: Viewer, input: NewRecommendationInput): Promise<SubmittedText> {
     return this.create(viewer, input, "draftRecommendation", RecommendationState.DRAFT);
   }
 
@@ -105,7 +112,7 @@ export class ProposalService {
     input: NewRecommendationInput,
     mutation: "proposeRecommendation" | "draftRecommendation",
     state: RecommendationState.PROPOSED | RecommendationState.DRAFT,
-  ): Promise<Recommendation> {
+  ): Promise<SubmittedText> {
     const agendaItemId = requireId(input.agendaItemId);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
@@ -114,7 +121,7 @@ export class ProposalService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
-      const contents = requireParagraphs(input);
+      const { paragraphs: contents, notes } = requireParagraphs(input, { locale });
       const id = uuidv7();
       // The names of these keys are part of the stored hash.
       const idempotentInput = {
@@ -125,7 +132,10 @@ export class ProposalService {
         ...(topicId && { topicId }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
-      if (earlierId) return (await tx.findOneBy(Recommendation, { id: earlierId })) ?? refuse(new NotFound()); // removed since
+      const resultOf = async (id: string): Promise<SubmittedText> => {
+        return { recommendation: (await tx.findOneBy(Recommendation, { id })) ?? refuse(new NotFound()), notes };
+      };
+      if (earlierId) return resultOf(earlierId); // may have been removed since
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose recommendations.");
       if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
@@ -157,7 +167,7 @@ export class ProposalService {
       tx.publish(isDraft ? RecommendationDraftedEvent : RecommendationProposedEvent, roundTable.id, {
         recommendationId: id,
       });
-      return tx.findOneByOrFail(Recommendation, { id });
+      return resultOf(id);
     });
   }
 

@@ -1,58 +1,23 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Field, ID, InputType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
-import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import type { ProposalService } from "./proposal.service.js";
+import { ReadingNote } from "./reading/reading.types.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
 import type { RecommendationService } from "./recommendation.service.js";
+import { NewRecommendationInput, ReviseRecommendationInput } from "./recommendation.types.js";
 import type { SponsorshipService } from "./sponsorship.service.js";
 
-@InputType({ description: "A paragraph of a new or revised text." })
-class ParagraphInput {
-  @Field(() => ParagraphKind, {
-    description: "The kind of paragraph. All preambular paragraphs come before the operative ones.",
-  })
-  kind!: ParagraphKind;
-
-  @Field(() => ParagraphLevel, { nullable: true, description: "Its place in the structure; PARAGRAPH if omitted." })
-  level?: ParagraphLevel | null;
-
-  @Field(() => String, { description: "The text, without blank lines." })
-  text!: string;
-}
-
-@InputType()
-export abstract class NewRecommendationInput extends RetryableInput {
-  @Field(() => ID, { description: "The agenda item under which it is proposed." })
-  agendaItemId!: string;
-
-  @Field(() => String, { description: "The title, up to 300 characters." })
-  title!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The text, up to 20,000 characters. Blank lines separate the paragraphs, which are all operative. Send either this or `paragraphs`.",
-  })
-  text?: string | null;
-
-  @Field(() => [ParagraphInput], {
-    nullable: true,
-    description:
-      "The paragraphs of the text: at most 200, with at most 20,000 characters in total. Send either this or `text`.",
-  })
-  paragraphs?: ParagraphInput[] | null;
-
-  @Field(() => Locale, { nullable: true, description: "The language of title and text; EN if omitted." })
-  locale?: Locale | null;
-
-  @Field(() => ID, { nullable: true, description: "The topic of ideas at this round table from which the text comes." })
-  topicId?: string | null;
-}
+const SUBMITTED_TEXT = {
+  recommendation: [Recommendation, "The recommendation."],
+  notes: [
+    [ReadingNote],
+    "What the author should check in the reading of `text`, such as numbers that differ from the typed ones.",
+  ],
+} as const;
 
 @InputType({ description: "Input for proposing a recommendation." })
 class ProposeRecommendationInput extends NewRecommendationInput {}
@@ -60,46 +25,14 @@ class ProposeRecommendationInput extends NewRecommendationInput {}
 const ProposeRecommendation = mutationResult(
   "proposeRecommendation",
   "The recommendation was proposed to the round table.",
-  { recommendation: [Recommendation, "The recommendation."] },
+  SUBMITTED_TEXT,
   [InvalidInput, InvalidState, RoundTableNotOpen, IdempotencyConflict],
 );
-
-@InputType({ description: "Input for revising a recommendation." })
-export class ReviseRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The number of the version on which the revision is based. If it is no longer current, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The new title, up to 300 characters. If omitted, the title does not change.",
-  })
-  title?: string | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The new text in the original language, up to 20,000 characters. Blank lines separate the paragraphs, which are all operative. Send either this or `paragraphs`.",
-  })
-  text?: string | null;
-
-  @Field(() => [ParagraphInput], {
-    nullable: true,
-    description:
-      "The paragraphs of the new text. A paragraph with unchanged or similar text keeps its `paragraphId`. Send either this or `text`.",
-  })
-  paragraphs?: ParagraphInput[] | null;
-}
 
 const ReviseRecommendation = mutationResult(
   "reviseRecommendation",
   "The recommendation has a new version.",
-  { recommendation: [Recommendation, "The recommendation."] },
+  SUBMITTED_TEXT,
   [InvalidInput, InvalidState, StaleVersion],
 );
 
@@ -119,12 +52,11 @@ const WithdrawRecommendation = mutationResult(
 @InputType({ description: "Input for creating a draft of a recommendation." })
 class DraftRecommendationInput extends NewRecommendationInput {}
 
-const DraftRecommendation = mutationResult(
-  "draftRecommendation",
-  "The draft was created.",
-  { recommendation: [Recommendation, "The recommendation."] },
-  [InvalidInput, InvalidState, IdempotencyConflict],
-);
+const DraftRecommendation = mutationResult("draftRecommendation", "The draft was created.", SUBMITTED_TEXT, [
+  InvalidInput,
+  InvalidState,
+  IdempotencyConflict,
+]);
 
 @InputType({ description: "Input for proposing a draft." })
 class ProposeDraftInput {
@@ -195,7 +127,7 @@ export class RecommendationMutations {
     @input(ProposeRecommendationInput) input: ProposeRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return ProposeRecommendation.success({ recommendation: await this.proposals.propose(viewer, input) });
+    return ProposeRecommendation.success(await this.proposals.propose(viewer, input));
   }
 
   @mutation(
@@ -206,7 +138,7 @@ export class RecommendationMutations {
     @input(ReviseRecommendationInput) input: ReviseRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return ReviseRecommendation.success({ recommendation: await this.recommendations.revise(viewer, input) });
+    return ReviseRecommendation.success(await this.recommendations.revise(viewer, input));
   }
 
   @mutation(
@@ -230,7 +162,7 @@ export class RecommendationMutations {
     @input(DraftRecommendationInput) input: DraftRecommendationInput,
     @currentViewer viewer: Viewer,
   ) {
-    return DraftRecommendation.success({ recommendation: await this.proposals.draft(viewer, input) });
+    return DraftRecommendation.success(await this.proposals.draft(viewer, input));
   }
 
   @mutation(

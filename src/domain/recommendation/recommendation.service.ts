@@ -15,12 +15,13 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { adaptAmendmentsToRevision, lapseAmendmentsTo } from "./amendments/settle-amendments.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { matchParagraphs } from "./paragraphs.rules.js";
+import type { SubmittedText } from "./proposal.service.js";
 import {
   RecommendationRevisedEvent,
   RecommendationWithdrawnEvent,
   RecommendationRemovedEvent,
 } from "./recommendation.events.js";
-import type { ReviseRecommendationInput } from "./recommendation.mutations.js";
+import type { ReviseRecommendationInput } from "./recommendation.types.js";
 import { isEditable } from "./recommendation.rules.js";
 import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
 import { readCurrentText, replaceText } from "./text-versions.js";
@@ -35,24 +36,31 @@ export class RecommendationService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Replaces the text by a new version. Possible only until a ballot on the recommendation is opened. */
-  async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<Recommendation> {
+  async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<SubmittedText> {
     const newTitle = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
-    return this.asProposer(viewer, input.recommendationId, async (tx, { roundTable, admission }, recommendation) => {
-      await requireRevisable(tx, recommendation);
-      const contents = requireParagraphs(input);
-      if (recommendation.currentVersion !== input.expectedVersion)
-        refuse(new StaleVersion(recommendation.currentVersion));
-      requireBelowVersionLimit(recommendation);
-      await limitRate(tx, admission, "drafting", RATES.drafting);
-      const before = await readCurrentText(tx, recommendation);
-      const paragraphs = matchParagraphs(before.paragraphs, contents, uuidv4);
-      const title = newTitle ?? recommendation.title;
-      const by = admission.participationId;
-      const version = await replaceText(tx, recommendation, before, { title, paragraphs, by });
-      const payload = { recommendationId: recommendation.id, version };
-      tx.publish(RecommendationRevisedEvent, roundTable.id, payload);
-      await adaptAmendmentsToRevision(tx, recommendation, before.paragraphs, paragraphs);
-    });
+    let notes: SubmittedText["notes"] = [];
+    const revised = await this.asProposer(
+      viewer,
+      input.recommendationId,
+      async (tx, { roundTable, admission }, recommendation) => {
+        await requireRevisable(tx, recommendation);
+        requireBelowVersionLimit(recommendation);
+        const before = await readCurrentText(tx, recommendation);
+        const read = requireParagraphs(input, { locale: before.version.originalLocale, earlier: before.paragraphs });
+        notes = read.notes;
+        if (recommendation.currentVersion !== input.expectedVersion)
+          refuse(new StaleVersion(recommendation.currentVersion));
+        await limitRate(tx, admission, "drafting", RATES.drafting);
+        const paragraphs = matchParagraphs(before.paragraphs, read.paragraphs, uuidv4);
+        const title = newTitle ?? recommendation.title;
+        const by = admission.participationId;
+        const version = await replaceText(tx, recommendation, before, { title, paragraphs, by });
+        const payload = { recommendationId: recommendation.id, version };
+        tx.publish(RecommendationRevisedEvent, roundTable.id, payload);
+        await adaptAmendmentsToRevision(tx, recommendation, before.paragraphs, paragraphs);
+      },
+    );
+    return { recommendation: revised, notes };
   }
 
   /** Withdraws a recommendation without other sponsors. Possible until the vote on the text itself has begun. */

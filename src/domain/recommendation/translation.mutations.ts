@@ -11,7 +11,9 @@ export class ParagraphTranslationInput {
   @Field(() => ID, { description: "The paragraph: `Paragraph.paragraphId`." })
   paragraphId!: string;
 
-  @Field(() => String, { description: "The translated text, without blank lines." })
+  @Field(() => String, {
+    description: "The translated text, without blank lines. A typed number at its start is removed.",
+  })
   text!: string;
 
   @Field(() => String, {
@@ -41,7 +43,7 @@ export class FileTranslationInput {
   @Field(() => String, {
     nullable: true,
     description:
-      "The whole translation, up to 20,000 characters. Blank lines separate the paragraphs. It must have as many paragraphs as the version. Send either this or `paragraphs`.",
+      "The whole translation as it was typed or pasted, up to 300,000 characters. It must have as many paragraphs as the version: between blank lines, or as `readText` finds them. Typed numbers are removed. Send either this or `paragraphs`.",
   })
   text?: string | null;
 

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
-import { requireId, requireOneOf, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { normalizeText } from "../../platform/kernel/text.js";
@@ -10,20 +10,22 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
-import { joinText, splitText } from "./paragraphs.rules.js";
+import { joinText } from "./paragraphs.rules.js";
 import { TEXT_ROWS } from "./recommendation.audit.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TranslationFiledEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
-import { MAX_STORED_TEXT_LENGTH, MAX_TEXT_LENGTH, MAX_TITLE_LENGTH, requireParagraphText } from "./text-input.js";
+import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH, refuseTooLong } from "./text-input.js";
+import {
+  completeParagraphs,
+  type FiledParagraph,
+  isSameText,
+  readSubmittedText,
+  requireTypedText,
+  type SubmittedText,
+} from "./translation-input.js";
 import type { FileTranslationInput } from "./translation.mutations.js";
-
-/** A paragraph and its stored translation; null if it has none yet. */
-interface FiledParagraph {
-  readonly id: string;
-  readonly text: string | null;
-}
 
 /** Lets the secretariat file translations. Voting can start only when all required translations are conformed. */
 export class TranslationService {
@@ -41,7 +43,7 @@ export class TranslationService {
       requireNotOver(access.roundTable);
       if (!access.admission.isSecretariat)
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
-      const submitted = readSubmittedText(input);
+      const typed = requireTypedText(input);
       const title = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
       await requireTranslatable(tx, access, recommendation, input);
       const version = await tx.findOneByOrFail(RecommendationVersion, {
@@ -49,7 +51,8 @@ export class TranslationService {
         number: recommendation.currentVersion,
       });
       const filed = await readFiledParagraphs(tx, version.id, locale);
-      requireSeen(recommendation, filed, input);
+      const submitted = readSubmittedText(typed, filed);
+      requireSeen(recommendation, filed, submitted, input);
       const conformity = await readConformity(tx, version.id, locale);
       const publish = (): void => {
         const payload = { recommendationId: id, version: version.number, locale, conformed: isConformed };
@@ -67,11 +70,7 @@ export class TranslationService {
       requireDraft(conformity);
       const paragraphs = completeParagraphs(filed, submitted);
       if (joinText(paragraphs.map(({ text }) => text)).length > MAX_STORED_TEXT_LENGTH)
-        refuseInput(
-          "VALUE_TOO_LONG",
-          "paragraphs",
-          `The whole text has more than ${MAX_STORED_TEXT_LENGTH} characters.`,
-        );
+        refuseTooLong("paragraphs", MAX_STORED_TEXT_LENGTH);
       const texts = new Map(paragraphs.map((one) => [one.id, one.text]));
       await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts });
       await saveTranslation(tx, version.id, locale, paragraphs, isConformed, access.admission.participationId);
@@ -81,54 +80,6 @@ export class TranslationService {
       return recommendation;
     });
   }
-}
-
-/** A translation as the client sent it: all paragraphs in order, or some paragraphs by id. */
-type SubmittedText = { readonly texts: readonly string[] } | { readonly byId: ReadonlyMap<string, string> };
-
-function readSubmittedText({ text, paragraphs }: FileTranslationInput): SubmittedText {
-  requireOneOf({ text, paragraphs });
-  if (text != null) return { texts: splitText(requireText("text", text, MAX_TEXT_LENGTH)) };
-  const byId = paragraphs!.map(
-    (one) => [requireId(one.paragraphId), requireParagraphText("paragraphs", one.text)] as const,
-  );
-  return { byId: new Map(byId) };
-}
-
-/**
- * Combines the stored translation with the submitted one and returns all paragraphs of the version. Throws
- * `InvalidInput` if a paragraph is missing or does not belong to the version.
- */
-function completeParagraphs(
-  filed: readonly FiledParagraph[],
-  submitted: SubmittedText,
-): { id: string; text: string }[] {
-  if ("texts" in submitted) {
-    const { texts } = submitted;
-    // Old versions were stored as a single paragraph, which may contain blank lines.
-    if (filed.length === 1) return [{ id: filed[0]!.id, text: joinText(texts) }];
-    if (texts.length !== filed.length)
-      refuseInput(
-        "PARAGRAPHS_DIFFER",
-        "text",
-        `The text has ${texts.length} paragraphs, separated by blank lines, but the version has ${filed.length}.`,
-      );
-    return filed.map(({ id }, index) => ({ id, text: texts[index]! }));
-  }
-  const ids = new Set(filed.map(({ id }) => id));
-  for (const id of submitted.byId.keys())
-    if (!ids.has(id))
-      refuseInput("VALUE_UNKNOWN", "paragraphs", "A paragraphId does not belong to the current version.");
-  return filed.map(({ id, text }, index) => {
-    const translation = submitted.byId.get(id) ?? text;
-    if (translation === null)
-      return refuseInput(
-        "VALUE_MISSING",
-        "paragraphs",
-        `Paragraph ${index + 1} of ${filed.length} has no translation yet. Send it, too.`,
-      );
-    return { id, text: translation };
-  });
 }
 
 async function requireTranslatable(
@@ -157,6 +108,7 @@ async function requireTranslatable(
 function requireSeen(
   { titleTranslations, currentVersion }: Recommendation,
   filed: readonly FiledParagraph[],
+  submitted: SubmittedText,
   { locale, title, expectedTitle, paragraphs }: FileTranslationInput,
 ): void {
   const texts = new Map(filed.map((one) => [one.id, one.text]));
@@ -165,7 +117,7 @@ function requireSeen(
     ...(paragraphs ?? []).map((one) => ({
       now: texts.get(requireId(one.paragraphId)),
       expected: one.expectedText,
-      sent: one.text,
+      sent: "byId" in submitted ? submitted.byId.get(requireId(one.paragraphId)) : one.text,
     })),
   ];
   for (const { now, expected, sent } of changes)
@@ -190,14 +142,9 @@ function requireDraft(conformity: Conformity | null): void {
     );
 }
 
-function isSameText(filed: readonly FiledParagraph[], submitted: SubmittedText): boolean {
-  if ("texts" in submitted) return joinText(filed.map(({ text }) => text ?? "")) === joinText(submitted.texts);
-  return [...submitted.byId].every(([id, text]) => filed.some((one) => one.id === id && one.text === text));
-}
-
 function readFiledParagraphs(tx: EntityManager, versionId: string, locale: Locale): Promise<FiledParagraph[]> {
   return tx.query(
-    `SELECT p.paragraph_id AS id, t.text FROM recommendation_paragraph p
+    `SELECT p.paragraph_id AS id, p.kind, p.level, t.text FROM recommendation_paragraph p
      LEFT JOIN paragraph_text t ON t.version_id = p.version_id AND t.paragraph_id = p.paragraph_id AND t.locale = $2
      WHERE p.version_id = $1 ORDER BY p.position`,
     [versionId, locale],

@@ -1,3 +1,4 @@
+import { visibleText } from "../../platform/kernel/text.js";
 import { paragraphNumbers } from "./numbering.rules.js";
 import type { Paragraph } from "./paragraphs.rules.js";
 import { DiffBudget, type DiffPiece, diffWords } from "./word-diff.rules.js";
@@ -49,7 +50,8 @@ export function compareVersions(before: readonly Paragraph[], after: readonly Pa
       continue;
     }
     const isMoved = !unmoved.has(paragraph.id);
-    const isChanged = before[former]!.text !== paragraph.text || before[former]!.level !== paragraph.level;
+    const isChanged =
+      visibleText(before[former]!.text) !== visibleText(paragraph.text) || before[former]!.level !== paragraph.level;
     differences.push({
       change: isChanged ? "CHANGED" : isMoved ? "MOVED" : "UNCHANGED",
       isMoved,

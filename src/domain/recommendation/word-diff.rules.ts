@@ -1,6 +1,7 @@
 import { diffArrays } from "diff";
+import { visibleText } from "../../platform/kernel/text.js";
 
-/** A piece of two compared texts. EQUAL and DELETE pieces give exactly the first text, EQUAL and INSERT the second. */
+/** A piece of two compared texts. EQUAL and INSERT pieces give exactly the second text. EQUAL and DELETE give the first, apart from what a reader cannot see. */
 export interface DiffPiece {
   readonly op: "EQUAL" | "INSERT" | "DELETE";
   readonly text: string;
@@ -8,10 +9,10 @@ export interface DiffPiece {
 
 /**
  * A word, white space or another character. All four working languages separate words by spaces; an apostrophe is part
- * of its word. Intl.Segmenter takes 0.1 ms per word, and its results depend on the version of ICU.
+ * of its word, and so are invisible characters. Intl.Segmenter takes 0.1 ms per word, and its results depend on the version of ICU.
  */
-const TOKEN = /[\p{L}\p{M}\p{N}]+(?:['’][\p{L}\p{M}\p{N}]+)*|\s+|[^]/gu;
-const IS_WORD = /^[\p{L}\p{M}\p{N}]/u;
+const TOKEN = /\p{Cf}*(?:[\p{L}\p{M}\p{N}](?:['’]?[\p{L}\p{M}\p{N}]|\p{Cf})*|\s[\s\p{Cf}]*|[^]\p{Cf}*)/gu;
+const IS_WORD = /^\p{Cf}*[\p{L}\p{M}\p{N}]/u;
 /** With more edits than this, two paragraphs are easier to read one after the other than as a word diff. */
 const MAX_EDITS = 200;
 /** Longer paragraphs are not compared word by word. */
@@ -53,7 +54,7 @@ export function diffWords(before: string, after: string, budget = new DiffBudget
   let [deleted, inserted] = runs ? ["", ""] : [before, after];
   /** Adds the collected changes. Returns the white space at the end of both, which belongs to the next EQUAL piece. */
   const flush = (): string => {
-    const space = /\s+$/.exec(deleted)?.[0] ?? "";
+    const space = deleted.slice(deleted.trimEnd().length);
     const kept = inserted.endsWith(space) ? space : "";
     addPiece("DELETE", deleted.slice(0, deleted.length - kept.length));
     addPiece("INSERT", inserted.slice(0, inserted.length - kept.length));
@@ -84,11 +85,20 @@ function diffTokens(before: string, after: string, budget: DiffBudget): Run[] | 
   budget.spend(left.length + right.length);
   if (Math.max(left.length, right.length) > MAX_TOKENS) return null;
   const { maxEdits } = budget;
-  const found = diffArrays(left, right, { maxEditLength: maxEdits });
+  const found = diffArrays(left.map(lookOf), right.map(lookOf), { maxEditLength: maxEdits });
   const edits = found?.reduce((sum, { added, removed, count }) => sum + (added || removed ? count : 0), 0) ?? maxEdits;
   budget.spend(edits ** 2);
-  return found?.map(({ added, removed, value }) => ({ added, removed, text: value.join("") })) ?? null;
+  const take = (tokens: string[], count: number): string => tokens.splice(0, count).join("");
+  return (
+    found?.map(({ added, removed, count }) => {
+      const old = added ? "" : take(left, count);
+      return { added, removed, text: removed ? old : take(right, count) };
+    }) ?? null
+  );
 }
+
+/** The brackets keep white space from being trimmed. */
+const lookOf = (token: string): string => visibleText(`[${token}]`);
 
 function tokensOf(text: string): string[] {
   return text.match(TOKEN) ?? [];

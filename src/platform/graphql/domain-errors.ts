@@ -57,13 +57,29 @@ export class InvalidInput extends DomainError {
   override code = "INVALID_INPUT";
   @Field(() => String, { description: "The input field with the invalid value." })
   field: string;
+  @Field(() => Int, { nullable: true, description: "The most characters that are allowed, if a text has more." })
+  characterLimit: number | null;
+  @Field(() => Int, { nullable: true, description: "The most paragraphs that are allowed, if a text has more." })
+  paragraphLimit: number | null;
+  @Field(() => String, { nullable: true, description: "The character that a text must not contain, such as U+0007." })
+  character: string | null;
+  @Field(() => Int, { nullable: true, description: "The line of `character` in the text, starting at 1." })
+  line: number | null;
+  @Field(() => Int, { nullable: true, description: "The place of `character` in its line, starting at 1." })
+  column: number | null;
   constructor(
     override readonly errorReason: string,
     field: string,
     override message: string,
+    details: Partial<Pick<InvalidInput, "characterLimit" | "paragraphLimit" | "character" | "line" | "column">> = {},
   ) {
     super();
     this.field = field;
+    this.characterLimit = details.characterLimit ?? null;
+    this.paragraphLimit = details.paragraphLimit ?? null;
+    this.character = details.character ?? null;
+    this.line = details.line ?? null;
+    this.column = details.column ?? null;
   }
 }
 

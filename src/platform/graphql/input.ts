@@ -1,6 +1,6 @@
 import { isUuid } from "../kernel/ids.js";
 import { Refusal } from "../kernel/refusal.js";
-import { normalizeText, textProblem } from "../kernel/text.js";
+import { normalizeText, textFault, textProblem } from "../kernel/text.js";
 import { RequestError } from "./errors.js";
 import { InvalidInput, NotFound } from "./domain-errors.js";
 
@@ -27,9 +27,10 @@ export function requireDistinct(field: string, values: readonly string[], messag
 /** Returns the text as it is stored. Throws `InvalidInput` if it is not allowed. `maximum` counts code points. */
 export function requireText(field: string, value: string, maximum: number): string {
   const text = normalizeText(value); // can have more characters than the value
-  const problem = textProblem(text, maximum);
-  if (problem) throw new Refusal(new InvalidInput(text === "" ? "VALUE_MISSING" : "VALUE_INVALID", field, problem));
-  return text;
+  const fault = textFault(text, maximum, value);
+  if (!fault) return text;
+  const reason = fault.characterLimit || fault.character ? "VALUE_INVALID" : "VALUE_MISSING";
+  throw new Refusal(new InvalidInput(reason, field, fault.message, fault));
 }
 
 /** Returns the id in lower case. Throws `NotFound` if it is not a UUID, as for an unknown id. */

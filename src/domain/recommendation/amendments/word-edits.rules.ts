@@ -1,4 +1,5 @@
 import { diffArrays } from "diff";
+import { visibleText } from "../../../platform/kernel/text.js";
 import type { DiffPiece } from "../word-diff.rules.js";
 
 /** One phrase that an amendment changes: the characters `from` to `to` of the text become `text`. */
@@ -21,11 +22,11 @@ export interface ContestedPhrase {
 }
 
 /** Signs that are not part of a word when they stand at its edge, with the invisible marks of Arabic text. */
-const SIGNS = String.raw`.,;:!?…()\[\]{}"“”„«»‹›'‘’¡¿،؛؟–\-\u200B-\u200F\u202A-\u202E\u2060-\u2069`;
+const SIGNS = String.raw`.,;:!?…()\[\]{}"“”„«»‹›'‘’¡¿،؛؟–\-\u00AD\u061C\u200B-\u200F\u202A-\u202E\u2060-\u2069`;
 /** A space in a figure: 10 000. */
 const DIGIT_SPACE = String.raw`(?<=\p{Nd})\s(?=\p{Nd}{3}(?!\p{Nd}))`;
 /** What stands between spaces, without the signs at its edges: six, l’État, 10,000, 75/1, sub-regional. */
-const WORD = String.raw`[^\s—${SIGNS}](?:(?:[^\s—]|${DIGIT_SPACE})*[^\s—${SIGNS}])?`;
+const WORD = String.raw`[^\s—${SIGNS}](?:(?:[^\s—]|\ufeff|${DIGIT_SPACE})*[^\s—${SIGNS}])?`;
 const WORDS = new RegExp(WORD, "gu");
 const TOKENS = new RegExp(String.raw`${WORD}|\S`, "gu");
 const CLAUSE_END = /[.;:!?؛؟](?=\s|$)/u;
@@ -66,7 +67,7 @@ export function piecesOf(text: string, edits: readonly Edit[]): DiffPiece[] {
 }
 
 /**
- * Returns `after` with the spaces, apostrophes and quotation marks that `before` has in the same places. Use it on what
+ * Returns `after` with the spaces, apostrophes, quotation marks and invisible characters that `before` has in the same places. Use it on what
  * people send: otherwise a keyboard without narrow spaces would turn every semicolon of a French text into a change.
  */
 export function keepTypography(before: string, after: string): string {
@@ -81,7 +82,7 @@ export function keepTypography(before: string, after: string): string {
 
 /** A change of white space counts only if it splits the paragraph or takes a split back. */
 function isVisibleChange(removed: string, inserted: string): boolean {
-  return /\S/u.test(removed + inserted) || removed.includes("\n\n") !== inserted.includes("\n\n");
+  return visibleText(removed + inserted) !== "" || removed.includes("\n\n") !== inserted.includes("\n\n");
 }
 
 export function byPlace(one: Edit, other: Edit): number {
@@ -124,11 +125,11 @@ function rangesBetween(before: string, after: string): Range[] {
   return phrasesOf(before, after, ranges);
 }
 
-/** Leaves out the spaces that both texts have at the start and at the end of a range. */
+/** Leaves out the spaces and invisible characters that both texts have at the start and at the end of a range. */
 function trimmed(before: string, after: string, range: Range): Range {
   let { from, to, start, end } = range;
   const isSameSpace = (index: number, nowIndex: number): boolean =>
-    from < to && start < end && before[index] === after[nowIndex] && /\s/u.test(before[index]!);
+    from < to && start < end && before[index] === after[nowIndex] && visibleText(before[index]!) === "";
   while (isSameSpace(to - 1, end - 1)) [to, end] = [to - 1, end - 1];
   while (isSameSpace(from, start)) [from, start] = [from + 1, start + 1];
   return { from, to, start, end };
@@ -156,14 +157,16 @@ function phrasesOf(before: string, after: string, ranges: readonly Range[]): Ran
 }
 
 interface Token {
+  /** What a reader sees of it. */
   readonly text: string;
   readonly from: number;
   readonly to: number;
 }
 
 function tokensOf(text: string): Token[] {
-  return [...text.matchAll(TOKENS)].map(({ 0: token, index }) => {
-    return { text: token, from: index, to: index + token.length };
+  return [...text.matchAll(TOKENS)].flatMap(({ 0: token, index }) => {
+    const seen = visibleText(token);
+    return seen === "" ? [] : [{ text: seen, from: index, to: index + token.length }];
   });
 }
 
@@ -200,7 +203,7 @@ function slide(pairs: [number, number][], side: 0 | 1, texts: readonly string[],
 /** Returns the text with one kind of space, apostrophe, quotation mark and hyphen. No character changes its place. */
 function plain(text: string): string {
   return text
-    .replace(/[^\S\n]/gu, " ")
+    .replace(/[^\S\n\ufeff]/gu, " ")
     .replace(/[‘’]/gu, "'")
     .replace(/[“”„]/gu, '"')
     .replace(/\u2011/gu, "-");

@@ -1,0 +1,78 @@
+// The words of all four languages apply to every text, because people paste texts in another language than that of their page.
+// They are written as `fold()` returns them.
+const ADVERBS = `also|further|again|deeply|gravely|strongly|fully|firmly|warmly|solemnly|urgently|seriously|profondement|gravement|vivement|
+pleinement|profundamente|gravemente|plenamente|sumamente`;
+const PREAMBULAR = `whereas|acknowledging|acting|affirming|alarmed|appreciating|aware|bearing|believing|cognizant|commending|concerned|
+condemning|confident|conscious|considering|convinced|deploring|desiring|desirous|determined|disturbed|emphasi[sz]ing|expressing|guided|having|
+highlighting|keeping|mindful|noting|observing|reaffirming|reali[sz]ing|recalling|recogni[sz]ing|referring|regretting|reiterating|seeking|
+stressing|taking|underlining|underscoring|welcoming|
+accueillant|affirmant|agissant|alarmee?s?|attendu|ayant|conscient|consciente?s?|considerant|constatant|convaincue?s?|deplorant|desireu(?:x|ses?)|
+estimant|exprimant|gardant|guidee?s?|notant|preoccupee?s?|prenant|rappelant|reaffirmant|reconnaissant|reiterant|resolue?s?|sachant|saluant|
+se felicitant|soulignant|tenant|vu|
+acogiendo|actuando|afirmando|alarmad[oa]s?|considerando|convencid[oa]s?|decidid[oa]s?|deplorando|deseos[oa]s?|destacando|expresando|guiad[oa]s?|
+habiendo|observando|poniendo|preocupad[oa]s?|reafirmando|recalcando|reconociendo|recordando|reiterando|subrayando|teniendo|tomando|visto|
+و?اذ|وقد|و?اقتناعا|و?ادراكا|و?ايمانا|و?رغبة|و?حرصا|و?استنادا|وبعد ان`;
+const OPERATIVE = `(?:accept|acknowledge|adopt|affirm|agree|appeal|approve|authori[sz]e|call|commend|condemn|confirm|decide|declare|demand|deplore|
+emphasi[sz]e|encourage|endorse|instruct|invite|note|reaffirm|recall|recogni[sz]e|recommend|regret|reiterate|request|resolve|underline|urge|
+welcome)s?|takes? note|stresses|expresses|
+(?:accueille|adopte|affirme|approuve|autorise|charge|condamne|constate|decide|demande|encourage|engage|exhorte|exprime|invite|prie|rappelle|
+reaffirme|recommande|se felicite|souligne)(?:nt)?|prend|prennent|
+(?:acoge|acuerda|adopta|afirma|alienta|aprueba|autoriza|condena|decide|destaca|exhorta|expresa|insta|invita|observa|pide|reafirma|recomienda|
+reconoce|reitera|solicita|subraya|toma)n?|
+و?[يت](?:حث|دعو|طلب|قرر|وصي|رحب|ؤكد|شجع|حيط|عتمد|وافق|هيب|ناشد|شدد|لاحظ|عرب|دين|كرر|سلم)(?:ون)?`;
+const BEFORE_REFERENCE = `(?:sub-?)?paragraphs?|articles?|rules?|sections?|items?|goals?|annex|(?:sous-)?paragraphes?|alineas?|points?|annexe|
+parrafos?|apartados?|incisos?|articulos?|anexo|[وبل]?ا?ل?(?:فقرة|فقرتين|فقرات|مادة|فرعية|بند)`;
+
+const oneOf = (words: string): string => `(?:${words.replaceAll("\n", "")})`;
+const opening = (words: string): RegExp =>
+  new RegExp(`^(?:${oneOf(ADVERBS)} )?${oneOf(fold(words))}(?![\\p{L}-])`, "u");
+const OPENS_PREAMBULAR = opening(PREAMBULAR);
+const OPENS_OPERATIVE = opening(OPERATIVE);
+const ANNOUNCES_REFERENCE = new RegExp(`(?<!\\p{L})${oneOf(BEFORE_REFERENCE)}$`, "u");
+
+const FOOTNOTE_MARK = String.raw`\s?(?:\[[\p{Nd}a-z]{1,4}\]|\(\p{Nd}{1,3}\)|[¹²³⁰⁴-⁹⁽⁾*†‡]{1,5})|\s\p{Nd}{1,3}\/`;
+const AFTER_SIGN = String.raw`(?:\p{Nd}{1,2}\/?)?(?:\s?["”’»)\]]|${FOOTNOTE_MARK}){0,4}(?:\s(?:and|or|et|ou|y|o|و|أو))?`;
+const ENDING = new RegExp(String.raw`([,،;؛:!?؟]|\.(?!(?<=\p{Nd}\.)\p{Nd}))${AFTER_SIGN}$`, "u");
+const SIGNS: Readonly<Record<string, Ending>> = { ",": ",", "،": ",", ";": ";", "؛": ";", ":": ":" };
+const MAX_TITLE_LENGTH = 150;
+
+export type Ending = "," | ";" | ":" | ".";
+
+/** Returns the sign with which a text ends, before any footnote marks, quotation marks and "and"; null if there is none. */
+export function endingOf(text: string): Ending | null {
+  const sign = ENDING.exec(withoutDirection(text.slice(-40)).trimEnd())?.[1];
+  return sign === undefined ? null : (SIGNS[sign] ?? ".");
+}
+
+/** Whether a text begins like a preambular paragraph: "Recalling". */
+export const opensPreambular = (text: string): boolean => OPENS_PREAMBULAR.test(fold(text.slice(0, 60)));
+
+/** Whether a text begins like an operative paragraph: "Urges". */
+export const opensOperative = (text: string): boolean => OPENS_OPERATIVE.test(fold(text.slice(0, 60)));
+
+export const opensParagraph = (text: string): boolean =>
+  !startsInLowerCase(text) && (opensPreambular(text) || opensOperative(text));
+
+/** Whether a number after this text is a reference, as after "in paragraph". */
+export const announcesReference = (text: string): boolean => ANNOUNCES_REFERENCE.test(fold(text.slice(-30)));
+
+export const startsInLowerCase = (text: string): boolean => /^\p{Ll}/u.test(text);
+
+/** Whether a text could be a heading: one short line without a sign at its end. */
+export function isTitle(text: string): boolean {
+  if (text === "" || text.length > MAX_TITLE_LENGTH || /[\n\t]/.test(text)) return false;
+  return endingOf(text) === null && !startsInLowerCase(text) && /\p{L}/u.test(text);
+}
+
+export function withoutDirection(text: string): string {
+  return text.replace(/[\u200e\u200f\u061c]/gu, "");
+}
+
+/** Returns a text in lower case, without accents, vowel signs, hamzas and the stroke that stretches Arabic words. */
+function fold(text: string): string {
+  return text
+    .normalize("NFD")
+    .replace(/[\p{M}\p{Cf}ـ]/gu, "")
+    .toLowerCase()
+    .replaceAll("\u00a0", " ");
+}

@@ -1,0 +1,65 @@
+import { Args, ArgsType, Ctx, Field, ID, Query, Resolver } from "type-graphql";
+import type { Context } from "../../../platform/graphql/context.js";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { Locale } from "../../../platform/graphql/locale.js";
+import { guard, signedIn } from "../../../platform/graphql/policy.js";
+import { isUuid } from "../../../platform/kernel/ids.js";
+import { Refusal } from "../../../platform/kernel/refusal.js";
+import { viewerRoleIn } from "../../round-table/admission.policy.js";
+import { shownRecommendationById } from "../recommendation.loaders.js";
+import { requireReading } from "../text-input.js";
+import { type CurrentText, readCurrentText } from "../text-versions.js";
+import { ReadingCorrectionInput, TextReading } from "./reading.types.js";
+
+@ArgsType()
+class ReadTextArgs {
+  @Field(() => String, { description: "The text as it was typed or pasted, up to 300,000 characters." })
+  text!: string;
+
+  @Field(() => Locale, { nullable: true, description: "The language of the labels; EN if omitted." })
+  locale?: Locale | null;
+
+  @Field(() => [ReadingCorrectionInput], {
+    nullable: true,
+    description: "Up to 1,000 corrections. A later one counts more.",
+  })
+  corrections?: ReadingCorrectionInput[] | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The recommendation that the text revises. The paragraphs that it still has keep their kind and level.",
+  })
+  recommendationId?: string | null;
+}
+
+@Resolver()
+export class ReadingResolver {
+  @guard(signedIn)
+  @Query(() => TextReading, {
+    nullable: true,
+    description:
+      "Shows how the mutations that propose, draft and revise a recommendation read their `text`, and stores nothing. Null if `recommendationId` names nothing that the viewer may read.",
+  })
+  async readText(@Args(() => ReadTextArgs) args: ReadTextArgs, @Ctx() context: Context): Promise<TextReading | null> {
+    const earlier = args.recommendationId == null ? undefined : await currentTextOf(context, args.recommendationId);
+    if (earlier === null) return null;
+    try {
+      const options = {
+        locale: args.locale ?? Locale.EN,
+        earlier: earlier?.paragraphs ?? [],
+        corrections: args.corrections ?? [],
+      };
+      return { ...requireReading(args.text, options), problem: null };
+    } catch (error) {
+      if (!(error instanceof Refusal && error.reason instanceof InvalidInput)) throw error;
+      return { paragraphs: [], notes: [], problem: error.reason };
+    }
+  }
+}
+
+async function currentTextOf(context: Context, id: string): Promise<CurrentText | null> {
+  const found = isUuid(id) ? await context.load(shownRecommendationById, id.toLowerCase()) : null;
+  if (!found || !(await viewerRoleIn(context, found.roundTableId))) return null;
+  return context.reader.read((tx) => readCurrentText(tx, found));
+}

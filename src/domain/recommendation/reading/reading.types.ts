@@ -1,0 +1,95 @@
+import { Field, InputType, Int, ObjectType, registerEnumType } from "type-graphql";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+
+export enum ReadingNoteKind {
+  RENUMBERED = "RENUMBERED",
+  HYPHEN_REMOVED = "HYPHEN_REMOVED",
+  PAGE_MARK = "PAGE_MARK",
+  ANNEX_WITHOUT_TITLE = "ANNEX_WITHOUT_TITLE",
+  OMITTED = "OMITTED",
+}
+registerEnumType(ReadingNoteKind, {
+  name: "ReadingNoteKind",
+  description: "What the author of a text should check.",
+  valuesConfig: {
+    RENUMBERED: { description: "The paragraph gets another number than the typed one." },
+    HYPHEN_REMOVED: { description: "A word was divided at the end of a line, and was joined without its hyphen." },
+    PAGE_MARK: {
+      description: "The paragraph looks like a page number or a running head. A correction can leave it out.",
+    },
+    ANNEX_WITHOUT_TITLE: { description: "The annex has no title, so its typed name is its text." },
+    OMITTED: { description: "A correction leaves the paragraph out." },
+  },
+});
+
+@InputType({
+  description: "What the author says about one paragraph of a `text`, where the server reads it otherwise.",
+})
+export class ReadingCorrectionInput {
+  @Field(() => Int, { description: "`ReadParagraph.line`. The correction has no effect if no paragraph begins there." })
+  line!: number;
+
+  @Field(() => ParagraphKind, {
+    nullable: true,
+    description: "PREAMBULAR also applies to all paragraphs before this one, and OPERATIVE to all after it.",
+  })
+  kind?: ParagraphKind | null;
+
+  @Field(() => ParagraphLevel, {
+    nullable: true,
+    description: "The level. A sub-paragraph that belongs to nothing is raised.",
+  })
+  level?: ParagraphLevel | null;
+
+  @Field(() => Boolean, { nullable: true, description: "Whether to leave the paragraph out, such as a page number." })
+  isOmitted?: boolean | null;
+}
+
+@ObjectType({ description: "A paragraph that the server has found in a typed or pasted text." })
+@guard(inherited)
+@smallRows
+export class ReadParagraph {
+  @Field(() => Int, { description: "The line of the text on which it begins, starting at 1." })
+  line!: number;
+  @Field(() => ParagraphKind, { description: "The kind of paragraph." })
+  kind!: ParagraphKind;
+  @Field(() => ParagraphLevel, { description: "The level." })
+  level!: ParagraphLevel;
+  @Field(() => String, { nullable: true, description: "What is printed before it, such as (a); null if nothing is." })
+  label!: string | null;
+  @Field(() => String, { description: "The text as it would be stored." })
+  text!: string;
+}
+
+@ObjectType({ description: "Something that the author should check in the reading of a text." })
+@guard(inherited)
+@smallRows
+export class ReadingNote {
+  @Field(() => ReadingNoteKind, { description: "What it is about." })
+  kind!: `${ReadingNoteKind}`;
+  @Field(() => Int, { description: "The line on which its paragraph begins." })
+  line!: number;
+  @Field(() => String, { description: "The number, word or line concerned, as it was typed." })
+  typed!: string;
+  @Field(() => String, { description: "The note as an English text for people." })
+  message!: string;
+}
+
+@ObjectType({ description: "How the server reads a typed or pasted text." })
+@guard(inherited)
+export class TextReading {
+  @Field(() => [ReadParagraph], {
+    description: "The paragraphs, in order; at most 1,000. Empty if there is a `problem`.",
+  })
+  paragraphs!: readonly ReadParagraph[];
+  @Field(() => [ReadingNote], { description: "What the author should check." })
+  notes!: readonly ReadingNote[];
+  @Field(() => InvalidInput, {
+    nullable: true,
+    description: "Why a mutation would refuse this text; null if it would not.",
+  })
+  problem!: InvalidInput | null;
+}

@@ -1,0 +1,135 @@
+import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
+import { ParagraphLevel } from "../paragraph.enums.js";
+import { isTitle, withoutDirection } from "./phrases.rules.js";
+
+const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, HEADING, ANNEX } = ParagraphLevel;
+
+/** Its value on each level that a number can mean: "(i)" is the ninth letter or the first numeral. */
+export type Ordinals = Readonly<Partial<Record<ParagraphLevel, number>>>;
+
+/** What looks like a number at the start of a line. */
+export interface TypedNumber {
+  readonly typed: string;
+  /** The text after it. */
+  readonly rest: string;
+  readonly ordinals: Ordinals;
+  /** The same for numbers that are written alike, such as "(1)" and "(2)". */
+  readonly style: string;
+  /** False if it may be something else, as the "M." of a name. It then counts only as the first or next of its list. */
+  readonly isClear: boolean;
+}
+
+const DIGITS = "[0-9٠-٩۰-۹]";
+const NUMBER = `(1000|${DIGITS}{1,3})`;
+const DASH = "[-–—ـ]";
+const DIRECTION = String.raw`[\u200e\u200f\u061c]{0,3}`;
+const SPACE = String.raw`(?=${DIRECTION}(?:\s|$))`;
+const SPACE_OR_WORD = String.raw`(?=${DIRECTION}(?:\s|$|\p{Lu}\p{Ll}|[ء-ي]))`;
+const NO_FIGURE = String.raw`(?!\s{0,3}\p{Nd})`;
+const ARABIC_LETTERS = "([ء-ي]ـ?(?: [ء-ي]ـ?){0,40})";
+const ARABIC_HEADING = ARABIC_HEADINGS.map((word) => `${word.slice(0, -1).replace("أ", "[أا]")}\u064b?ا\u064b?`).join(
+  "|",
+);
+const NUMERALS = new Map(Array.from({ length: 1_000 }, (_, index) => [roman(index + 1), index + 1]));
+
+type Form = readonly [style: string, pattern: string, ordinals: (value: string) => Ordinals, isClear: boolean];
+
+const paragraph = (value: string): Ordinals => ({ [PARAGRAPH]: valueOf(value) });
+const latin = (value: string): Ordinals =>
+  defined({ [SUBPARAGRAPH]: letterOf(LATIN, [...value]), [SUB_SUBPARAGRAPH]: NUMERALS.get(value) });
+const arabic = (value: string): Ordinals =>
+  defined({ [SUBPARAGRAPH]: letterOf(ABJAD, value.replace(/[اإ]/gu, "أ").replace(/هـ?/gu, "هـ").split(" ")) });
+const numeral = (value: string): Ordinals => defined({ [HEADING]: NUMERALS.get(value.toLowerCase()) });
+
+const FORMS = (
+  [
+    [
+      "1.1",
+      String.raw`${DIGITS}{1,3}\.${NUMBER}\.?${SPACE}(?=\s+[^\p{Ll}\p{Nd}\s])`,
+      (value) => ({ [SUBPARAGRAPH]: valueOf(value) }),
+      false,
+    ],
+    [
+      "1.",
+      String.raw`${NUMBER}(?: ?(?:bis|ter|quater|مكررا))?${DIRECTION} ?\.${DASH}?${SPACE_OR_WORD}`,
+      paragraph,
+      true,
+    ],
+    ["1.", String.raw`${NUMBER}${DIRECTION} ?${DASH}${SPACE_OR_WORD}(?:(?=\t)|${NO_FIGURE})`, paragraph, true],
+    ["1.", String.raw`${NUMBER}${DIRECTION} ?${DASH}${SPACE}`, paragraph, false],
+    ["1.", String.raw`OP ?${NUMBER}[.:]?${SPACE}`, paragraph, true],
+    ["1.", String.raw`${NUMBER}(?=\t\p{L}[^\t]{15,}$)`, paragraph, false],
+    ["1)", String.raw`${NUMBER}(?:\.?[°º]?\)|\.?[°º]\.?${SPACE})${SPACE_OR_WORD}`, paragraph, true],
+    ["(1)", String.raw`\(${NUMBER}\)${SPACE_OR_WORD}`, paragraph, true],
+    ["’1‘", String.raw`[’‘'"“”]${NUMBER}[’‘'"“”]${SPACE}`, (value) => ({ [SUB_SUBPARAGRAPH]: valueOf(value) }), true],
+    ["(a)", String.raw`\(?([a-z]{1,40})\)${SPACE_OR_WORD}`, latin, true],
+    ["(a)", String.raw`\(?([A-Z]{1,4})\)${SPACE}`, (value) => latin(value.toLowerCase()), false],
+    ["(a)", String.raw`([a-z]{1,7})\.${SPACE}`, latin, false],
+    ["(a)", String.raw`\(? ?${ARABIC_LETTERS} ?\)${SPACE_OR_WORD}`, arabic, true],
+    ["(a)", String.raw`([ء-ي]ـ?) ?[-–.]${SPACE}`, arabic, false],
+    ["I.", String.raw`([IVX]|[IVXLC]{2,9})(?:\.${DASH}?| ?${DASH})${SPACE}`, numeral, true],
+    ["I.", String.raw`([LCDM][IVXLCDM]{0,12})\.${SPACE}`, numeral, false],
+    ["A.", String.raw`([A-Z])\.${SPACE}`, (value) => ({ [HEADING]: LATIN.indexOf(value.toLowerCase()) + 1 }), false],
+    ["I.", String.raw`(${ARABIC_HEADING}) ?[-–—ـ:.]`, (value) => ({ [HEADING]: arabicHeading(value) }), true],
+    ["I.", String.raw`القسم ${NUMBER} ?${DASH}`, (value) => ({ [HEADING]: valueOf(value) }), true],
+  ] satisfies Form[]
+).map(([style, pattern, ordinals, isClear]) => ({ style, ordinals, isClear, pattern: atStart(pattern) }));
+
+const ANNEX_WORD = "Annexe?|ANNEXE?|Anexo|ANEXO|Appendix|APPENDIX|Appendice|Apéndice|(?:ال)?مرفق|(?:ال)?ملحق";
+const ANNEX_NUMBER = String.raw`[IVXLC]{1,9}|${DIGITS}{1,3}|[A-H](?!\s+\p{Ll})|${ARABIC_ORDINALS.join("|")}`;
+const ANNEX_TITLE = atStart(String.raw`(?:${ANNEX_WORD})(?:\s(${ANNEX_NUMBER}))?(?: ?[-–—:.])?${SPACE}`);
+
+/** Returns the possible numbers at the start of a line, the likeliest first. */
+export function typedNumbersOf(line: string): TypedNumber[] {
+  const annex = ANNEX_TITLE.exec(line);
+  if (annex) {
+    const number = { ...split(line, annex), ordinals: { [ANNEX]: annexOf(annex[1]) }, style: "Annex", isClear: true };
+    return number.rest === "" || isTitle(number.rest) ? [number] : [];
+  }
+  return FORMS.flatMap(({ style, pattern, ordinals, isClear }) => {
+    const found = pattern.exec(line);
+    const number = found && { ...split(line, found), ordinals: ordinals(found[1]!), style, isClear };
+    return number && levelsOf(number).length > 0 ? [number] : [];
+  });
+}
+
+/** The levels that a number can mean, by its value on them: "(i)" is rather the first numeral than the ninth letter. */
+export function levelsOf({ ordinals }: TypedNumber): ParagraphLevel[] {
+  return (Object.keys(ordinals) as ParagraphLevel[]).sort((one, other) => ordinals[one]! - ordinals[other]!);
+}
+
+function atStart(pattern: string): RegExp {
+  return new RegExp(`^${DIRECTION}${pattern}`, "u");
+}
+
+function split(line: string, [found]: RegExpExecArray): Pick<TypedNumber, "typed" | "rest"> {
+  const rest = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
+  return { typed: withoutDirection(found).trim(), rest };
+}
+
+/** The three sets of digits begin at multiples of 16. */
+function valueOf(digits: string): number {
+  return [...digits].reduce((value, digit) => value * 10 + (digit.charCodeAt(0) % 16), 0);
+}
+
+/** After the last letter come doubled ones: "aa" is 27. */
+function letterOf(alphabet: readonly string[], letters: readonly string[]): number | undefined {
+  const index = alphabet.indexOf(letters[0]!);
+  if (index === -1 || letters.some((one) => one !== letters[0])) return undefined;
+  return index + 1 + alphabet.length * (letters.length - 1);
+}
+
+function arabicHeading(word: string): number {
+  return ARABIC_HEADINGS.indexOf(word.replaceAll("\u064b", "").replace(/^ا/u, "أ")) + 1;
+}
+
+function annexOf(number: string | undefined): number {
+  if (number === undefined) return 1;
+  if (/^\p{Nd}/u.test(number)) return valueOf(number);
+  if (/^[A-H]$/.test(number)) return LATIN.indexOf(number.toLowerCase()) + 1;
+  return NUMERALS.get(number.toLowerCase()) ?? ARABIC_ORDINALS.indexOf(number) + 1;
+}
+
+function defined(ordinals: Partial<Record<ParagraphLevel, number | undefined>>): Ordinals {
+  return Object.fromEntries(Object.entries(ordinals).filter(([, value]) => value !== undefined));
+}
