@@ -4,10 +4,8 @@ import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
 import { type Config, isLoopback } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
-import { managesConference } from "../domain/conference/conference.policy.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
 import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
-import type { Viewer } from "../domain/identity/viewer.policy.js";
 import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
@@ -15,7 +13,6 @@ import { pruneEvents } from "../event-log/retention.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
-import type { Database } from "../platform/database/database.js";
 import { Context, type Principal, type Services } from "../platform/graphql/context.js";
 import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
@@ -29,6 +26,7 @@ import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
 import { loadReference } from "../platform/http/reference.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
+import { LargeRequests } from "../platform/http/large-requests.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
 import type { RequestObserver, RequestRecord } from "../platform/monitoring/request-record.js";
 import { isUuid } from "../platform/kernel/ids.js";
@@ -107,7 +105,7 @@ export async function createApp(
     connections,
     eventStreams: live.streams,
     allowsOrigin,
-    maximumBytesFor: (principal) => maximumBytesFor(database, principal as Viewer),
+    largeRequests: new LargeRequests(),
     metrics: monitoring.metricsOf({ live: hub.counters, sockets: live.connections, sharedReads, trail: sequencer }),
     readiness: async () => (isDraining ? "unavailable" : readiness()),
   };
@@ -132,10 +130,6 @@ export async function createApp(
       await Promise.all([sequencer.stop(), monitoring.close()]);
     },
   };
-}
-
-async function maximumBytesFor(database: Database, { isAdmin, accountId }: Viewer): Promise<number> {
-  return isAdmin || (await managesConference(database, accountId)) ? LIMITS.staffPayloadBytes : LIMITS.payloadBytes;
 }
 
 /** Loads the web app and the playground, if the configuration enables them, and adds the addresses of the domain. */

@@ -184,26 +184,24 @@ describe("conference files through the API", () => {
     expect(await load({ file: numbered(17), idempotencyKey })).toMatchObject({ conference: { number: 17 } });
   });
 
-  it("may contain 194 delegations with texts in four languages, but only if an administrator sends them", async () => {
+  it("may contain 194 delegations with texts in four languages, but only after signing in", async () => {
     const demo = data("demo/hncb-15.json");
     demo.series.code = seriesCode("LARGE");
     const whole = JSON.stringify(demo);
     expect(JSON.stringify(whole).length).toBeGreaterThan(70_000);
     expect((await preview(whole)).preview).toMatchObject({ delegationCount: 194, number: 15 });
     expect((await load({ file: whole })).__typename).toBe("ImportConferenceSuccess");
-    const head = await conference.as("head-zm");
-    for (const client of [head, server.client()])
-      expect(await client.send(text("PreviewConferenceImport"), { file: whole })).toMatchObject({
-        status: 413,
-        errors: [{ extensions: { code: "LIMIT_EXCEEDED", limit: 65_536 } }],
-      });
+    expect(await server.client().send(text("PreviewConferenceImport"), { file: whole })).toMatchObject({
+      status: 413,
+      errors: [{ extensions: { code: "LIMIT_EXCEEDED", limit: 65_536 } }],
+    });
   });
 
-  it("may not be larger than 1 MiB even if an administrator sends them", async () => {
-    const file = " ".repeat(1024 * 1024);
+  it("may not be larger than 2 MiB even if an administrator sends them", async () => {
+    const file = " ".repeat(2 * 1024 * 1024);
     expect(await admin.send(text("PreviewConferenceImport"), { file })).toMatchObject({
       status: 413,
-      errors: [{ extensions: { code: "LIMIT_EXCEEDED", limit: 1_048_576 } }],
+      errors: [{ extensions: { code: "LIMIT_EXCEEDED", limit: 2_097_152 } }],
     });
   });
 });

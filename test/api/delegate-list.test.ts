@@ -76,14 +76,13 @@ describe("a file with a list of delegates", () => {
     expect(await read("", {}, await server.administrator())).toMatchObject({ code: "NOT_FOUND" });
   });
 
-  it("may be larger than other requests, but may have only 500 people", async () => {
+  it("may be larger than the requests of strangers, but may have only 500 people", async () => {
     const lines = (count: number): string => `ZM,${"Long Name ".repeat(15)},Adviser\n`.repeat(count);
     expect((await read(`Country,Name,Function\n${lines(500)}`)).list.people).toHaveLength(500);
     expect(await read(`Country,Name,Function\n${lines(501)}`)).toMatchObject({
       code: "INVALID_INPUT",
       message: "The list has 501 people. Divide it into lists of up to 500.",
     });
-    const head = await conference.as("head-zm");
-    expect(await head.send(READ, { input: { file: lines(500) } })).toMatchObject({ status: 413 });
+    expect(await server.client().send(READ, { input: { file: lines(500) } })).toMatchObject({ status: 413 });
   });
 });

@@ -108,7 +108,7 @@ describe.each([
     const pdf = `${"%PDF-1.7\n".padEnd(10 * 1024 * 1024 - 6, "x")}%%EOF\n`;
     const put = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
     expect(await proxy.send(`/slides/${presentationId}/en`, put, pdf)).toEqual({ status: 204, text: "" });
-    const file = " ".repeat(LIMITS.staffPayloadBytes - 100);
+    const file = " ".repeat(LIMITS.signedInPayloadBytes - 100);
     const administrator = await first.administrator();
     expect(await proxy.graphql(administrator.token!, "{ __typename }", { file })).toEqual({ __typename: "Query" });
   });

@@ -19,13 +19,13 @@ import { type ErrorCode, MAX_ERRORS, RequestError } from "./errors.js";
  * The limits of one operation, for HTTP and WebSocket. The operations of the contract need at most two thirds of them.
  */
 export const LIMITS = {
-  /** The size of an HTTP body or a WebSocket message, in bytes. */
+  /** The size of an HTTP body or a WebSocket message before signing in, and that of a subscription, in bytes. */
   payloadBytes: 64 * 1024,
   /**
-   * The size of an HTTP body from an administrator or a secretariat. Administrators import conference files, which need
-   * about 80 KB for 200 delegations. Secretariats send lists of delegates, which can have many columns.
+   * The same after signing in. It holds the longest text in Arabic, also from a client that escapes each character with six
+   * bytes, and also a translation together with the one that it replaces.
    */
-  staffPayloadBytes: 1024 * 1024,
+  signedInPayloadBytes: 2 * 1024 * 1024,
   tokens: 1_000,
   depth: 12,
   aliases: 10,
@@ -94,7 +94,7 @@ export function readDocument(schema: GraphQLSchema, query: string, introspection
   if (!known) documents.set(schema, (known = new Map()));
   const cached = known.get(query);
   const read = cached ?? parseAndValidate(schema, query, introspection);
-  if ("errors" in read) return read;
+  if ("errors" in read || query.length > LIMITS.payloadBytes) return read;
   // Removes the least recently used document.
   if (cached) known.delete(query);
   else if (known.size >= MAX_DOCUMENTS) known.delete(known.keys().next().value!);

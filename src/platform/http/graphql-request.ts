@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { finished } from "node:stream";
 import { type ApolloServer, HeaderMap } from "@apollo/server";
 import type { FormattedExecutionResult } from "graphql";
 import { bearerToken } from "../auth/tokens.js";
@@ -11,6 +12,8 @@ import { endCompressed } from "./compression.js";
 import { EVENT_STREAM_HEADERS, lastEvents } from "./event-stream.js";
 import { acceptsOnlyEventStream, type EventStreams } from "./event-streams.js";
 import type { HttpConnections } from "./http-connections.js";
+import type { LargeRequests } from "./large-requests.js";
+import { CONNECTION_LIMITS } from "./limits.js";
 import { noteRejectedToken, recordOf } from "./request-records.js";
 import { sendJson, sendUnavailable } from "./send-json.js";
 
@@ -26,8 +29,7 @@ export interface GraphQLRequestOptions {
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly connections: HttpConnections;
   readonly clientAddressOf: (request: IncomingMessage) => string;
-  /** The largest request body that an account may send. Called only for bodies above `LIMITS.payloadBytes`. */
-  readonly maximumBytesFor: (principal: Principal) => Promise<number>;
+  readonly largeRequests: LargeRequests;
   readonly log: (message: string, error: unknown, ids?: object) => void;
 }
 
@@ -40,7 +42,7 @@ export async function handleGraphQL(
   const size = { bytes: 0 };
   const body = await readBody(options, request, response, size);
   if (body === rejected) return;
-  // A subscription keeps its request in memory, so staff may send no more than on a WebSocket.
+  // A subscription keeps its request in memory, so it must be small.
   const maySubscribe = size.bytes <= LIMITS.payloadBytes;
   if (!maySubscribe && acceptsOnlyEventStream(request)) return sendTooLarge(response, LIMITS.payloadBytes);
   const { headers, socket } = request;
@@ -120,8 +122,12 @@ async function principalOf(options: GraphQLRequestOptions, request: IncomingMess
 }
 
 const rejected = Symbol("rejected");
+const DROPPED_BYTES = 8 * LIMITS.signedInPayloadBytes;
 
-/** Returns the parsed JSON body, and counts its bytes in `size`. Responds with 413, 400 or 503 itself and then returns `rejected`. */
+/** What is known about the sender of a large body. "unchecked": the token could not be checked. */
+type Verdict = "admitted" | "anonymous" | "expired" | "busy" | "unchecked";
+
+/** Returns the parsed JSON body, and counts its bytes in `size`. Responds with 413, 429, 400 or 503 itself and then returns `rejected`. */
 async function readBody(
   options: GraphQLRequestOptions,
   request: IncomingMessage,
@@ -130,21 +136,26 @@ async function readBody(
 ): Promise<unknown> {
   if (request.method !== "POST") return undefined;
   const chunks: Buffer[] = [];
-  let maximum: number | null = LIMITS.payloadBytes;
+  let maximum: number = LIMITS.payloadBytes;
+  let verdict: Verdict | null = null;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size.bytes += chunk.length;
-    if (maximum === LIMITS.payloadBytes && size.bytes > maximum) maximum = await maximumBytesOf(options, request);
-    if (maximum === null) continue; // browsers show the response only after they have sent everything
-    if (size.bytes > maximum) {
+    if (verdict === null && size.bytes > maximum) verdict = await admitLarge(options, request, response);
+    if (verdict !== null && verdict !== "anonymous") maximum = LIMITS.signedInPayloadBytes;
+    // Browsers show a response only after they have sent everything, so the rest is read and dropped, within bounds.
+    if (size.bytes > (verdict === "anonymous" ? maximum : DROPPED_BYTES)) {
       response.setHeader("Connection", "close");
       sendTooLarge(response, maximum);
       request.destroy();
       return rejected;
     }
-    chunks.push(chunk);
+    if (size.bytes <= maximum && (verdict === null || verdict === "admitted")) chunks.push(chunk);
   }
-  if (maximum === null) {
-    sendUnavailable(response);
+  if (verdict === "expired") return {};
+  if (verdict === "unchecked" || verdict === "busy" || size.bytes > maximum) {
+    if (verdict === "unchecked") sendUnavailable(response);
+    else if (size.bytes > maximum) sendTooLarge(response, maximum);
+    else sendTooMany(response);
     return rejected;
   }
   // Apollo rejects requests with other content types.
@@ -164,17 +175,32 @@ function sendTooLarge(response: ServerResponse, limit: number): void {
   sendJson(response, 413, { errors: [{ message, extensions: { code: "LIMIT_EXCEEDED", limit } }] });
 }
 
+function sendTooMany(response: ServerResponse): void {
+  const limit = CONNECTION_LIMITS.largeRequestsPerIdentity;
+  const message = `At most ${limit} requests above ${LIMITS.payloadBytes} bytes run at once. Wait for their responses.`;
+  sendJson(response, 429, { errors: [{ message, extensions: { code: "LIMIT_EXCEEDED", limit } }] });
+}
+
 /**
- * Large bodies are allowed only for some accounts, so the token is checked before the rest is read. Returns null if it cannot be
- * checked. An exception would destroy the request, and the client would never get a response.
+ * Large bodies are allowed only after signing in, so the token is checked before the rest is read. An exception would destroy the
+ * request, and the client would never get a response.
  */
-async function maximumBytesOf(options: GraphQLRequestOptions, request: IncomingMessage): Promise<number | null> {
+async function admitLarge(
+  options: GraphQLRequestOptions,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<Verdict> {
   const token = bearerToken(request.headers.authorization);
   try {
     const principal = token ? await options.authenticate(token) : null;
-    return principal ? await options.maximumBytesFor(principal) : LIMITS.payloadBytes;
+    // The sender of an expired token must get its 401, or it would not renew the token.
+    if (!principal) return token && (await options.accountOf(token)) ? "expired" : "anonymous";
+    const end = options.largeRequests.admit(principal.accountId);
+    if (!end) return "busy";
+    finished(response, end);
+    return "admitted";
   } catch (error) {
     options.log("could not check the token of a large request", error);
-    return null;
+    return "unchecked";
   }
 }

@@ -3,6 +3,10 @@ import { LIMITS } from "../graphql/limits.js";
 /** Limits of connections. Limits of operations are in graphql/limits.ts. */
 export const CONNECTION_LIMITS = {
   payloadBytes: LIMITS.payloadBytes,
+  /** HTTP requests of an account above `payloadBytes` that may run or wait at once. */
+  largeRequestsPerIdentity: 8,
+  /** The same for the messages on one socket. */
+  largeMessagesPerSocket: 2,
   headerBytes: 16 * 1024,
   subscriptionsPerSocket: 20,
   /** Before signing in, a socket needs few operations, and each that waits for its turn uses memory. */
@@ -74,6 +78,7 @@ export const CLOSE = {
     "The token in connection_init.authorization does not work. Sign in for a new one and send it as “Bearer …”.",
   ],
   tooManyMessages: [4429, "Too many messages on this socket."],
+  tooManyLargeMessages: [4429, "Too many large messages on this socket. Wait for their results."],
   tooManySockets: [4429, "You opened another socket; this was the oldest."],
   tooManyStreams: [4429, "You opened another stream of events; this was the oldest."],
 } as const satisfies Record<string, readonly [number, string]>;

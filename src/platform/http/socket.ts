@@ -2,6 +2,7 @@ import type { Duplex } from "node:stream";
 import type { WebSocket as Adapter } from "graphql-ws";
 import { WebSocket } from "ws";
 import type { Principal } from "../graphql/context.js";
+import { LIMITS } from "../graphql/limits.js";
 import { frames } from "./frames.js";
 import { CLOSE, CONNECTION_LIMITS, type CONNECTION_INTERVALS } from "./limits.js";
 import type { LiveConnection } from "./live-connections.js";
@@ -17,10 +18,11 @@ const HEARTBEATS_PER_PING = 4;
 const NO_CALLBACKS: (() => void)[] = [];
 
 /**
- * Private properties of the ws package. They are only read. test/contract/websocket-frames.test.ts checks them for the pinned
+ * Private properties of the ws package. test/contract/websocket-frames.test.ts checks them for the pinned
  * version.
  */
 interface WsInternals {
+  readonly _receiver: { _maxPayload: number };
   readonly _sender?: { readonly _state?: number; readonly _queue?: readonly unknown[] };
 }
 
@@ -37,6 +39,7 @@ export class Socket implements LiveConnection {
   private messages: number = CONNECTION_LIMITS.messageBurst;
   private refilledAt = performance.now();
   private heartbeats = 0;
+  private largeMessages = 0;
   private closeCallbacks: (() => void)[] = NO_CALLBACKS;
   private readonly canWriteFrames: boolean;
   /** The interface that graphql-ws expects. */
@@ -69,6 +72,12 @@ export class Socket implements LiveConnection {
 
   get isOpen(): boolean {
     return this.ws.readyState === WebSocket.OPEN;
+  }
+
+  /** From now on, the client may send long texts. ws has one limit for all sockets, which must be low for strangers. */
+  signIn(principal: Principal): void {
+    this.principal = principal;
+    (this.ws as unknown as WsInternals)._receiver._maxPayload = LIMITS.signedInPayloadBytes;
   }
 
   /** Writes messages of a subscription. `bytes` is their total size. Does nothing if the socket is closing. */
@@ -129,12 +138,18 @@ export class Socket implements LiveConnection {
       if (this.ws.readyState !== WebSocket.OPEN) return;
       if (isBinary) return this.close(...CLOSE.badRequest);
       if (!this.takeToken()) return this.close(...CLOSE.tooManyMessages);
-      listener(String(data as Buffer)).catch((error: unknown) => {
-        // The client sent a message that only servers may send, such as `next`.
-        if (/^Unexpected message of type/.test((error as Error).message)) return this.close(...CLOSE.badRequest);
-        this.onError(error);
-        this.close(4500, "Internal server error");
-      });
+      const large = (data as Buffer).length > LIMITS.payloadBytes ? 1 : 0;
+      if (this.largeMessages + large > CONNECTION_LIMITS.largeMessagesPerSocket)
+        return this.close(...CLOSE.tooManyLargeMessages);
+      this.largeMessages += large;
+      listener(String(data as Buffer))
+        .finally(() => (this.largeMessages -= large))
+        .catch((error: unknown) => {
+          // The client sent a message that only servers may send, such as `next`.
+          if (/^Unexpected message of type/.test((error as Error).message)) return this.close(...CLOSE.badRequest);
+          this.onError(error);
+          this.close(4500, "Internal server error");
+        });
     });
   }
 

@@ -9,6 +9,7 @@ import {
   GraphQLError,
   type GraphQLFormattedError,
   type GraphQLSchema,
+  OperationTypeNode,
 } from "graphql";
 import { handleProtocols, makeServer, type Server, type SubscribePayload } from "graphql-ws";
 import { type WebSocket, WebSocketServer } from "ws";
@@ -192,7 +193,7 @@ export class Sockets {
       // Never resolves, so that graphql-ws sends no acknowledgement before the socket closes.
       return new Promise(() => undefined);
     }
-    socket.principal = principal;
+    socket.signIn(principal);
     this.open.replaceOldest(socket, principal.accountId, CONNECTION_LIMITS.socketsPerIdentity, CLOSE.tooManySockets);
     return true;
   }
@@ -229,7 +230,8 @@ export class Sockets {
       const definition = getOperationAST(read.document, payload.operationName);
       if (!definition) return [new GraphQLError("Unable to identify operation")];
       record.operation = describeOperation(schema, read.document, definition);
-      // graphql-ws keeps the message during the subscription. Sharing the text of the document saves memory.
+      // graphql-ws keeps the message during the subscription. So it must be small, and shares the text of the document.
+      if (definition.operation === OperationTypeNode.SUBSCRIPTION) requireSmall(payload);
       (payload as { query: string }).query = read.text;
       const variableValues = payload.variables ?? {};
       await this.requireSession(socket);
@@ -270,6 +272,12 @@ function tooManyOperations(socket: Socket, subscriptions: number): GraphQLError 
   if (subscriptions <= limit && socket.operations < 2 * limit) return null;
   const message = `At most ${limit} operations run on one socket at once. Complete one first.`;
   return new RequestError("LIMIT_EXCEEDED", message, { limit });
+}
+
+function requireSmall(payload: SubscribePayload): void {
+  const limit = LIMITS.payloadBytes;
+  if (Buffer.byteLength(JSON.stringify(payload)) > limit)
+    throw new RequestError("LIMIT_EXCEEDED", `The subscription is larger than ${limit} bytes.`, { limit });
 }
 
 /** A function at the top level. An arrow function inside a method would keep the request in memory for each socket. */

@@ -130,7 +130,7 @@ export function inputCase(section: string, field: string): Case {
     prepared ??= PREPARATIONS[name]?.(scene) ?? Promise.resolve({});
     const { sender = scene.secretariat, ...own } = await prepared;
     const values = { conferenceId: scene.conference.id, ...own, ...FURTHER_VALUES[field] };
-    const bytes = (sender === scene.secretariat ? LIMITS.staffPayloadBytes : LIMITS.payloadBytes) - 2_000;
+    const bytes = LIMITS.signedInPayloadBytes - 2_000;
     return mutate(sender, name, inputWith(type, path, values, (lastType) => last(lastType, values, bytes)) as object);
   };
   if (section === "Lists")

@@ -21,8 +21,8 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
     // Node counts the address and the names and values of the headers, and refuses the last byte of its limit.
     attempt: ({ server }, size) => exchange(server.url, `GET /healthz HTTP/1.0\r\na: ${"x".repeat(size - 10)}\r\n\r\n`),
   },
+  "body of a request before signing in": body(({ server }) => new Client(server.url)),
   "body of a request": body(({ head }) => head),
-  "body of a request of an administrator or a secretariat": body(({ secretariat }) => secretariat),
   slides: {
     attempt: (scene, size) => putSlides(scene, size, size),
     farPast: (scene) => putSlides(scene, 10_000_000_000, 100),
@@ -185,7 +185,7 @@ function putSlides(scene: Scene, declared: number, sent: number): Promise<string
 }
 
 function request({ server }: Scene, line: string, { token }: Client, declared: number, text: string): Promise<string> {
-  const headers = `host: a\r\nauthorization: Bearer ${token}\r\ncontent-type: application/json\r\ncontent-length: ${declared}`;
+  const headers = `host: a\r\n${token ? `authorization: Bearer ${token}\r\n` : ""}content-type: application/json\r\ncontent-length: ${declared}`;
   return exchange(server.url, `${line} HTTP/1.1\r\n${headers}\r\n\r\n${text}`);
 }
 
