@@ -204,6 +204,33 @@ describe("the conclusions of a conference", () => {
     });
   });
 
+  it("name the texts that are still undecided, to the secretariat only", async () => {
+    const { conference, plenary, secretariat } = await openPlenary();
+    const africa = await openRoundTable(conference);
+    await adopt(africa);
+    const withdrawn = await propose(plenary, "head-ca", text("Withdrawn"));
+    await plenary.heads.get("head-ca")!.mutate("withdrawRecommendation", { recommendationId: withdrawn });
+    const undecidedFor = async (client: Client): Promise<{ id: string }[]> =>
+      (
+        await client.send("query ($id: ID!) { conference(id: $id) { undecidedRecommendations { id } } }", {
+          id: conference.id,
+        })
+      ).data.conference.undecidedRecommendations;
+    const undecided = await undecidedFor(secretariat);
+    expect(undecided[0]).toEqual({ id: plenary.recommendationId });
+    expect(undecided).toContainEqual({ id: africa.recommendationId });
+    expect(undecided).not.toContainEqual({ id: withdrawn });
+    expect(await undecidedFor(plenary.chair)).toBeNull();
+    await arrange(secretariat, conference.id, { recommendationIds: [] });
+    expect(
+      await secretariat.mutate(
+        "publishConclusions",
+        { conferenceId: conference.id },
+        "undecidedRecommendations { id }",
+      ),
+    ).toMatchObject({ undecidedRecommendations: undecided });
+  });
+
   it("are not published while a ballot of the plenary is open or its decision is not declared", async () => {
     const meeting = await openPlenary();
     const { conference, plenary, secretariat } = meeting;

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { outsiders, type Person, signInViewers, type Viewers } from "../support/viewers.js";
+import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { delegationsOf } from "../support/delegations.js";
 import { adopt, forward, openRegions, plenaryTexts, propose, type Regions } from "../support/plenary.js";
@@ -76,6 +77,10 @@ describe("forwarding a text to the plenary", () => {
 
     const id = await adoptText("Three", africa);
     await setState("CLOSED", [second]);
+    const targetsFor = async (client: Client): Promise<unknown> =>
+      (await recommendationOf(client, id, "forwardingTargets { agendaItemId position title }")).forwardingTargets;
+    expect(await targetsFor(africa.chair)).toEqual([{ agendaItemId: first, position: 1, title: expect.any(String) }]);
+    expect(await targetsFor(africa.heads.get("head-zm")!)).toBeNull();
     expect(await forwardTo(id, second)).toMatchObject({ code: "INVALID_STATE" });
     await setState("DEFERRED", [first, second]);
     for (const agendaItemId of [undefined, first, second])

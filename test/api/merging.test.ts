@@ -6,6 +6,7 @@ import { eventsDuring } from "../support/events.js";
 import { adopt, forward, openRegions, plenaryTexts, propose, type Regions } from "../support/plenary.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
+import { structured } from "../support/structured-text.js";
 import { recommendationOf } from "../support/texts.js";
 
 const server = useServer();
@@ -163,6 +164,46 @@ describe("merging texts in the plenary", () => {
         state: "MERGED",
         derived: [{ symbol: merged.symbol, relation: "MERGED", recommendation: { id: recommendation.id } }],
       });
+  });
+
+  it("keeps sub-paragraphs with their paragraph and annexes at the end", async () => {
+    const recommendationIds = [
+      await propose(plenary, "head-zm", { title: "A", paragraphs: structured("Asks:", "- yearly", "@ Plan", "Meet.") }),
+      await propose(plenary, "head-ca", { title: "B", paragraphs: structured("Urges:", "- yearly", "Meet.") }),
+    ];
+    const [a, b] = await Promise.all(recommendationIds.map(paragraphIdsOf));
+    for (const paragraphIds of [[a![0], b![1]], [a![1]], [a![2], a![3], b![2]], [a![3]]])
+      expect(await merge(chair, { recommendationIds, paragraphIds })).toMatchObject({
+        __typename: "InvalidInput",
+        message: expect.stringContaining("would belong to another paragraph or annex"),
+      });
+    const fields = "recommendation { currentVersion { paragraphs { label text origins { number } } } }";
+    const { paragraphs } = (await merge(chair, { recommendationIds }, fields)).recommendation.currentVersion;
+    expect(paragraphs.map((one: any) => `${one.label} ${one.text} ← ${one.origins[0].number}`)).toEqual([
+      "1. Asks: ← 1",
+      "(a) yearly ← 1 (a)",
+      "2. Urges: ← 1",
+      "(a) yearly ← 1 (a)",
+      "3. Meet. ← 2",
+      "Annex Plan ← null",
+      "1. Meet. ← I/1",
+    ]);
+  });
+
+  it("does not call a language checked before the new title is translated", async () => {
+    const recommendationIds = await proposeTwo();
+    await Promise.all(recommendationIds.map((id) => translate(id, "FR")));
+    const { id } = (await merge(chair, { recommendationIds })).recommendation;
+    const french = async (): Promise<object> => {
+      const fields = `currentVersion { text(locale: FR) languages { locale conformity isChecked } }`;
+      const { text, languages } = (await recommendationOf(chair, id, fields)).currentVersion;
+      return { text, ...languages.find(({ locale }: any) => locale === "FR") };
+    };
+    const { text, ...before }: any = await french();
+    expect(before).toEqual({ locale: "FR", conformity: "CONFORMED", isChecked: false });
+    const translation = { recommendationId: id, expectedVersion: 1, locale: "FR", isConformed: true, text };
+    await viewers.as.secretariat.mutate("fileTranslation", { ...translation, title: "Un texte" });
+    expect(await french()).toMatchObject({ isChecked: true });
   });
 
   it("uses only the chosen paragraphs, but keeps all texts as origins", async () => {

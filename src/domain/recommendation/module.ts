@@ -29,6 +29,8 @@ import {
 } from "./conclusions/conclusions.fields.js";
 import { ConclusionsMutations } from "./conclusions/conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions/conclusions.service.js";
+import { ForwardingTargetsResolver, MergeKeysResolver } from "./forwarding/forwarding.fields.js";
+import { NumberingResolver } from "./numbering.fields.js";
 import { ForwardingMutations } from "./forwarding/forwarding.mutations.js";
 import { ForwardingService } from "./forwarding/forwarding.service.js";
 import { ParagraphOrigin, RecommendationOrigin } from "./forwarding/lineage.entity.js";
@@ -117,6 +119,9 @@ export const recommendationModule: DomainModule = {
       new ForwardingMutations(new ForwardingService(transactions), new MergeService(transactions)),
       new RecommendationLineageResolver(),
       new ParagraphLineageResolver(),
+      new ForwardingTargetsResolver(),
+      new MergeKeysResolver(),
+      new NumberingResolver(),
       new ConclusionsMutations(new ConclusionsService(transactions)),
       new ConclusionResolver(),
       new ConclusionsResolver(),

@@ -23,7 +23,7 @@ import {
   textsOf,
   versionsOf,
 } from "./recommendation.loaders.js";
-import { RecommendationVersion } from "./recommendation-version.entity.js";
+import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { type DiffPiece, diffWords } from "./word-diff.rules.js";
 
@@ -150,6 +150,15 @@ export class VersionParagraphsResolver {
 
 @Resolver(() => VersionLanguage)
 export class VersionLanguageResolver {
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether nothing is left to translate: the paragraphs are ORIGINAL or CONFORMED, and the title exists in this language. A missing title does not prevent a ballot.",
+  })
+  isChecked(@Root() { conformity, title }: VersionLanguage): boolean {
+    return title !== null && (conformity === Conformity.ORIGINAL || conformity === Conformity.CONFORMED);
+  }
+
   @shareable
   @FieldResolver(() => [OutdatedTranslation], {
     description:

@@ -53,6 +53,16 @@ export async function paragraphsOf(reader: Reader, versionIds: readonly string[]
   });
 }
 
+/** Returns the numbers of the paragraphs of each version by their ids, without reading their texts. */
+export async function numbersOf(reader: Reader, versionIds: readonly string[]): Promise<Map<string, string | null>[]> {
+  const where = { versionId: In([...versionIds]) };
+  const rows = await reader.read((tx) => tx.find(RecommendationParagraph, { where, order: { position: "ASC" } }));
+  return groupByKey(versionIds, rows, (row) => row.versionId).map(
+    (paragraphs) =>
+      new Map(countParagraphs(paragraphs).map(({ number }, index) => [paragraphs[index]!.paragraphId, number])),
+  );
+}
+
 /** Returns the newest earlier translations of the paragraphs of each version that are not translated in it. */
 export async function outdatedTextsOf(
   reader: Reader,

@@ -44,7 +44,7 @@ export async function readHits(
   return hits;
 }
 
-const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
+export const currentVersionOf = rowBy(RecommendationVersion, "recommendationId", {
   join: "JOIN recommendation r ON r.id = recommendation_version.recommendation_id",
   where: "recommendation_version.number = r.current_version",
 });

@@ -19,12 +19,12 @@ import { commentById } from "../recommendation/comments/comment.loaders.js";
 import { Conclusion } from "../recommendation/conclusions/conclusions.fields.js";
 import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { numbersOf, recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { admittedRoundTables } from "../round-table/round-table.loaders.js";
 import { wordsOf } from "./excerpt.rules.js";
 import { findMatches, MAX_HITS, type Scope, termsOf } from "./find-matches.js";
-import { readHits } from "./read-hits.js";
+import { currentVersionOf, readHits } from "./read-hits.js";
 import { type Match, Search, SearchCount, SearchHit, SearchKind } from "./search.types.js";
 
 const MAX_LENGTH = 200;
@@ -92,6 +92,17 @@ export class SearchResolver {
 
 @Resolver(() => SearchHit)
 export class SearchHitResolver {
+  @FieldResolver(() => String, {
+    nullable: true,
+    description:
+      'The number of the paragraph `paragraphId`, such as "2 (a)"; null if there is none, or if it has no number.',
+  })
+  async paragraphNumber(@Root() { id, paragraphId }: SearchHit, @Ctx() context: Context): Promise<string | null> {
+    if (!paragraphId) return null;
+    const version = (await context.load(currentVersionOf, id))!;
+    return (await context.load(numbersOf, version.id)).get(paragraphId) ?? null;
+  }
+
   @FieldResolver(() => Recommendation, { nullable: true, description: "What was found, if it is a TEXT." })
   recommendation(@Root() { kind, id }: SearchHit, @Ctx() context: Context): Promise<Recommendation | null> | null {
     return kind === SearchKind.TEXT ? context.load(recommendationById, id) : null;

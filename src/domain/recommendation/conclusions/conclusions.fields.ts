@@ -7,6 +7,7 @@ import { Conference } from "../../conference/conference.entity.js";
 import { participationIn } from "../../conference/conference.loaders.js";
 import { mayManage } from "../../conference/conference.policy.js";
 import type { Participation } from "../../conference/participation.entity.js";
+import { labelOf } from "../numbering.rules.js";
 import { Conformity, type RecommendationText } from "../recommendation-version.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { paragraphsOf, recommendationsOfItem, textsOf, versionsOf } from "../recommendation.loaders.js";
@@ -14,9 +15,9 @@ import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { roundTableById } from "../../round-table/round-table.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
 import type { Conclusions } from "./conclusions.entity.js";
-import { conclusionsByConference, conclusionsOf, documentOf } from "./conclusions.loaders.js";
+import { conclusionsByConference, conclusionsOf, documentOf, undecidedOf } from "./conclusions.loaders.js";
 import { documentText, titleIn } from "./conclusions.rules.js";
-import { ConclusionsItem, ConclusionsObject, ConclusionsParagraph } from "./conclusions.types.js";
+import { ConclusionsItem, ConclusionsObject, ConclusionsParagraph, UNDECIDED } from "./conclusions.types.js";
 
 const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
 
@@ -59,6 +60,20 @@ export class ConclusionResolver {
   ): Promise<string | null> {
     return (await textOf(context, conclusion, locale))?.text ?? null;
   }
+
+  @shareable
+  @FieldResolver(() => [ConclusionsParagraph], { description: "The paragraphs, in order." })
+  async paragraphs(
+    @Root() conclusion: Conclusion,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<ConclusionsParagraph[]> {
+    const version = (await context.load(versionsOf, conclusion.id)).find(
+      (one) => one.number === conclusion.currentVersion,
+    )!;
+    const isConformed = (await textOf(context, conclusion, locale)) !== null;
+    return paragraphsIn(context, version.id, locale ?? version.originalLocale, isConformed);
+  }
 }
 
 /** Returns the original text or a conformed translation. Draft translations are not part of the conclusions. */
@@ -92,6 +107,18 @@ export class ConferenceConclusionsResolver {
     const document = await context.load(documentOf, id);
     const participation = await participationIn(context, id);
     return document && maySeeConclusions(participation, document.conclusions) ? new ConclusionsObject(document) : null;
+  }
+
+  @FieldResolver(() => [Recommendation], {
+    nullable: true,
+    description: `${UNDECIDED} Null unless the viewer belongs to the secretariat.`,
+  })
+  async undecidedRecommendations(
+    @Root() { id }: Conference,
+    @Ctx() context: Context,
+  ): Promise<Recommendation[] | null> {
+    const participation = await participationIn(context, id);
+    return participation && mayManage(participation) ? context.load(undecidedOf, id) : null;
   }
 
   @shareable
@@ -201,12 +228,23 @@ export class ConclusionsItemResolver {
   ): Promise<ConclusionsParagraph[]> {
     const language = locale ?? originalLocale;
     const isConformed = texts.some((one) => one.locale === language); // `texts` has no draft translations.
-    return (await context.load(paragraphsOf, versionId)).map(({ kind, number, texts: all }) => ({
-      kind,
-      number,
-      text: isConformed ? (all.find((one) => one.locale === language)?.text ?? null) : null,
-    }));
+    return paragraphsIn(context, versionId, language, isConformed);
   }
+}
+
+async function paragraphsIn(
+  context: Context,
+  versionId: string,
+  locale: Locale,
+  isConformed: boolean,
+): Promise<ConclusionsParagraph[]> {
+  return (await context.load(paragraphsOf, versionId)).map(({ kind, level, count, number, texts }) => ({
+    kind,
+    level,
+    label: labelOf(count, locale),
+    number,
+    text: isConformed ? (texts.find((one) => one.locale === locale)?.text ?? null) : null,
+  }));
 }
 
 /** The secretariat can see the draft. All participants can see the published document. */

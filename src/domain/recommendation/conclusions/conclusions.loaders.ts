@@ -98,3 +98,20 @@ export async function conclusionsOf(reader: Reader, conferenceIds: readonly stri
       recommendations.filter((row, index) => row !== null && rows[index]!.conference_id === id) as Recommendation[],
   );
 }
+
+/** Returns the texts of each conference that could still become conclusions. Only the secretariat may see all of them. */
+export async function undecidedOf(reader: Reader, conferenceIds: readonly string[]): Promise<Recommendation[][]> {
+  const rows: { id: string; conferenceId: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT r.id, t.conference_id AS "conferenceId" FROM recommendation r JOIN round_table t ON t.id = r.round_table_id
+       WHERE t.conference_id = ANY($1) AND r.removed_at IS NULL
+         AND (r.state IN ('PROPOSED', 'UNDER_CONSIDERATION') OR r.state = 'ADOPTED' AND t.kind <> 'PLENARY')
+       ORDER BY t.kind <> 'PLENARY', t.code, r.number`,
+      [conferenceIds],
+    ),
+  );
+  const ids = rows.map((row) => row.id);
+  const texts = await recommendationById(reader, ids);
+  const found = rows.map((row, index) => ({ ...row, text: texts[index]! }));
+  return groupByKey(conferenceIds, found, (row) => row.conferenceId).map((group) => group.map(({ text }) => text));
+}

@@ -1,10 +1,13 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Ctx, Field, ID, InputType, Int, Resolver } from "type-graphql";
+import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
+import { Recommendation } from "../recommendation.entity.js";
+import { undecidedOf } from "./conclusions.loaders.js";
 import type { ConclusionsService } from "./conclusions.service.js";
-import { ConclusionsObject } from "./conclusions.types.js";
+import { ConclusionsObject, UNDECIDED } from "./conclusions.types.js";
 
 @InputType({ description: "The preamble of the conclusions in one language." })
 class PreambleInput {
@@ -58,7 +61,10 @@ export class PublishConclusionsInput {
 const PublishConclusions = mutationResult(
   "publishConclusions",
   "The conclusions were published.",
-  { conclusions: [ConclusionsObject, "The published document."] },
+  {
+    conclusions: [ConclusionsObject, "The published document."],
+    undecidedRecommendations: [[Recommendation], UNDECIDED],
+  },
   [InvalidState, StaleVersion],
 );
 
@@ -82,14 +88,17 @@ export class ConclusionsMutations {
 
   @mutation(
     PublishConclusions,
-    "Publishes the conclusions to all participants. They cannot be changed afterwards. The draft must contain all endorsed recommendations. Only the secretariat may do this. Safe to repeat.",
+    "Publishes the conclusions to all participants. They cannot be changed afterwards. The draft must contain all endorsed recommendations. Undecided ones do not prevent it: read `Conference.undecidedRecommendations` first. Only the secretariat may do this. Safe to repeat.",
   )
   async publishConclusions(
     @input(PublishConclusionsInput) input: PublishConclusionsInput,
     @currentViewer viewer: Viewer,
+    @Ctx() context: Context,
   ) {
+    const document = await this.conclusions.publish(viewer, input);
     return PublishConclusions.success({
-      conclusions: new ConclusionsObject(await this.conclusions.publish(viewer, input)),
+      conclusions: new ConclusionsObject(document),
+      undecidedRecommendations: await context.load(undecidedOf, document.conclusions.conferenceId),
     });
   }
 }

@@ -3,8 +3,11 @@ import { Locale } from "../../../platform/graphql/locale.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
-import { ParagraphKind } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import type { ArrangedConclusion, ArrangedConclusions } from "./conclusions.loaders.js";
+
+export const UNDECIDED =
+  "The texts that are missing from the conclusions because they still wait for a decision: those that are PROPOSED or UNDER_CONSIDERATION at any round table, and those that a region has adopted but not forwarded. Texts of the plenary come first. The quota of texts for each round table limits the list.";
 
 @ObjectType({ description: "A text in one language." })
 @guard(inherited)
@@ -23,9 +26,13 @@ export class ConclusionsText {
 export class ConclusionsParagraph {
   @Field(() => ParagraphKind, { description: "The kind of paragraph." })
   kind!: ParagraphKind;
+  @Field(() => ParagraphLevel, { description: "Its place in the structure of the text." })
+  level!: ParagraphLevel;
+  @Field(() => String, { nullable: true, description: "As `Paragraph.label`, in the requested language." })
+  label!: string | null;
   @Field(() => String, {
     nullable: true,
-    description: "The number of an operative paragraph, starting at 1; null for a preambular one.",
+    description: "As `Paragraph.number`: unique in the text; null if the paragraph cannot be cited by number.",
   })
   number!: string | null;
   @Field(() => String, {

@@ -1,4 +1,6 @@
-import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
+import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import { parentIndexes } from "../structure.rules.js";
+import { mergeKeys, parentKey } from "./merge-keys.rules.js";
 
 /** A language of a source text. */
 export interface SourceLanguage {
@@ -52,24 +54,43 @@ export interface AssembledText {
   readonly languages: readonly AssembledLanguage[];
 }
 
-/** Returns the paragraphs of all sources in order: first all preambular ones, then all operative ones. */
+/** Returns the paragraphs of all sources in order: first all preambular ones, then all operative ones, then all annexes. */
 export function allParagraphs(sources: readonly Source[]): ParagraphSource[] {
-  const paragraphs = sources.flatMap((source) => source.paragraphs.map((paragraph) => ({ source, paragraph })));
-  const ofKind = (kind: ParagraphKind): ParagraphSource[] => paragraphs.filter((one) => one.paragraph.kind === kind);
-  return [...ofKind(ParagraphKind.PREAMBULAR), ...ofKind(ParagraphKind.OPERATIVE)];
+  const parts: [ParagraphSource[], ParagraphSource[], ParagraphSource[]] = [[], [], []];
+  for (const source of sources) {
+    let isAnnexed = false;
+    for (const paragraph of source.paragraphs) {
+      isAnnexed ||= paragraph.level === ParagraphLevel.ANNEX;
+      parts[paragraph.kind === ParagraphKind.PREAMBULAR ? 0 : isAnnexed ? 2 : 1].push({ source, paragraph });
+    }
+  }
+  return parts.flat();
 }
 
-/** Groups paragraphs that have the same text in one language. A group is at the position of its first paragraph. */
-export function groupIdentical(paragraphs: readonly ParagraphSource[], locale: string): ParagraphSource[][] {
+/**
+ * Groups the paragraphs that are identical in one language, by their key of `mergeKeys()`. A group is at the position of its
+ * first paragraph. The sources must be complete in this language.
+ */
+export function groupIdentical(paragraphs: readonly ParagraphSource[], locale: string): Map<string, ParagraphSource[]> {
+  const keys = new Map<string, string>();
+  for (const source of new Set(paragraphs.map((one) => one.source))) {
+    const contents = source.paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! }));
+    for (const [index, key] of mergeKeys(contents).entries()) keys.set(contents[index]!.id, key);
+  }
   const groups = new Map<string, ParagraphSource[]>();
   for (const one of paragraphs) {
-    const text = one.paragraph.texts.get(locale)?.replace(/\s+/g, " ").trim();
-    const key = text === undefined ? one.paragraph.id : `${one.paragraph.kind} ${text}`;
-    const group = groups.get(key);
-    if (group) group.push(one);
-    else groups.set(key, [one]);
+    const key = keys.get(one.paragraph.id)!;
+    if (!groups.get(key)?.push(one)) groups.set(key, [one]);
   }
-  return [...groups.values()];
+  return groups;
+}
+
+/** Returns the first paragraph that would belong to another paragraph or annex than in its source; null if there is none. */
+export function findDisplaced(groups: ReadonlyMap<string, readonly ParagraphSource[]>): ParagraphSource | null {
+  const keys = [...groups.keys()];
+  const firsts = [...groups.values()].map((group) => group[0]!);
+  const parents = parentIndexes(firsts.map(({ paragraph }) => paragraph));
+  return firsts.find((_, index) => parentKey(keys[index]!) !== (keys[parents[index] ?? -1] ?? null)) ?? null;
 }
 
 /**

@@ -20,7 +20,7 @@ export class ForwardRecommendationInput extends RetryableInput {
   @Field(() => ID, {
     nullable: true,
     description:
-      "The agenda item of the plenary for the copy. If omitted, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item.",
+      "The agenda item of the plenary for the copy, one of `Recommendation.forwardingTargets`. If omitted, whatever the subject of the text, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item.",
   })
   agendaItemId?: string | null;
 }
@@ -56,13 +56,16 @@ export class MergeRecommendationsInput extends RetryableInput {
   })
   expectedVersions?: number[] | null;
 
-  @Field(() => String, { description: "The title of the new recommendation, up to 300 characters." })
+  @Field(() => String, {
+    description:
+      "The title of the new recommendation, up to 300 characters. Unless one of the merged texts has this title, it needs translations: see `VersionLanguage.isChecked`.",
+  })
   title!: string;
 
   @Field(() => [ID], {
     nullable: true,
     description:
-      "The `paragraphId` of each paragraph of the new text, in order, with the preambular paragraphs first. If omitted, all paragraphs are used. Identical paragraphs become one.",
+      "The `paragraphId` of each paragraph of the new text, in order, with the preambular paragraphs first and annexes last. Sub-paragraphs and the content of an annex must follow their parent. If omitted, all paragraphs are used. Identical paragraphs become one (`VersionLanguage.mergeKeys`).",
   })
   paragraphIds?: string[] | null;
 

@@ -1,6 +1,7 @@
 import type { Reader } from "../../../platform/database/database.js";
 import { groupByKey } from "../../../platform/graphql/context.js";
 import type { RoundTableKind } from "../../round-table/round-table.entity.js";
+import { numbersOf } from "../recommendation.loaders.js";
 import type { LineageRelation } from "./lineage.enums.js";
 
 /** An ancestor or descendant of `root`. `viaRoundTableId` belongs to its neighbour on the way to `root`. */
@@ -23,9 +24,9 @@ export interface LineageRows {
   readonly descendants: readonly StepRow[];
 }
 
-export interface ParagraphStepRow extends StepRow {
-  /** The number of the original paragraph; null if it is preambular. */
-  readonly number: string | null;
+interface ParagraphStepRow extends StepRow {
+  readonly versionId: string;
+  readonly paragraphId: string;
 }
 
 const STEP = `s.root, r.id AS "recommendationId", r.symbol, r.title, t.id AS "roundTableId", t.title AS "bodyTitle", t.kind AS "bodyKind",
@@ -64,8 +65,7 @@ const PARAGRAPHS = `
     SELECT u.root, o.origin_version_id, o.origin_paragraph_id, f.origin_id, f.recommendation_id, f.relation, f.at, u.depth + 1, u.path || f.position
     FROM up u, ${PARAGRAPH_STEP} WHERE o.paragraph_id = u.id
   )
-  SELECT ${STEP}, CASE p.kind WHEN 'OPERATIVE' THEN
-      (SELECT count(*)::text FROM recommendation_paragraph q WHERE q.version_id = p.version_id AND q.kind = p.kind AND q.position <= p.position) END AS number
+  SELECT ${STEP}, s.version_id AS "versionId", s.id AS "paragraphId"
   FROM up s
   JOIN recommendation_paragraph p ON p.version_id = s.version_id AND p.paragraph_id = s.id
   JOIN recommendation r ON r.id = s.from_id JOIN round_table t ON t.id = r.round_table_id JOIN recommendation via ON via.id = s.via
@@ -91,7 +91,13 @@ export async function lineageOf(reader: Reader, ids: readonly string[]): Promise
 }
 
 /** Returns the origins of each paragraph, the nearest first. The caller must apply lineage.policy.ts. */
-export async function paragraphOriginsOf(reader: Reader, ids: readonly string[]): Promise<ParagraphStepRow[][]> {
+export async function paragraphOriginsOf(
+  reader: Reader,
+  ids: readonly string[],
+): Promise<(StepRow & { readonly number: string | null })[][]> {
   const rows: ParagraphStepRow[] = await reader.read((tx) => tx.query(PARAGRAPHS, [ids]));
-  return groupByKey(ids, rows, (row) => row.root);
+  const versionIds = [...new Set(rows.map((row) => row.versionId))];
+  const numbers = new Map((await numbersOf(reader, versionIds)).map((one, index) => [versionIds[index], one]));
+  const numbered = rows.map((row) => ({ ...row, number: numbers.get(row.versionId)!.get(row.paragraphId) ?? null }));
+  return groupByKey(ids, numbered, (row) => row.root);
 }

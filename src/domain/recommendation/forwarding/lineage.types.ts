@@ -55,7 +55,7 @@ export class ParagraphOriginStep {
   step!: LineageStep;
   @Field(() => String, {
     nullable: true,
-    description: "The number of the paragraph there, starting at 1; null for a preambular one.",
+    description: "The `Paragraph.number` that it has there; null if it has none.",
   })
   number!: string | null;
 }

@@ -1,14 +1,14 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
-import type { Locale } from "../../../platform/graphql/locale.js";
+import { languageTag, type Locale, type Translations } from "../../../platform/graphql/locale.js";
 import { NotFound, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../../refusals.js";
-import { isPreambleFirst, joinText, MAX_PARAGRAPHS } from "../paragraphs.rules.js";
+import { isPreambleFirst, joinText, MAX_PARAGRAPHS, paragraphName } from "../paragraphs.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { isVotable } from "../recommendation.rules.js";
 import { MAX_STORED_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../text-input.js";
@@ -19,6 +19,7 @@ import {
   allParagraphs,
   assemble,
   type AssembledText,
+  findDisplaced,
   groupIdentical,
   type ParagraphSource,
   type Source,
@@ -68,7 +69,6 @@ export class MergeService {
       await requireMergeable(tx, recommendations);
       const sources: Source[] = [];
       for (const one of recommendations) sources.push(await readSource(tx, one));
-      const sameTitle = recommendations.find((one) => one.title === title);
       const locale = input.locale ?? (sources[0]!.locale as Locale);
       await createText(tx, {
         id,
@@ -81,7 +81,7 @@ export class MergeService {
         proposedById: recommendations[0]!.proposedById,
         by: admission.participationId,
         relation: LineageRelation.MERGED,
-        titleTranslations: sameTitle?.titleTranslations ?? {},
+        titleTranslations: translationsOf(title, locale, recommendations, sources),
       });
       await tx.update(Recommendation, { id: In(ids) }, { state: RecommendationState.MERGED });
       const payload = { recommendationId: id, sourceIds: ids };
@@ -143,6 +143,21 @@ async function requireMergeable(tx: EntityManager, recommendations: readonly Rec
   refuseState("RECOMMENDATION_UNSETTLED", blocked, `${blocked.symbol} ${problem}. Settle this first.`);
 }
 
+/** A title that one of the merged texts has in the same language keeps its translations. A new title has none. */
+function translationsOf(
+  title: string,
+  locale: Locale,
+  recommendations: readonly Recommendation[],
+  sources: readonly Source[],
+): Translations {
+  const titles = recommendations.map((one, index): Translations => ({
+    ...one.titleTranslations,
+    [languageTag(sources[index]!.locale as Locale)]: one.title,
+  }));
+  const same = titles.find((one) => one[languageTag(locale)] === title) ?? {};
+  return Object.fromEntries(Object.entries(same).filter(([tag]) => tag !== languageTag(locale)));
+}
+
 function textOf(sources: readonly Source[], chosen: readonly string[] | null, locale: string): AssembledText {
   const paragraphs = chosen ? findChosen(sources, chosen) : allParagraphs(sources);
   const unreliable = unreliableIn(paragraphs, locale);
@@ -152,7 +167,15 @@ function textOf(sources: readonly Source[], chosen: readonly string[] | null, lo
       "locale",
       `The new text cannot have ${locale} as its original language, because these texts are not conformed in it: ${unreliable.join(", ")}.`,
     );
-  const text = assemble(groupIdentical(paragraphs, locale), locale);
+  const groups = groupIdentical(paragraphs, locale);
+  const displaced = findDisplaced(groups);
+  if (displaced)
+    refuseInput(
+      "PARAGRAPH_ORDER",
+      "paragraphIds",
+      `In this order, ${paragraphName(displaced.source.paragraphs, displaced.paragraph.id)} of ${displaced.source.symbol} would belong to another paragraph or annex. Keep sub-paragraphs with their paragraph, and annexes with their content at the end.`,
+    );
+  const text = assemble([...groups.values()], locale);
   const textsByLanguage = [locale, ...text.languages.map((one) => one.locale)].map((one) =>
     joinText(text.paragraphs.map(({ texts }) => texts.get(one)!)),
   );
