@@ -6,11 +6,14 @@ import {
   mergedParagraphs,
   paragraphsOf,
   type Source,
+  swap,
   toggle,
 } from "../../clients/web/src/pages/texts/merge.js";
+import { mergeKeys } from "../../src/domain/recommendation/forwarding/merge-keys.rules.js";
+import type { ParagraphContent } from "../../src/domain/recommendation/paragraphs.rules.js";
+import { structured } from "../support/structured-text.js";
 
-/** A text whose paragraphs are preambular if they end with a comma. */
-const source = (id: string, paragraphs: readonly string[], checked: readonly string[] = []): Source =>
+const source = (id: string, lines: readonly string[], checked: readonly string[] = []): Source =>
   ({
     id,
     currentVersion: {
@@ -18,10 +21,11 @@ const source = (id: string, paragraphs: readonly string[], checked: readonly str
       languages: ["AR", "EN", "FR"].map((locale) => ({
         locale,
         conformity: locale === "EN" ? "ORIGINAL" : checked.includes(locale) ? "CONFORMED" : "DRAFT",
+        mergeKeys: mergeKeys(structured(...lines) as ParagraphContent[]),
       })),
-      paragraphs: paragraphs.map((text, index) => ({
+      paragraphs: structured(...lines).map(({ text, ...structure }, index) => ({
         paragraphId: `${id}${index}`,
-        kind: text.endsWith(",") ? "PREAMBULAR" : "OPERATIVE",
+        ...structure,
         texts: [{ locale: "EN", text }],
       })),
     },
@@ -56,9 +60,28 @@ describe("merging texts", () => {
   });
 
   it("removes a paragraph and adds it again after the others of its kind", () => {
-    const without = toggle(all, all[0]!);
+    const without = toggle(all, all, all[0]!);
     expect(idsOf(without)).toBe("b1 a1 a2 b2");
-    expect(idsOf(toggle(without, all[0]!))).toBe("b1 a0 a1 a2 b2");
+    expect(idsOf(toggle(all, without, all[0]!))).toBe("b1 a0 a1 a2 b2");
+  });
+
+  it("moves, removes and adds a paragraph together with its parts", () => {
+    const c = source("c", ["Asks:", "- yearly", "-- in May", "Ends.", "@ Plan", "Meet."]);
+    const both = mergedParagraphs([c, source("d", ["Urges:", "- yearly"])], "EN");
+    expect(idsOf(both)).toBe("c0 c1 c2 c3 d0 d1 c4 c5");
+    expect(idsOf(swap(both, both[0]!, both[3]!))).toBe("c3 c0 c1 c2 d0 d1 c4 c5");
+    const without = toggle(both, both, both[0]!);
+    expect(idsOf(without)).toBe("c3 d0 d1 c4 c5");
+    expect(idsOf(toggle(both, without, both[1]!))).toBe("c3 d0 d1 c0 c1 c2 c4 c5");
+  });
+
+  it("takes headings for identical only if their sections are", () => {
+    const texts = [
+      source("c", ["# Steps", "Train."]),
+      source("d", ["# Steps", "Share."]),
+      source("e", ["# Steps", "Train."]),
+    ];
+    expect(idsOf(mergedParagraphs(texts, "EN"))).toBe("c0 c1 d0 d1");
   });
 
   it("offers the languages in which all texts are checked, beginning with the original one", () => {

@@ -62,7 +62,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
   };
   /** Returns an amendment on the page, with its words in view. */
   const unfold = async (page: Page, number: number): Promise<Locator> => {
-    const row = page.locator(".change").filter({ has: page.locator(".symbol", { hasText: `A.${number}` }) });
+    const row = page.locator(".change").filter({ has: page.locator(".rank", { hasText: `A.${number}` }) });
     await row.waitFor();
     if ((await row.getAttribute("open")) === null) await row.locator("summary").click();
     return row;
@@ -82,7 +82,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     const second = await unfold(page, 2);
     await second.getByText("within three months").waitFor();
     await expectCount(second.locator(".effects"), 0);
-    await page.getByRole("button", { name: "Vote on amendment 1 of 1" }).click();
+    await page.getByRole("button", { name: "Vote on amendment A.2" }).click();
     const dialog = page.getByRole("dialog");
     await expectTexts(dialog.locator("ins"), ["two years"]);
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
@@ -98,7 +98,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     await page.locator(".resolution").getByText(merged).first().waitFor();
     // The agenda keeps the amendment that was voted on. The sponsors accepted the other one without a vote.
     expect((await page.locator(".questions li").allInnerTexts()).map((one) => one.split("\n"))).toEqual([
-      ["Amendment 1", "adopted"],
+      ["Amendment A.2", "adopted"],
       ["The text"],
     ]);
     expect(await paragraphTextsOf(roundTable.chair, id)).toEqual([merged]);

@@ -27,6 +27,7 @@ describeInBrowser("texts on the secretariat page", () => {
   let africa: DemoRoundTable;
   let conferenceId: string;
   let itemId: string;
+  let plenaryItem: string;
   let secretariat: BrowserSession;
   let page: Page;
 
@@ -74,7 +75,14 @@ describeInBrowser("texts on the secretariat page", () => {
       await page.getByRole("link", { name: "Texts", exact: true }).click();
       await expectAccessible(page, "texts");
       await textAt("Africa").getByRole("button", { name: "Send it to the plenary" }).click();
-      await dialog().getByRole("button", { name: "Send it to the plenary" }).click();
+      const send = dialog().getByRole("button", { name: "Send it to the plenary" });
+      const item = dialog().getByRole("radio").last();
+      await item.waitFor();
+      expect(await send.isDisabled()).toBe(true);
+      await item.check();
+      plenaryItem = await item.locator("xpath=..").locator("bdi").innerText();
+      await expectAccessible(page, "the choice of the plenary's item");
+      await send.click();
       await textAt("Africa").getByText("Forwarded to the plenary").waitFor();
       await textAt("Plenary")
         .getByText(/cannot be voted on without a checked translation: Arabic, French and Spanish/)
@@ -118,6 +126,11 @@ describeInBrowser("texts on the secretariat page", () => {
       await save.click();
       await page.getByRole("button", { name: "Publish the conclusions …" }).click();
       await dialog().getByText("All participants can then read 1 text.").waitFor();
+      await dialog()
+        .getByRole("list", { name: /still undecided/ })
+        .getByText("One calendar of training")
+        .first()
+        .waitFor();
     });
 
     await step("but not a draft that somebody has changed since", async () => {
@@ -166,12 +179,13 @@ describeInBrowser("texts on the secretariat page", () => {
     const plenary = await loadPlenary(environment);
     await openSitting(plenary);
     const { data } = await plenary.chair.send(
-      "query ($id: ID!) { roundTable(id: $id) { agendaItems { id recommendations { id title } } } }",
+      "query ($id: ID!) { roundTable(id: $id) { agendaItems { id title recommendations { id title } } } }",
       { id: plenary.id },
     );
     const agendaItem = data.roundTable.agendaItems.find((one: any) =>
       one.recommendations.some(({ title }: any) => title === TITLE),
     );
+    expect(agendaItem.title).toBe(plenaryItem);
     const text = agendaItem.recommendations.find(({ title }: any) => title === TITLE);
     await plenary.mutateAsChair("takeUpAgendaItem", { agendaItemId: agendaItem.id });
     const ballotId = await plenary.openBallot(text.id, { mode: "RECORDED" });
@@ -190,11 +204,12 @@ describeInBrowser("texts on the secretariat page", () => {
     await page.getByRole("checkbox", { name: "One calendar of training" }).check();
     await page.getByText("The same in One calendar of training").first().waitFor();
     const operative = page.locator(".merge-result li").filter({ hasText: /^\d/ });
+    await operative.first().waitFor();
     const before = await operative.allInnerTexts();
     await page.getByRole("button", { name: "Move down: Paragraph 1" }).click();
     await eventually("the paragraphs have changed places", async () => {
-      const [first] = await operative.locator("p").allInnerTexts();
-      return before[1]!.includes(first!);
+      const [first] = await operative.allInnerTexts();
+      return first === before[1]!.replace("2.", "1.");
     });
     await expectAccessible(page, "merging texts");
     await page.getByRole("textbox", { name: "Title" }).fill("Partnerships and training");
@@ -210,6 +225,11 @@ describeInBrowser("texts on the secretariat page", () => {
     await eventually("it is no longer there", async () => (await columns.count()) === 2);
     await page.getByRole("button", { name: "Merge these texts …" }).click();
     await dialog().getByRole("button", { name: "Merge them" }).click();
+    await page
+      .getByRole("listitem")
+      .filter({ hasText: "Partnerships and training" })
+      .getByText("the title is not translated")
+      .waitFor();
     await page.getByRole("region", { name: "Plenary" }).getByText("Partnerships and training").waitFor();
     await expectCount(page.getByText("Merged into another text"), 2);
   });

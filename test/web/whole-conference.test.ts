@@ -195,11 +195,8 @@ describeInBrowser("a whole conference", () => {
 
     await step("the round table adopts one change by a recorded vote and the other in secret", async () => {
       for (const phone of phones) await press(phone, "Now");
-      for (const [number, mode] of [
-        [1, "RECORDED"],
-        [2, "SECRET"],
-      ] as const) {
-        await press(chair, `Vote on amendment ${number} of 2`);
+      for (const mode of ["RECORDED", "SECRET"] as const) {
+        await press(chair, /^Vote on amendment A\.[12]$/);
         if (mode === "SECRET") {
           await press(dialogOf(chair), "Consensus, secret ballot …");
           await dialogOf(chair).getByLabel("How the delegations vote").selectOption(mode);
@@ -221,6 +218,7 @@ describeInBrowser("a whole conference", () => {
       await press(dialogOf(chair), "Ask for consensus");
       await decide(chair, "CONSENSUS");
       await press(chair, "Send it to the plenary");
+      await dialogOf(chair).getByRole("radio").first().check();
       await press(dialogOf(chair), "Send it to the plenary");
       await chair.getByText("Forwarded to the plenary").first().waitFor();
     });

@@ -1,20 +1,35 @@
-import { WebForwardRecommendationDocument } from "../api/generated/forward.js";
-import { t } from "../messages/messages.js";
+import { useState } from "react";
+import { ForwardingTargetsDocument, WebForwardRecommendationDocument } from "../api/generated/forward.js";
+import { locale, t } from "../messages/messages.js";
 import { useAction } from "./action.js";
 import { Dialog } from "./dialog.js";
+import { ItemChoice } from "./item-choice.js";
+import { Loading } from "./loading.js";
 import { Problem } from "./problem.js";
+import { useQuery } from "./use-query.js";
 
 interface ForwardDialogProps {
   readonly text: { readonly id: string; readonly title: string };
   readonly onClose: () => void;
 }
 
-/** Asks before an adopted text goes to the plenary, because this cannot be undone. */
+/** Asks under which item of the plenary an adopted text belongs. None is chosen at first, because this cannot be undone. */
 export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
+  const [{ data, error }, execute] = useQuery({
+    query: ForwardingTargetsDocument,
+    variables: { id: text.id, locale: locale() },
+    requestPolicy: "network-only",
+  });
+  const reload = (): void => execute({ requestPolicy: "network-only" });
   const forward = useAction(WebForwardRecommendationDocument);
+  const [chosen, choose] = useState<string | null>(null);
+  const items = data?.recommendation?.forwardingTargets?.map((one) => ({ ...one, id: one.agendaItemId }));
+  const isChosen = items?.some(({ id }) => id === chosen);
   const run = async (): Promise<void> => {
-    const outcome = await forward.run({ input: { recommendationId: text.id, idempotencyKey: forward.key() } });
+    const input = { recommendationId: text.id, agendaItemId: chosen, idempotencyKey: forward.key() };
+    const outcome = await forward.run({ input });
     if (outcome?.kind === "done") onClose();
+    else if (outcome?.kind === "refused") reload();
   };
   return (
     <Dialog
@@ -25,12 +40,21 @@ export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
           <button type="button" className="button" onClick={onClose}>
             {t("page.back")}
           </button>
-          <button type="button" className="button is-main" disabled={forward.isBusy} onClick={() => void run()}>
+          <button
+            type="button"
+            className="button is-main"
+            disabled={forward.isBusy || !isChosen}
+            onClick={() => void run()}
+          >
             {t("forward.send")}
           </button>
         </>
       }
     >
+      {!data && <Loading error={error} retry={reload} />}
+      {data && !items && <p className="notice is-warning">{t("forward.notAdopted")}</p>}
+      {items?.length === 0 && <p className="notice is-warning">{t("forward.noItem")}</p>}
+      {items && items.length > 0 && <ItemChoice items={items} chosen={chosen} onChoose={choose} />}
       <p>{t("forward.words")}</p>
       <Problem message={forward.problem} />
     </Dialog>

@@ -1,13 +1,13 @@
-import "../../parts/text/text.css";
 import "./conclusions.css";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
 import { day } from "../../messages/formats.js";
-import { language, locale, t } from "../../messages/messages.js";
+import { locale, t } from "../../messages/messages.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
 import { MissingPage } from "../../parts/missing-page.js";
+import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../files/downloads.js";
 
@@ -62,7 +62,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
         </p>
       </header>
       {document.preamble && (
-        <p className="conclusions-preamble" dir="auto">
+        <p className="conclusions-preamble words" dir="auto">
           {document.preamble}
         </p>
       )}
@@ -93,18 +93,7 @@ function Item({ item }: { readonly item: Document["items"][number] }) {
         <bdi dir="ltr">{[symbol, ...origins].join(" ← ")}</bdi>
       </p>
       {!isTranslated && <p className="paragraph-note">{t("conclusionsDocument.original")}</p>}
-      <ol className="paragraphs">
-        {paragraphs.map((paragraph, index) => (
-          <li key={index} data-kind={paragraph.kind}>
-            {paragraph.number && <span className="paragraph-number number">{paragraph.number}</span>}
-            <div>
-              <p dir="auto" lang={isTranslated ? language() : undefined}>
-                {paragraph.text ?? original[index]?.text}
-              </p>
-            </div>
-          </li>
-        ))}
-      </ol>
+      <Paragraphs paragraphs={paragraphs} original={original} />
     </section>
   );
 }

@@ -4,6 +4,7 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import type { Text } from "./types.js";
@@ -42,7 +43,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
               {changeOf(one)}
             </p>
             <p className="small quiet">
-              <bdi dir="ltr">{one.symbol}</bdi> · {enumLabel("amendmentState", one.state)}
+              <bdi dir="ltr">{numberOf(one)}</bdi> · {enumLabel("amendmentState", one.state)}
               {rank.has(one.id) && <> · {t("delegate.amendments.rank", { rank: rank.get(one.id)! })}</>}
             </p>
             <p dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
@@ -68,37 +69,46 @@ interface ActionsProps {
 }
 
 /**
- * The delegation can withdraw its own amendment. The sponsors of the text can accept one that the chair has ruled admissible,
- * without a vote. Neither can be undone, so the page asks first.
+ * The delegation can withdraw its own amendment. The sponsors of the text can accept one without a vote, and so can the
+ * proposer of an amendment that it amends. Neither can be undone, so the page asks first.
  */
 function Actions({ amendment, text, viewer }: ActionsProps) {
   const withdraw = useAction(DelegateWithdrawAmendmentDocument);
   const accept = useAction(DelegateAcceptAmendmentDocument);
-  const [isAsking, ask] = useState(false);
+  const [asked, ask] = useState<"accept" | "withdraw" | null>(null);
   const { id } = viewer.delegation;
-  if (amendment.state !== "PROPOSED" && amendment.state !== "IN_ORDER") return null;
-  if (amendment.acceptances.some(({ delegation }) => delegation.id === id))
-    return <p className="small quiet">{t("delegate.amendments.accepted")}</p>;
-  const isOwn = amendment.proposedBy.id === id;
-  const isSponsor = text.sponsors.some(({ delegation }) => delegation.id === id);
-  const mayAccept = isSponsor && !amendment.parent && amendment.state === "IN_ORDER";
-  if (!maySpeakForDelegation(viewer) || (!isOwn && !mayAccept)) return null;
-  const action = isOwn ? withdraw : accept;
-  const label = t(isOwn ? "delegate.amendments.withdraw" : "delegate.amendments.accept");
-  if (!isAsking)
+  const { state, parent, acceptances, proposedBy } = amendment;
+  if (state !== "PROPOSED" && state !== "IN_ORDER") return null;
+  const hasAccepted = acceptances.some(({ delegation }) => delegation.id === id);
+  const isAsked = parent ? parent.proposedBy.id === id : text.sponsors.some(({ delegation }) => delegation.id === id);
+  const mayAct = maySpeakForDelegation(viewer);
+  const action = asked === "accept" ? accept : withdraw;
+  if (asked && !(asked === "accept" && hasAccepted))
     return (
-      <button type="button" className="button is-small" onClick={() => ask(true)}>
-        {label}
-      </button>
+      <Confirmation
+        label={t(`delegate.amendments.${asked}`)}
+        action={action}
+        onCancel={() => ask(null)}
+        onConfirm={() => void action.run({ input: { amendmentId: amendment.id } })}
+      >
+        {t("delegate.amendments.sure", { symbol: numberOf(amendment) })}
+      </Confirmation>
     );
+  const mayAccept = mayAct && isAsked && !hasAccepted;
   return (
-    <Confirmation
-      label={label}
-      action={action}
-      onCancel={() => ask(false)}
-      onConfirm={() => void action.run({ input: { amendmentId: amendment.id } })}
-    >
-      {t("delegate.amendments.sure", { symbol: amendment.symbol })}
-    </Confirmation>
+    <>
+      {hasAccepted && <p className="small quiet">{t("delegate.amendments.accepted")}</p>}
+      {mayAccept && (
+        <button type="button" className="button is-small" disabled={state === "PROPOSED"} onClick={() => ask("accept")}>
+          {t("delegate.amendments.accept")}
+        </button>
+      )}
+      {mayAccept && state === "PROPOSED" && <p className="small quiet">{t("delegate.amendments.acceptLater")}</p>}
+      {mayAct && proposedBy.id === id && (
+        <button type="button" className="button is-small" onClick={() => ask("withdraw")}>
+          {t("delegate.amendments.withdraw")}
+        </button>
+      )}
+    </>
   );
 }

@@ -6,7 +6,7 @@ import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { placeOf } from "../../parts/text/voting-order.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { useBallot, useOwnSecretVote } from "./ballot-query.js";
 import { Consensus } from "./consensus.js";
 import { type Ballot, isTakingVotes, type Viewer } from "./viewer.js";
@@ -72,13 +72,13 @@ export function BallotCard({ id, viewer, read }: CardProps) {
   );
 }
 
-/** The amendment, such as "Amendment 1 of 3, by Angola", and the mode of the ballot unless it is an ordinary vote. */
-export function subjectOf({ amendment, motion, recommendation, mode }: Ballot, { roundTable }: Viewer): string {
+/** The amendment, such as "Amendment A.2, by Angola", and the mode of the ballot unless it is an ordinary vote. */
+export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: Viewer): string {
   if (motion) return `${t(`motion.${motion.kind}`)} · ${enumLabel("mode", mode)}`;
   if (!amendment) return mode === "RECORDED" ? "" : enumLabel("mode", mode);
   const author = roundTable.seats.find(({ delegation }) => delegation.id === amendment.proposedBy.id)?.delegation;
   const subject = t("ballot.amendment", {
-    ...placeOf(recommendation, amendment.id),
+    number: numberOf(amendment),
     name: author ? nameOf(author) : "?",
   });
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;

@@ -66,7 +66,7 @@ function Changed({ change: { change, paragraph, pieces }, lang }: { readonly cha
       <p className="quiet">
         {paragraph.number
           ? t("delegate.changes.paragraph", { number: paragraph.number })
-          : t("delegate.changes.preamble")}{" "}
+          : t(paragraph.kind === "PREAMBULAR" ? "delegate.changes.preamble" : "paragraph.unnumbered")}{" "}
         · {enumLabel("changes", change)}
       </p>
       <p dir="auto" lang={lang}>

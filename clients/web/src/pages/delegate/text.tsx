@@ -11,6 +11,7 @@ import { lazy } from "../../parts/lazy.js";
 import { linkToText } from "../../routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../parts/text/news.js";
+import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { language, locale, t } from "../../messages/messages.js";
@@ -127,7 +128,7 @@ function Paragraphs({
   const [wantsOriginal, setOriginal] = useState(false);
   const own = version.languages.find((one) => one.locale === locale());
   const isOriginal = version.originalLocale === locale();
-  const originals = new Map(version.original.map(({ paragraphId, text }) => [paragraphId, text]));
+  const originals = new Map(version.original.map((one) => [one.paragraphId, one]));
   const outdated = new Map(own?.outdated.map((one) => [one.paragraphId, one]));
   const isAbsent = version.paragraphs.every(({ paragraphId, text }) => text === null && !outdated.has(paragraphId));
   const state = own?.conformity
@@ -152,22 +153,22 @@ function Paragraphs({
       )}
       <Commented className="paragraphs">
         {(isBeside) =>
-          version.paragraphs.map(({ paragraphId, kind, number, text }) => {
+          version.paragraphs.map(({ paragraphId, kind, level, label, number, text }) => {
             const former = text === null && !wantsOriginal ? outdated.get(paragraphId) : undefined;
             const shown = wantsOriginal ? null : (text ?? former?.text ?? null);
+            const original = originals.get(paragraphId);
             const lang = (shown === null ? version.originalLocale : locale()).toLowerCase();
             return (
               <Fragment key={paragraphId}>
                 <div data-kind={kind}>
-                  <p lang={lang} dir="auto">
-                    {number && <bdi className="number">{number}.</bdi>}{" "}
-                    <Words paragraphId={paragraphId} text={shown ?? originals.get(paragraphId) ?? ""} />{" "}
+                  <ParagraphLine level={level} label={shown === null ? (original?.label ?? null) : label} lang={lang}>
+                    <Words paragraphId={paragraphId} text={shown ?? original?.text ?? ""} />{" "}
                     {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
                       <span className="state-mark" lang={language()}>
                         {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
                       </span>
                     )}
-                  </p>
+                  </ParagraphLine>
                   {amend && isChoosing && (
                     <button type="button" className="button is-small" onClick={() => amend(paragraphId)}>
                       {t("delegate.propose.choose")}
@@ -182,7 +183,12 @@ function Paragraphs({
                     </p>
                   )}
                 </div>
-                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside} />
+                <ParagraphComments
+                  paragraphId={paragraphId}
+                  number={number}
+                  isPreambular={kind === "PREAMBULAR"}
+                  isBeside={isBeside}
+                />
               </Fragment>
             );
           })

@@ -7,7 +7,7 @@ import { UnreadCount } from "../../parts/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
 import { ChooseItemDialog } from "./choose-dialogs.js";
 import { isDecided, type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
-import { decidedAmendments, openAmendments, placeOf, useText } from "./text-query.js";
+import { decidedAmendments, openAmendments, numberOf, useText } from "./text-query.js";
 
 /**
  * The agenda with the texts of the item under discussion. Choosing a text changes only what this page shows; choosing it again
@@ -139,21 +139,22 @@ function Texts({ item }: { readonly item: Item }) {
 function Questions({ textId }: { readonly textId: string }) {
   const { text } = useText(textId);
   if (!text) return null;
-  const closed = text.ballots.findLast(({ state }) => state === "CLOSED")?.amendment;
+  const closedId = text.ballots.findLast(({ state }) => state === "CLOSED")?.amendment?.id;
+  const closed = text.amendments.find(({ id }) => id === closedId);
   const open = [...(closed ? [closed] : []), ...openAmendments(text).filter(({ id }) => id !== closed?.id)];
   const decided = decidedAmendments(text).filter(({ id }) => id !== closed?.id);
   if (open.length + decided.length === 0) return null;
   return (
     <ol className="questions">
-      {decided.map(({ id, state }, index) => (
+      {decided.map(({ id, symbol, state }) => (
         <li key={id} data-done>
-          {t("agenda.amendment", { number: index + 1 })}
+          {t("agenda.amendment", { number: numberOf({ symbol }) })}
           <span className="item-state">{enumLabel("amendmentState", state)}</span>
         </li>
       ))}
-      {open.map(({ id }, index) => (
+      {open.map(({ id, symbol }, index) => (
         <li key={id} data-current={index === 0 || undefined}>
-          {t("agenda.amendment", { number: placeOf(text, id).number })}
+          {t("agenda.amendment", { number: numberOf({ symbol }) })}
         </li>
       ))}
       <li data-done={isDecided(text) || undefined} data-current={(open.length === 0 && !isDecided(text)) || undefined}>

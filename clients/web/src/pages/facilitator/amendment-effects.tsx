@@ -4,6 +4,7 @@ import type { FacilitatorAmendmentEffectsQuery } from "../../api/generated/types
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { nameOf } from "../../parts/names.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
@@ -140,12 +141,8 @@ function contradictionOf(
   });
 }
 
-/** Returns for example "A.2 (Senegal)". The symbol alone could be mistaken for the place in the voting order. */
+/** Returns for example "A.2 (Senegal)". */
 function labelOf(text: TextDetails, other: { readonly id: string; readonly symbol: string }): string {
   const proposer = text.amendments.find(({ id }) => id === other.id)?.proposedBy;
-  return proposer ? `${shortSymbol(other)} (${nameOf(proposer)})` : shortSymbol(other);
+  return proposer ? `${numberOf(other)} (${nameOf(proposer)})` : numberOf(other);
 }
-
-/** Returns the last part of a symbol, for example A.2. */
-export const shortSymbol = ({ symbol }: { readonly symbol: string }): string =>
-  symbol.slice(symbol.lastIndexOf("/") + 1);

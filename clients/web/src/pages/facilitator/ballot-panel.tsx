@@ -22,7 +22,7 @@ import { ReadIns } from "./read-ins.js";
 import { AfterResult, Result } from "./result.js";
 import { RollCallPanel } from "./roll-call.js";
 import { type Seat, useRoundTable } from "./round-table-context.js";
-import { placeOf, useText } from "./text-query.js";
+import { numberOf, useText } from "./text-query.js";
 import type { Ballot } from "./types.js";
 import { useQuestion } from "./use-question.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
@@ -91,7 +91,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
   const subject = ballot.motion
     ? `${t(`motion.${ballot.motion.kind}`)} · ${ballot.recommendation.title}`
     : amendment
-      ? t("ballot.amendment", { ...placeOf(text!, amendment.id), name: nameOf(amendment.proposedBy) })
+      ? t("ballot.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
       : text && t("text.proposedBy", { name: nameOf(text.proposedBy) });
   return (
     <>
@@ -120,7 +120,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
           ) : separated ? (
             <p className="is-lines">{separated}</p>
           ) : (
-            <Paragraphs version={text.currentVersion} />
+            <Paragraphs {...text.currentVersion} />
           )}
         </div>
       )}

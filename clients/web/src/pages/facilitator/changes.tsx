@@ -8,10 +8,10 @@ import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
-import { Contradictions, OtherAmendments, shortSymbol } from "./amendment-effects.js";
+import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { VoteDialog } from "./decide-dialog.js";
 import { useRoundTable } from "./round-table-context.js";
-import { ballotToRepeat, isOpen, placeOf } from "./text-query.js";
+import { ballotToRepeat, isOpen, numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
 
 /** Who changes what, such as "Angola changes paragraph 1". */
@@ -21,7 +21,7 @@ export function ChangeTitle({ amendment }: { readonly amendment: Amendment }) {
       <strong>
         <bdi>{nameOf(amendment.proposedBy)}</bdi>
       </strong>{" "}
-      {changeOf({ ...amendment, parent: amendment.parent && { symbol: shortSymbol(amendment.parent) } })}
+      {changeOf(amendment)}
     </span>
   );
 }
@@ -39,7 +39,7 @@ interface ChangeProps {
 
 /** An amendment in its place in the text. The one that is voted on next is open, the others can be opened. */
 export function Change({ text, amendment, isNext = false }: ChangeProps) {
-  const reason = text.votingOrder.find((one) => one.amendment.id === amendment.id)?.reason;
+  const reason = isNext && text.votingOrder.find((one) => one.amendment.id === amendment.id)?.reason;
   const [isInView, setInView] = useState(isNext);
   return (
     <details
@@ -50,7 +50,7 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
       onToggle={({ currentTarget }) => setInView(currentTarget.open)}
     >
       <summary>
-        {isOpen(amendment) && <span className="rank number">{placeOf(text, amendment.id).number}</span>}
+        <span className="rank number">{numberOf(amendment)}</span>
         <ChangeTitle amendment={amendment} />
       </summary>
       <p className="change-words" dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
@@ -64,10 +64,7 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
       <Contradictions text={text} amendment={amendment} />
       {isInView && isOpen(amendment) && <OtherAmendments text={text} amendment={amendment} />}
       <div className="change-foot">
-        <span>
-          <bdi className="symbol quiet">{shortSymbol(amendment)}</bdi> ·{" "}
-          {isNext && reason ? reason : enumLabel("amendmentState", amendment.state)}
-        </span>
+        <span>{reason || enumLabel("amendmentState", amendment.state)}</span>
         <ChangeActions text={text} amendment={amendment} />
       </div>
     </details>

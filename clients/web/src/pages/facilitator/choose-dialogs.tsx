@@ -9,7 +9,7 @@ import { t } from "../../messages/messages.js";
 import { ChangeTitle } from "./changes.js";
 import { VoteDialog } from "./decide-dialog.js";
 import type { Item, RoundTable } from "./round-table-context.js";
-import { openAmendments, placeOf } from "./text-query.js";
+import { openAmendments, numberOf } from "./text-query.js";
 import type { TextDetails } from "./types.js";
 
 interface ChooseQuestionDialogProps {
@@ -37,8 +37,7 @@ export function ChooseQuestionDialog({ text, onClose }: ChooseQuestionDialogProp
         {amendments.map((amendment) => (
           <li key={amendment.id}>
             <button type="button" className="button is-plain" onClick={() => choose(amendment.id)}>
-              <span className="rank number">{placeOf(text, amendment.id).number}</span>{" "}
-              <ChangeTitle amendment={amendment} />
+              <span className="rank number">{numberOf(amendment)}</span> <ChangeTitle amendment={amendment} />
             </button>
           </li>
         ))}
@@ -74,7 +73,7 @@ function AmendmentsFirstDialog({ text, onClose }: ChooseQuestionDialogProps) {
               openDialog((close) => <VoteDialog text={text} amendmentId={first.id} onClose={close} />);
             }}
           >
-            {t("amendmentsFirst.vote", { number: placeOf(text, first.id).number })}
+            {t("amendmentsFirst.vote", { number: numberOf(first) })}
           </button>
         </>
       }
@@ -83,8 +82,7 @@ function AmendmentsFirstDialog({ text, onClose }: ChooseQuestionDialogProps) {
       <ol className="objects">
         {amendments.map((amendment) => (
           <li key={amendment.id}>
-            <span className="rank number">{placeOf(text, amendment.id).number}</span>{" "}
-            <ChangeTitle amendment={amendment} />
+            <span className="rank number">{numberOf(amendment)}</span> <ChangeTitle amendment={amendment} />
           </li>
         ))}
       </ol>

@@ -7,7 +7,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions } from "./amendment-effects.js";
 import { OpenBallotDialog } from "./lazy-dialogs.js";
-import { isOpen, placeOf } from "./text-query.js";
+import { isOpen, numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
 
 interface VoteDialogProps {
@@ -53,7 +53,7 @@ function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
   };
   return (
     <Dialog
-      title={t("deciding.title", { number: placeOf(text, amendment.id).number })}
+      title={t("deciding.title", { number: numberOf(amendment) })}
       onClose={onClose}
       actions={
         <>

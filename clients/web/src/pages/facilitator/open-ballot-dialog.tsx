@@ -6,7 +6,7 @@ import { Dialog } from "../../parts/dialog.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { useRoundTable } from "./round-table-context.js";
-import { ballotToRepeat, placeOf } from "./text-query.js";
+import { ballotToRepeat, numberOf } from "./text-query.js";
 import type { TextDetails } from "./types.js";
 import { Problem } from "../../parts/problem.js";
 import {
@@ -71,7 +71,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
         mode === "CONSENSUS"
           ? t("opening.consensusTitle")
           : amendment
-            ? t("opening.amendmentTitle", { number: placeOf(text, amendment.id).number })
+            ? t("opening.amendmentTitle", { number: numberOf(amendment) })
             : t("opening.textTitle")
       }
       onClose={onClose}

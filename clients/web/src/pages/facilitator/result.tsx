@@ -16,7 +16,7 @@ import { t } from "../../messages/messages.js";
 import type { Ballot } from "./types.js";
 import { nameOf } from "../../parts/names.js";
 import { useRoundTable } from "./round-table-context.js";
-import { placeOf, useText } from "./text-query.js";
+import { numberOf, useText } from "./text-query.js";
 import { Problem } from "../../parts/problem.js";
 
 /** Loaded with the first result, so that the page appears sooner. */
@@ -81,7 +81,7 @@ function Verdict({ ballot }: { readonly ballot: Ballot }): ReactNode {
     return decisionSentence(decision, ballot);
   const amendment = text.amendments.find(({ id }) => id === ballot.amendment?.id);
   const subject = amendment
-    ? t("verdict.amendment", { number: placeOf(text, amendment.id).number, name: nameOf(amendment.proposedBy) })
+    ? t("verdict.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
     : t("verdict.text", { title: text.title });
   const word = t(`verdict.word.${outcome}`);
   const [before, after] = t(`verdict.${outcome}`, { subject, word: WORD, ...tally }).split(WORD);

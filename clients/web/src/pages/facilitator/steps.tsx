@@ -27,7 +27,7 @@ import { CloseSittingDialog, ForwardDialog, MotionDialog } from "./lazy-dialogs.
 import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
 import { StepButton } from "./step-button.js";
-import { ballotToRepeat, openAmendments, placeOf, useText } from "./text-query.js";
+import { ballotToRepeat, openAmendments, numberOf, useText } from "./text-query.js";
 import type { Ballot, TextDetails } from "./types.js";
 import { LastChange, useReportChange } from "./undo.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
@@ -251,7 +251,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     if (step === "voteOnAmendment" && text && amendment) {
       // The chair first decides what happens to an amendment that contradicts an adopted one.
       const key = amendment.contradictions.length > 0 ? "steps.decideOnAmendment" : "steps.voteOnAmendment";
-      return t(key, placeOf(text, amendment.id));
+      return t(key, { number: numberOf(amendment) });
     }
     if (step === "nextItem" && next) return t("steps.nextItem", { number: next.position });
     if (step === "callNext" && rollCall)

@@ -7,6 +7,7 @@ import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../parts/text/news.js";
+import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
@@ -85,49 +86,35 @@ export default function TextPanel({ id }: { readonly id: string }) {
 function Resolution({ text }: { readonly text: TextDetails }) {
   const { paragraphs, original, originalLocale } = text.currentVersion;
   const open = openAmendments(text);
-  const words = new Map(original.map(({ paragraphId, text: one }) => [paragraphId, one]));
-  const known = new Set(paragraphs.map(({ paragraphId }) => paragraphId));
-  const paragraphOf = ({ paragraph, afterParagraph, parent }: Amendment): string | undefined => {
-    const parentAmendment = open.find(({ id }) => id === parent?.id);
-    if (parentAmendment) return paragraphOf(parentAmendment);
-    return (paragraph ?? afterParagraph)?.paragraphId;
-  };
-  const changesTo = (paragraphId: string | null) =>
-    open.flatMap((amendment, index) => {
-      const place = paragraphOf(amendment);
-      const isHere = paragraphId === null ? !place || !known.has(place) : place === paragraphId;
-      return isHere ? [<Change key={amendment.id} text={text} amendment={amendment} isNext={index === 0} />] : [];
-    });
+  const placed = byParagraph(open, new Set(paragraphs.map(({ paragraphId }) => paragraphId)));
   const next = open[0];
+  const changesTo = (paragraphId: string | null) =>
+    placed.get(paragraphId)?.map((one) => <Change key={one.id} text={text} amendment={one} isNext={one === next} />);
   return (
     <Commented className="resolution">
       {(isBeside) => (
         <>
           {changesTo(null)}
-          {paragraphs.map(({ paragraphId, kind, number, text: translated }) => {
+          {paragraphs.map((paragraph, index) => {
+            const { paragraphId, kind, level, number } = paragraph;
             const isReplaced = next?.kind === "REPLACE" && !next.parent && next.paragraph?.paragraphId === paragraphId;
+            const shown = paragraph.text === null ? original[index]! : paragraph;
+            const lang = paragraph.text === null ? originalLocale.toLowerCase() : language();
             return (
               <Fragment key={paragraphId}>
-                {number && <span className="paragraph-number number">{number}</span>}
-                <div className="paragraph">
-                  {!isReplaced && (
-                    <p
-                      dir="auto"
-                      lang={translated === null ? originalLocale.toLowerCase() : language()}
-                      className={kind === "PREAMBULAR" ? "preamble" : undefined}
-                    >
-                      <Words paragraphId={paragraphId} text={translated ?? words.get(paragraphId) ?? ""} />
-                    </p>
-                  )}
+                <div className="paragraph" data-kind={kind}>
+                  <ParagraphLine level={level} label={shown.label} lang={lang} headingLevel={2}>
+                    {!isReplaced && <Words paragraphId={paragraphId} text={shown.text ?? ""} />}
+                  </ParagraphLine>
                   {changesTo(paragraphId)}
                 </div>
-                <ParagraphComments paragraphId={paragraphId} number={number} isBeside={isBeside}>
-                  <AskAboutParagraph
-                    text={text}
-                    paragraphId={paragraphId}
-                    number={number}
-                    wording={translated ?? words.get(paragraphId) ?? ""}
-                  />
+                <ParagraphComments
+                  paragraphId={paragraphId}
+                  number={number}
+                  isPreambular={kind === "PREAMBULAR"}
+                  isBeside={isBeside}
+                >
+                  <AskAboutParagraph text={text} paragraphId={paragraphId} number={number} wording={shown.text ?? ""} />
                 </ParagraphComments>
               </Fragment>
             );
@@ -136,6 +123,19 @@ function Resolution({ text }: { readonly text: TextDetails }) {
       )}
     </Commented>
   );
+}
+
+/** Groups amendments by the paragraph at which they are shown. Those without one of the text have the key null. */
+function byParagraph(open: readonly Amendment[], known: ReadonlySet<string>): Map<string | null, Amendment[]> {
+  const byId = new Map(open.map((one) => [one.id, one]));
+  const groups = new Map<string | null, Amendment[]>();
+  for (const amendment of open) {
+    const { paragraph, afterParagraph } = byId.get(amendment.parent?.id ?? "") ?? amendment;
+    const place = (paragraph ?? afterParagraph)?.paragraphId;
+    const key = place && known.has(place) ? place : null;
+    if (!groups.get(key)?.push(amendment)) groups.set(key, [amendment]);
+  }
+  return groups;
 }
 
 /** Which translations of the text exist and are approved. */

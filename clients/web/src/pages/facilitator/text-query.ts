@@ -4,7 +4,7 @@ import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { TextDetails } from "./types.js";
 
-export { decidedAmendments, isOpen, openAmendments, placeOf } from "../../parts/text/voting-order.js";
+export { decidedAmendments, isOpen, openAmendments, numberOf } from "../../parts/text/voting-order.js";
 
 export const changesText = (id: string | null) =>
   ofText(

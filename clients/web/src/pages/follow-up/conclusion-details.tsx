@@ -2,6 +2,7 @@ import { useState } from "react";
 import { ConclusionDetailsDocument } from "../../api/generated/follow-up.js";
 import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
+import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
 import { ActionText } from "./action-text.js";
 import type { Conclusion } from "./types.js";
@@ -30,9 +31,7 @@ export function ConclusionDetails({ conferenceId, conclusion, after = null }: Co
     <div className="follow-up-details">
       {after === null && (
         <>
-          <p className="follow-up-text" dir="auto">
-            {found.text ?? found.original}
-          </p>
+          <Paragraphs paragraphs={found.paragraphs} original={found.original} headingLevel={4} />
           <h4>{t("followUp.others")}</h4>
           {actions.length === 0 && !hasNextPage && <p className="quiet">{t("followUp.noOthers")}</p>}
         </>

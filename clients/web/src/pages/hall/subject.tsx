@@ -1,12 +1,12 @@
 import { Pieces } from "../../parts/text/pieces.js";
-import { placeOf } from "../../parts/text/voting-order.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { delegationNameIn, Multilingual } from "./hall-languages.js";
 import type { HallBallot, HallRoundTable } from "./scene.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
-/** What the ballot is about: "Amendment 1 of 3, by Angola". */
+/** What the ballot is about: "Amendment A.2, by Angola". */
 export function Headline({
-  ballot: { amendment, motion, recommendation },
+  ballot: { amendment, motion },
   roundTable,
 }: {
   readonly ballot: HallBallot;
@@ -14,11 +14,13 @@ export function Headline({
 }) {
   if (!amendment)
     return <Multilingual text={({ t }) => t(motion ? `motion.question.${motion.kind}` : "hall.wholeText")} />;
-  const place = placeOf(recommendation, amendment.id);
   return (
     <Multilingual
       text={({ t, language }) =>
-        t("ballot.amendment", { ...place, name: delegationNameIn(language, roundTable, amendment.proposedBy.id) })
+        t("ballot.amendment", {
+          number: numberOf(amendment),
+          name: delegationNameIn(language, roundTable, amendment.proposedBy.id),
+        })
       }
     />
   );

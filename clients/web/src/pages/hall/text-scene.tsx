@@ -1,5 +1,6 @@
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { language } from "../../messages/messages.js";
+import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { PageNumber, usePagination } from "./pagination.js";
 
 type Text = NonNullable<HallTextQuery["recommendation"]>;
@@ -12,7 +13,6 @@ export function TextScene({ text }: { readonly text: Text }) {
   const { currentVersion: version } = text;
   const paragraphs = version.paragraphs;
   const isTranslated = paragraphs.every((paragraph) => paragraph.text !== null);
-  const originals = new Map(version.original.map(({ paragraphId, text: content }) => [paragraphId, content]));
   const lang = isTranslated ? language() : version.originalLocale.toLowerCase();
   const { box, page, pages } = usePagination(`${version.id} ${lang}`, SIZES);
   return (
@@ -22,11 +22,16 @@ export function TextScene({ text }: { readonly text: Text }) {
       </p>
       <div className="hall-paged" lang={lang} dir={lang === "ar" ? "rtl" : "ltr"}>
         <div ref={box} className="hall-text-columns">
-          {paragraphs.map(({ paragraphId, number, text: content }) => (
-            <p key={paragraphId}>
-              {number && <b className="number">{number}. </b>}
-              {content ?? originals.get(paragraphId)}
-            </p>
+          {paragraphs.map((paragraph, index) => (
+            <ParagraphLine
+              key={paragraph.paragraphId}
+              level={paragraph.level}
+              label={(isTranslated ? paragraph : version.original[index]!).label}
+              lang={lang}
+              headingLevel={2}
+            >
+              {paragraph.text ?? version.original[index]!.text}
+            </ParagraphLine>
           ))}
         </div>
       </div>

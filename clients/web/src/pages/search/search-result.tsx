@@ -3,6 +3,8 @@ import { Link } from "wouter";
 import type { SearchResultsQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
+import { Paragraphs } from "../../parts/text/paragraphs.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { OPENS_TEXT } from "../../routes.js";
 
 type Hit = NonNullable<SearchResultsQuery["search"]>["hits"]["edges"][number]["node"];
@@ -22,7 +24,14 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
   useEffect(() => void (takesFocus && item.current?.focus()), [takesFocus]);
   const place = placeOf(hit);
   if (!place) return null;
-  const { title, href, details, whole } = place;
+  const { title, href, whole } = place;
+  const { conclusion, paragraphNumber: number } = hit;
+  const excerpt = hit.excerpt.map(({ text }) => text).join("");
+  const details = [
+    ...place.details,
+    number && t("search.paragraph", { number }),
+    hit.amendment && numberOf(hit.amendment),
+  ];
   const language = hit.locale?.toLowerCase();
   return (
     <li ref={item} tabIndex={-1} className="panel">
@@ -44,10 +53,16 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
           <bdi>{title}</bdi>
         )}
       </h2>
-      <p className="search-excerpt" lang={language} dir="auto">
+      <p className="search-excerpt words" lang={language} dir="auto">
         {hit.excerpt.map(({ text, isMatch }, index) => (isMatch ? <mark key={index}>{text}</mark> : text))}
       </p>
-      {whole && whole !== hit.excerpt.map(({ text }) => text).join("") && (
+      {conclusion && (conclusion.original.length > 1 || conclusion.original[0]?.text !== excerpt) && (
+        <details>
+          <summary>{t("search.whole")}</summary>
+          <Paragraphs paragraphs={conclusion.paragraphs} original={conclusion.original} />
+        </details>
+      )}
+      {whole && whole !== excerpt && (
         <details>
           <summary>{t("search.whole")}</summary>
           <p className="search-whole" dir="auto">
@@ -65,7 +80,6 @@ function placeOf({ recommendation, amendment, comment, idea, conclusion }: Hit):
     return {
       title: conclusion.title,
       details: [conclusion.symbol],
-      whole: conclusion.translation ?? conclusion.original,
     };
   if (idea) {
     const { title, roundTable } = idea.breakout.agendaItem;

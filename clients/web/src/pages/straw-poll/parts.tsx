@@ -1,3 +1,4 @@
+import "../../parts/text/text.css";
 import "./straw-poll.css";
 import type { ReactNode } from "react";
 import { number } from "../../messages/formats.js";
@@ -43,7 +44,9 @@ export function Wording({ number: paragraph, text }: { readonly number: string |
   return (
     <blockquote className="straw-wording">
       {paragraph && <p className="small quiet">{t("strawPoll.paragraph", { number: paragraph })}</p>}
-      <p dir="auto">{text}</p>
+      <p className="words" dir="auto">
+        {text}
+      </p>
     </blockquote>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useMemo } from "react";
+import { type FormEvent, useMemo, useState } from "react";
 import { useLocation } from "wouter";
 import { TextsMergeDocument } from "../../api/generated/texts.js";
 import type { Locale } from "../../api/generated/types.js";
@@ -6,7 +6,7 @@ import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
-import { move, MoveButtons } from "../../parts/move-buttons.js";
+import { ItemChoice } from "../../parts/item-choice.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import type { Conference } from "../secretariat/types.js";
@@ -20,6 +20,7 @@ import {
   type Source,
   toggle,
 } from "./merge.js";
+import { MAX_PARAGRAPHS, MergeResult } from "./merge-result.js";
 import { directionOf, titleIn } from "./translation.js";
 
 interface MergeFormProps {
@@ -38,6 +39,7 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
   const { languages, language, onLanguage } = props;
   const all = useMemo(() => mergedParagraphs(sources, language), [sources, language]);
   const chosen = chosenFrom(all, choices);
+  const isChosen = new Set(chosen);
   const setChosen = (next: readonly MergedParagraph[]): void => onChoose(choicesOf(all, next));
   const title = useDraft(`merge ${conference.id}`);
   const openDialog = useDialogs();
@@ -45,15 +47,15 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
   const ask = (event: FormEvent): void => {
     event.preventDefault();
     const input = {
-      agendaItemId: sources[0]!.agendaItem.id,
       recommendationIds: sources.map(({ id }) => id),
       expectedVersions: sources.map(({ currentVersion }) => currentVersion.number),
       paragraphIds: chosen.map(({ id }) => id),
       title: title.text.trim(),
       locale: language,
     };
+    const items = [...new Map(sources.map(({ agendaItem }) => [agendaItem.id, agendaItem])).values()];
     openDialog((close) => (
-      <MergeDialog conference={conference} input={input} onMerged={title.remove} onClose={close} />
+      <MergeDialog conference={conference} items={items} input={input} onMerged={title.remove} onClose={close} />
     ));
   };
   return (
@@ -77,14 +79,16 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
               {titleIn(source, language)}
             </h2>
             {paragraphsOf(source, all).map((paragraph) => (
-              <label key={paragraph.id} className="merge-paragraph">
+              <label key={paragraph.id} className="merge-paragraph" data-level={paragraph.level}>
                 <input
                   type="checkbox"
-                  checked={chosen.some(({ id }) => id === paragraph.id)}
-                  onChange={() => setChosen(toggle(chosen, paragraph))}
+                  checked={isChosen.has(paragraph)}
+                  onChange={() => setChosen(toggle(all, chosen, paragraph))}
                 />
                 <span>
-                  <span {...attributes}>{paragraph.text}</span>
+                  <span className="words" {...attributes}>
+                    {paragraph.text}
+                  </span>
                   {paragraph.sources.size > 1 && <Identical paragraph={paragraph} source={source} all={sources} />}
                 </span>
               </label>
@@ -106,8 +110,12 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
             onChange={({ target }) => title.write(target.value)}
           />
         </label>
-        <Result chosen={chosen} attributes={attributes} onMove={(index, by) => setChosen(move(chosen, index, by))} />
-        <button type="submit" className="button is-main" disabled={chosen.length === 0}>
+        <MergeResult chosen={chosen} language={language} onChange={setChosen} />
+        <button
+          type="submit"
+          className="button is-main"
+          disabled={chosen.length === 0 || chosen.length > MAX_PARAGRAPHS}
+        >
           {t("merge.merge")}
         </button>
       </form>
@@ -128,40 +136,11 @@ function Identical({ paragraph, source, all }: IdenticalProps) {
   return <span className="small quiet merge-identical">{t("merge.identical", { texts: list(names) })}</span>;
 }
 
-interface ResultProps {
-  readonly chosen: readonly MergedParagraph[];
-  readonly attributes: { readonly lang: string; readonly dir: "ltr" | "rtl" };
-  readonly onMove: (index: number, by: -1 | 1) => void;
-}
-
-/** The new text as it will be printed, with buttons to change the order. */
-function Result({ chosen, attributes, onMove }: ResultProps) {
-  const preamble = chosen.filter(({ kind }) => kind === "PREAMBULAR").length;
-  return (
-    <ol className="ordered">
-      {chosen.map(({ id, kind, text }, index) => {
-        const number = kind === "OPERATIVE" ? index - preamble + 1 : null;
-        return (
-          <li key={id}>
-            <span className="number">{number}</span>
-            <p {...attributes}>{text}</p>
-            <MoveButtons
-              name={number ? t("translate.paragraph", { number: String(number) }) : text.slice(0, 40)}
-              isFirst={index === 0 || index === preamble}
-              isLast={index === preamble - 1 || index === chosen.length - 1}
-              onMove={(by) => onMove(index, by)}
-            />
-          </li>
-        );
-      })}
-    </ol>
-  );
-}
-
 interface MergeDialogProps {
   readonly conference: Conference;
+  /** The items of the merged texts. If they differ, the user chooses one for the new text. */
+  readonly items: readonly Source["agendaItem"][];
   readonly input: {
-    readonly agendaItemId: string;
     readonly recommendationIds: string[];
     readonly expectedVersions: number[];
     readonly paragraphIds: string[];
@@ -172,11 +151,12 @@ interface MergeDialogProps {
   readonly onClose: () => void;
 }
 
-function MergeDialog({ conference, input, onMerged, onClose }: MergeDialogProps) {
+function MergeDialog({ conference, items, input, onMerged, onClose }: MergeDialogProps) {
   const merge = useAction(TextsMergeDocument);
+  const [itemId, setItemId] = useState(items.length === 1 ? items[0]!.id : null);
   const [, navigate] = useLocation();
   const run = async (): Promise<void> => {
-    const outcome = await merge.run({ input: { ...input, idempotencyKey: merge.key() } });
+    const outcome = await merge.run({ input: { ...input, agendaItemId: itemId!, idempotencyKey: merge.key() } });
     if (outcome?.kind !== "done") return;
     onMerged();
     onClose();
@@ -191,12 +171,18 @@ function MergeDialog({ conference, input, onMerged, onClose }: MergeDialogProps)
           <button type="button" className="button" onClick={onClose}>
             {t("page.back")}
           </button>
-          <button type="button" className="button is-main" disabled={merge.isBusy} onClick={() => void run()}>
+          <button
+            type="button"
+            className="button is-main"
+            disabled={merge.isBusy || !itemId}
+            onClick={() => void run()}
+          >
             {t("merge.confirm")}
           </button>
         </>
       }
     >
+      {items.length > 1 && <ItemChoice items={items} chosen={itemId} onChoose={setItemId} />}
       <p>{t("merge.questionWords")}</p>
       <Problem message={merge.problem} />
     </Dialog>

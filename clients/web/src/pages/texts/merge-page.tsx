@@ -79,7 +79,7 @@ function ChooseTexts({ conference, plenary }: { readonly conference: Conference;
 function ChosenTexts({ conference, ids }: { readonly conference: Conference; readonly ids: readonly string[] }) {
   const { data, error, refetch } = useRoundTableQuery(
     TextsToMergeDocument,
-    { ids: [...ids] },
+    { ids: [...ids], locale: locale() },
     { changedBy: (event) => changesTexts(event) && ids.some((id) => id === textIdOf(event)) },
   );
   const [wanted, setWanted] = useState<Locale | null>(null);

@@ -1,4 +1,4 @@
-import type { Locale, ParagraphKind, TextsToMergeQuery } from "../../api/generated/types.js";
+import type { Locale, ParagraphKind, ParagraphLevel, TextsToMergeQuery } from "../../api/generated/types.js";
 
 export type Source = Extract<TextsToMergeQuery["nodes"][number], { __typename: "Recommendation" }>;
 
@@ -6,7 +6,10 @@ export type Source = Extract<TextsToMergeQuery["nodes"][number], { __typename: "
 export interface MergedParagraph {
   /** The `paragraphId` of the first of them. */
   readonly id: string;
+  /** Its entry in `mergeKeys`, which starts with the key of its parent. */
+  readonly key: string;
   readonly kind: ParagraphKind;
+  readonly level: ParagraphLevel;
   readonly text: string;
   /** The `paragraphId` of all of them, by the id of their text. */
   readonly sources: ReadonlyMap<string, string>;
@@ -26,26 +29,26 @@ export function commonLanguages(sources: readonly Source[]): Locale[] {
     .toSorted((a, b) => Number(b === originalLocale) - Number(a === originalLocale));
 }
 
-/** Returns the paragraphs of all texts in one language, first the preambular ones. */
+/** Returns the paragraphs of all texts in one language, in the order of a new text. The server says which are identical. */
 export function mergedParagraphs(sources: readonly Source[], locale: Locale): MergedParagraph[] {
   const found = new Map<string, MergedParagraph>();
-  for (const { id: sourceId, currentVersion } of sources)
-    for (const { paragraphId, kind, texts } of currentVersion.paragraphs) {
+  for (const { id: sourceId, currentVersion } of sources) {
+    const keys = currentVersion.languages.find((one) => one.locale === locale)?.mergeKeys ?? [];
+    for (const [index, { paragraphId, kind, level, texts }] of currentVersion.paragraphs.entries()) {
+      const key = keys[index] ?? paragraphId;
       const text = texts.find((one) => one.locale === locale)?.text ?? "";
-      // The server compares paragraphs in the same way.
-      const key = `${kind} ${text.replaceAll(/\s+/g, " ").trim()}`;
       const known = found.get(key);
       const paragraphs = new Map([...(known?.sources ?? []), [sourceId, paragraphId]]);
-      found.set(key, { id: known?.id ?? paragraphId, kind, text, sources: paragraphs });
+      found.set(key, { id: known?.id ?? paragraphId, key, kind, level, text, sources: paragraphs });
     }
-  return preambleFirst([...found.values()]);
+  }
+  return arrange([...found.values()]);
 }
 
 /** Returns the paragraphs of one text, in its own order. */
 export function paragraphsOf(source: Source, all: readonly MergedParagraph[]): MergedParagraph[] {
-  const places = source.currentVersion.paragraphs.map(({ paragraphId }) => paragraphId);
-  const placeOf = ({ sources }: MergedParagraph): number => places.indexOf(sources.get(source.id)!);
-  return all.filter(({ sources }) => sources.has(source.id)).toSorted((a, b) => placeOf(a) - placeOf(b));
+  const byId = new Map(all.map((one) => [one.sources.get(source.id), one]));
+  return source.currentVersion.paragraphs.flatMap(({ paragraphId }) => byId.get(paragraphId) ?? []);
 }
 
 /** What the user has decided about the paragraphs, as lists of `paragraphId`. It stays when another text is added. */
@@ -56,27 +59,64 @@ export interface Choices {
 
 export const NO_CHOICES: Choices = { order: [], leftOut: [] };
 
-export const choicesOf = (all: readonly MergedParagraph[], chosen: readonly MergedParagraph[]): Choices => ({
-  order: chosen.map(({ id }) => id),
-  leftOut: all.flatMap((one) => (chosen.includes(one) ? [] : [...one.sources.values()])),
-});
+export function choicesOf(all: readonly MergedParagraph[], chosen: readonly MergedParagraph[]): Choices {
+  const kept = new Set(chosen);
+  return {
+    order: chosen.map(({ id }) => id),
+    leftOut: all.flatMap((one) => (kept.has(one) ? [] : [...one.sources.values()])),
+  };
+}
 
 /** Returns the paragraphs of the new text. Those about which nothing was decided follow the others of their kind. */
 export function chosenFrom(all: readonly MergedParagraph[], { order, leftOut }: Choices): MergedParagraph[] {
-  const isIn = (ids: readonly string[], one: MergedParagraph): boolean =>
-    [...one.sources.values()].some((id) => ids.includes(id));
-  const placeOf = (one: MergedParagraph): number => {
-    const place = order.findIndex((id) => isIn([id], one));
-    return place < 0 ? order.length : place;
-  };
-  return preambleFirst(all.filter((one) => !isIn(leftOut, one)).toSorted((a, b) => placeOf(a) - placeOf(b)));
+  const left = new Set(leftOut);
+  const places = new Map(order.map((id, index) => [id, index]));
+  const placeOf = ({ sources }: MergedParagraph): number =>
+    Math.min(...[...sources.values()].map((id) => places.get(id) ?? order.length));
+  const kept = all.filter(({ sources }) => ![...sources.values()].some((id) => left.has(id)));
+  return arrange(kept.toSorted((a, b) => placeOf(a) - placeOf(b)));
 }
 
-/** Adds a paragraph after the others of its kind, or removes it. */
-export function toggle(paragraphs: readonly MergedParagraph[], paragraph: MergedParagraph): MergedParagraph[] {
-  const others = paragraphs.filter(({ id }) => id !== paragraph.id);
-  return others.length < paragraphs.length ? others : preambleFirst([...others, paragraph]);
+/** Removes a paragraph with its parts. Or adds it after the others of its kind, with its parts and what contains it. */
+export function toggle(
+  all: readonly MergedParagraph[],
+  chosen: readonly MergedParagraph[],
+  paragraph: MergedParagraph,
+): MergedParagraph[] {
+  const kept = new Set(chosen);
+  if (kept.has(paragraph)) return arrange(chosen.filter((one) => one !== paragraph));
+  const related = all.filter((one) => isWithin(one, paragraph) || isWithin(paragraph, one));
+  return arrange([...chosen, ...related.filter((one) => !kept.has(one))]);
 }
 
-const preambleFirst = (paragraphs: readonly MergedParagraph[]): MergedParagraph[] =>
-  paragraphs.toSorted((a, b) => Number(a.kind === "OPERATIVE") - Number(b.kind === "OPERATIVE"));
+/** Returns for each paragraph the list of those with which it can change places, including itself. */
+export function siblingsOf(chosen: readonly MergedParagraph[]): (paragraph: MergedParagraph) => MergedParagraph[] {
+  const groups = groupSiblings(chosen);
+  return (paragraph) => groups.get(groupOf(paragraph))!;
+}
+
+/** Lets two siblings change places, each with its parts. */
+export const swap = (chosen: readonly MergedParagraph[], a: MergedParagraph, b: MergedParagraph): MergedParagraph[] =>
+  arrange(chosen.map((one) => (one === a ? b : one === b ? a : one)));
+
+const isWithin = (part: MergedParagraph, whole: MergedParagraph): boolean => `${part.key}/`.startsWith(`${whole.key}/`);
+
+/** Puts the preamble first, annexes last, and parts after their parent. Parts without their parent are left out. */
+function arrange(paragraphs: readonly MergedParagraph[]): MergedParagraph[] {
+  const groups = groupSiblings(paragraphs);
+  const expand = (group: string): MergedParagraph[] =>
+    (groups.get(group) ?? []).flatMap((one) => [one, ...expand(one.key)]);
+  return ["PREAMBULAR", "OPERATIVE", "ANNEX"].flatMap(expand);
+}
+
+function groupSiblings(paragraphs: readonly MergedParagraph[]): Map<string, MergedParagraph[]> {
+  const groups = new Map<string, MergedParagraph[]>();
+  for (const one of paragraphs) if (!groups.get(groupOf(one))?.push(one)) groups.set(groupOf(one), [one]);
+  return groups;
+}
+
+/** The key of its parent or, without one, the part of the text in which it stands. */
+function groupOf({ key, kind, level }: MergedParagraph): string {
+  if (key.includes("/")) return key.slice(0, key.lastIndexOf("/"));
+  return level === "ANNEX" ? level : kind;
+}

@@ -88,7 +88,7 @@ function TextsOfRoundTable({ conferenceId, roundTable, needsTranslations, isFirs
               key={text.id}
               text={text}
               page={`/conference/${conferenceId}/texts/${text.id}`}
-              isBlocked={needsTranslations && weight(text) === 1}
+              isBlocked={needsTranslations && isVotable(text) && unconformedLanguages(text).length > 0}
               isFirst={isFirst && index === 0}
             />
           ))}
@@ -109,7 +109,9 @@ interface TextItemProps {
 function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
   const openDialog = useDialogs();
   const missing = missingLanguages(text);
-  const languages = list(missing.map((one) => enumLabel("language", one)));
+  const unconformed = unconformedLanguages(text);
+  const untitled = missing.filter((one) => !unconformed.includes(one));
+  const names = (locales: readonly Locale[]): string => list(locales.map((one) => enumLabel("language", one)));
   const other = text.currentVersion.languages.find(({ conformity }) => conformity !== "ORIGINAL")?.locale;
   return (
     <li data-blocked={isBlocked || undefined}>
@@ -118,7 +120,8 @@ function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
         <h3 dir="auto">{text.title}</h3>
         <p className="quiet">
           {enumLabel("textState", text.state)}
-          {isBlocked && <> · {t("texts.blocked", { languages })}</>}
+          {isBlocked && <> · {t("texts.blocked", { languages: names(unconformed) })}</>}
+          {untitled.length > 0 && <> · {t("texts.untitled", { languages: names(untitled) })}</>}
           {missing.length === 0 && <> · {t("texts.complete")}</>}
         </p>
       </div>
@@ -158,7 +161,12 @@ function TextItem({ text, page, isBlocked, isFirst }: TextItemProps) {
   );
 }
 
+/** The languages in which the paragraphs or the title are not checked. */
 const missingLanguages = ({ currentVersion }: ListedText): Locale[] =>
+  currentVersion.languages.filter(({ isChecked }) => !isChecked).map((one) => one.locale);
+
+/** Only these can prevent a vote. */
+const unconformedLanguages = ({ currentVersion }: ListedText): Locale[] =>
   currentVersion.languages
     .filter(({ conformity }) => conformity === null || conformity === "DRAFT")
     .map((one) => one.locale);

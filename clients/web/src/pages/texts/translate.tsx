@@ -259,7 +259,7 @@ function LostTexts({ texts, to }: { readonly texts: readonly string[]; readonly 
 /** Says that the translation is final and leads to the next language, or back to the texts. */
 function Finished({ conference, text, to }: Pick<TranslationProps, "conference" | "text" | "to">) {
   const { languages, originalLocale } = text.currentVersion;
-  const next = languages.find((one) => one.conformity === null || one.conformity === "DRAFT");
+  const next = languages.find((one) => one.conformity === null || one.conformity === "DRAFT" || one.title === null);
   const page = `/conference/${conference.id}/texts`;
   return (
     <div className="translation-end">

@@ -42,8 +42,15 @@ export interface Row {
 
 export const TITLE = "title";
 
+interface Titled {
+  readonly currentVersion: {
+    readonly title: string;
+    readonly languages: readonly { readonly locale: Locale; readonly title: string | null }[];
+  };
+}
+
 /** Returns the title in one language, or the original one if it is not translated. */
-export const titleIn = ({ currentVersion: { title, languages } }: Text, locale: Locale): string =>
+export const titleIn = ({ currentVersion: { title, languages } }: Titled, locale: Locale): string =>
   languages.find((one) => one.locale === locale)?.title ?? title;
 
 /**

@@ -51,15 +51,15 @@ export function Words({ paragraphId, text }: { readonly paragraphId: string; rea
 
 interface ParagraphCommentsProps {
   readonly paragraphId: string;
-  /** Null in the preamble. */
   readonly number: string | null;
+  readonly isPreambular: boolean;
   readonly isBeside: boolean;
   /** Further buttons for the paragraph. */
   readonly children?: ReactNode;
 }
 
 /** The comments on a paragraph. Without a margin they open from their count. */
-export function ParagraphComments({ paragraphId, number, isBeside, children }: ParagraphCommentsProps) {
+export function ParagraphComments({ paragraphId, number, isPreambular, isBeside, children }: ParagraphCommentsProps) {
   const { textId, threads: all, reading, target, isOver } = useDiscussion();
   const threads = all.get(paragraphId) ?? [];
   const ids = threads.flatMap(commentsIn).map(({ id }) => id);
@@ -88,7 +88,9 @@ export function ParagraphComments({ paragraphId, number, isBeside, children }: P
   };
   const showsThreads = threads.length > 0 && (isBeside || isOpen);
   const showsForm = isWriting || draft.key !== "" || quote.key !== "";
-  const label = number ? t("comments.onParagraph", { number }) : t("comments.onPreamble");
+  const label = number
+    ? t("comments.onParagraph", { number })
+    : t(isPreambular ? "comments.onPreamble" : "comments.onPassage");
   return (
     <section className="margin" data-filled={showsThreads || showsForm || undefined}>
       {isBeside && showsThreads && <Threads threads={threads} />}

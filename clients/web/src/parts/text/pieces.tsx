@@ -16,7 +16,11 @@ export function Changes({ changes }: { readonly changes: readonly Change[] }) {
     <ol className="paragraphs changes">
       {shown.map(({ change, isMoved, formerNumber, paragraph, pieces }) => (
         <li key={`${paragraph.paragraphId} ${change}`}>
-          {paragraph.number && <span className="paragraph-number number">{paragraph.number}</span>}
+          {paragraph.number && (
+            <bdi className="paragraph-number number" dir="ltr">
+              {paragraph.number}
+            </bdi>
+          )}
           <div>
             <p className="paragraph-note">
               {enumLabel("changes", change)}
@@ -34,7 +38,7 @@ export function Changes({ changes }: { readonly changes: readonly Change[] }) {
 
 /** A changed text, word by word. Spaces around changed words are not marked. The index can serve as the key because the pieces are always replaced together. */
 export function Pieces({ pieces }: { readonly pieces: readonly Pick<Change["pieces"][number], "op" | "text">[] }) {
-  return pieces.map(({ op, text }, place) => {
+  const marked = pieces.map(({ op, text }, place) => {
     if (op === "EQUAL" || !text.trim()) return <span key={place}>{text}</span>;
     const Mark = op === "INSERT" ? "ins" : "del";
     const words = text.trim();
@@ -48,4 +52,5 @@ export function Pieces({ pieces }: { readonly pieces: readonly Pick<Change["piec
       </span>
     );
   });
+  return <span className="words">{marked}</span>;
 }

@@ -35,16 +35,5 @@ export function decidedAmendments<Amendment extends AmendmentState>({
   return amendments.filter(isDecided).toSorted((a, b) => lastBallotOn(a) - lastBallotOn(b));
 }
 
-/** The number of an open amendment in the series of votes, and the length of the series: "amendment 2 of 3". */
-export function placeOf(
-  text: TextWithAmendments<AmendmentState>,
-  amendmentId: string,
-): { readonly number: number; readonly total: number } {
-  const decided = text.amendments.filter((one) => one.id !== amendmentId && isDecided(one));
-  const open = openAmendments(text);
-  const index = open.findIndex(({ id }) => id === amendmentId);
-  // An amendment whose vote is closed is no longer open.
-  return index < 0
-    ? { number: decided.length + 1, total: decided.length + open.length + 1 }
-    : { number: decided.length + index + 1, total: decided.length + open.length };
-}
+/** The number of an amendment, such as "A.2": the end of its symbol. Unlike its place in the voting order, it never changes. */
+export const numberOf = ({ symbol }: { readonly symbol: string }): string => symbol.slice(symbol.lastIndexOf("/") + 1);
