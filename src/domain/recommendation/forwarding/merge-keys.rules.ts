@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { visibleText } from "../../../platform/kernel/text.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { parentIndexes } from "../structure.rules.js";
@@ -41,6 +42,6 @@ function comparedWith(
 }
 
 function hashOf(paragraphs: readonly ParagraphContent[]): string {
-  const content = paragraphs.map(({ kind, level, text }) => [kind, level, text.replace(/\s+/g, " ").trim()]);
+  const content = paragraphs.map(({ kind, level, text }) => [kind, level, visibleText(text).replaceAll("\n", " ")]);
   return createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 32);
 }
