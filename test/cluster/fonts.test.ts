@@ -21,7 +21,7 @@ async function findings(names?: Record<string, string>): Promise<Finding[]> {
 
 it("warns about each script for which PDF files have no font", async () => {
   // Unicode has not assigned the second character, so no machine has a font for it.
-  const message = expect.stringMatching(/^PDF files show boxes for names in Unknown\. .*fonts-noto-core/);
+  const message = expect.stringMatching(/^PDF files show codes .* for names in Unknown\. .*fonts-noto-core/);
   expect(await findings({ Arabic: "محمد", Unknown: "a\u{50000}" })).toEqual([
     { level: "warning", subject: "fonts", message },
   ]);

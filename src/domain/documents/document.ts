@@ -19,10 +19,13 @@ export type Block = TextBlock | TableBlock;
 
 export interface TextBlock {
   /** A `note` is set apart by a line at its side, so that readers cannot take it for a generated sentence. */
-  readonly kind: "title" | "heading" | "paragraph" | "strong" | "small" | "note";
+  readonly kind: "title" | "heading" | "subheading" | "paragraph" | "strong" | "small" | "note";
+  /** Can contain tabs and line breaks. */
   readonly text: string;
-  /** Stands in front of the indented text. */
-  readonly number?: string | number | null;
+  /** Stands in front of the indented text, such as "2." or "(a)". */
+  readonly label?: string | null;
+  /** By how many steps the block is indented, with its label. */
+  readonly indent?: number;
 }
 
 export interface TableBlock {

@@ -2,6 +2,7 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
@@ -34,29 +35,53 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
       ...optionalBlock("small", hash && `${wording.text("conclusions.hash")}\n${wording.list([hash])}`),
     ]),
     data: {
-      columns: ["number", "symbol", "title", "kind", "paragraph", "text", "is_translated", "published_at"],
+      columns: [
+        "number",
+        "symbol",
+        "title",
+        "kind",
+        "paragraph",
+        "text",
+        "is_translated",
+        "published_at",
+        "level",
+        "label",
+      ],
       rows: rows.map((row) => ({ ...row, published_at: publishedAt })),
     },
   };
 }
 
-function blocksOf({ number, title, symbol, origins, original, translated }: Item, wording: Wording): Block[] {
+function blocksOf(item: Item, wording: Wording): Block[] {
+  const { number, title, symbol, origins, translated } = item;
   return [
-    { kind: "heading", number, text: wording.list([title]) },
+    { kind: "heading", label: `${number}.`, text: wording.list([title]) },
     { kind: "small", text: wording.list([origins.length > 0 ? `${symbol} (${origins.join(", ")})` : symbol]) },
     ...optionalBlock("small", translated.some(({ text }) => text === null) && wording.text("conclusions.original")),
-    ...original.map((one, index): Block => ({
-      kind: "paragraph",
-      number: one.number,
-      text: translated[index]?.text ?? one.text,
-    })),
+    ...paragraphsOf(item).map(blockOf),
   ];
 }
 
-function rowsOf({ number, symbol, title, original, translated }: Item): DataRow[] {
-  return original.map(({ kind, number: paragraph, text }, index) => {
-    const translation = translated[index]?.text;
-    return { number, symbol, title, kind, paragraph, text: translation ?? text, is_translated: translation != null };
+function blockOf({ level, label, text }: Paragraph): Block {
+  if (level === ParagraphLevel.ANNEX) return { kind: "subheading", text: `${label}\n${text}` };
+  if (level === ParagraphLevel.HEADING) return { kind: "subheading", label, text };
+  return { kind: "paragraph", label, text, indent: INDENTS[level] ?? 0 };
+}
+
+const INDENTS: Partial<Record<ParagraphLevel, number>> = { SUBPARAGRAPH: 1, SUB_SUBPARAGRAPH: 2 };
+
+function rowsOf(item: Item): DataRow[] {
+  const { number, symbol, title } = item;
+  return paragraphsOf(item).map(({ number: paragraph, isTranslated, ...cells }) => {
+    return { ...cells, number, symbol, title, paragraph, is_translated: isTranslated };
+  });
+}
+
+/** A label is in the language of the text that follows it. */
+function paragraphsOf({ original, translated }: Item): (Paragraph & { isTranslated: boolean })[] {
+  return original.map((one, index) => {
+    const { label, text } = translated[index]!;
+    return text === null ? { ...one, isTranslated: false } : { ...one, label, text, isTranslated: true };
   });
 }
 
@@ -67,8 +92,8 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
       publishedAt hash preamble(locale: $locale) preambles { locale text }
       items {
         number symbol title(locale: $locale) origins
-        original: paragraphs { kind number text }
-        translated: paragraphs(locale: $locale) { text }
+        original: paragraphs { kind level number label text }
+        translated: paragraphs(locale: $locale) { label text }
       }
     }
   }
@@ -89,6 +114,14 @@ interface Item {
   symbol: string;
   title: string;
   origins: string[];
-  original: { kind: string; number: string | null; text: string }[];
-  translated: { text: string | null }[];
+  original: Paragraph[];
+  translated: { label: string | null; text: string | null }[];
+}
+
+interface Paragraph {
+  kind: string;
+  level: ParagraphLevel;
+  number: string | null;
+  label: string | null;
+  text: string;
 }

@@ -16,7 +16,7 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
     for (const { text, source } of sentences) {
       const number = sources.length + 1;
       sources.push([String(number), source.type, source.id]);
-      blocks.push({ kind: "paragraph", number, text });
+      blocks.push({ kind: "paragraph", label: `${number}.`, text });
       rows.push({ record: "SENTENCE", section, number, text, source_type: source.type, source_id: source.id });
     }
     if (!note) continue;

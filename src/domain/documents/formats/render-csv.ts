@@ -1,6 +1,6 @@
 import { stringify } from "csv-stringify/sync";
+import { cleanText } from "../../../platform/kernel/text.js";
 import type { DataTable } from "../document.js";
-import { withoutIsolates } from "../text-direction.rules.js";
 
 /** Returns CSV by RFC 4180. Without the byte order mark, Excel would not read it as UTF-8. */
 export function renderCsv({ columns, rows }: DataTable): Buffer {
@@ -11,7 +11,7 @@ export function renderCsv({ columns, rows }: DataTable): Buffer {
     record_delimiter: "windows",
     quoted_match: /[\n\r\t;]/,
     escape_formulas: true,
-    cast: { boolean: String, string: (value) => escapeInnerFormulas(withoutIsolates(value)) },
+    cast: { boolean: String, string: (value) => escapeInnerFormulas(cleanText(value)) },
   });
   return Buffer.from(text);
 }

@@ -14,15 +14,20 @@ import {
 } from "docx";
 import type { Pages, TableBlock, TextBlock } from "../document.js";
 import { directionRuns, isolate, isRightToLeft } from "../text-direction.rules.js";
+import { printable } from "./printable.rules.js";
 
 /** Distances are in twentieths of a point, and sizes of letters in halves of a point. This is A4 without its margins. */
 const TEXT_WIDTH = 9026;
 const INDENT = 567;
+/** A generous width of one letter, and the gap between columns that tabs separate. */
+const LETTER_WIDTH = 140;
+const COLUMN_GAP = 280;
 const RULE = { style: "single", size: 4, color: "BEBEBE" } as const;
 
 const STYLES: Record<TextBlock["kind"], IParagraphOptions> = {
   title: { heading: "Title" },
   heading: { heading: "Heading1" },
+  subheading: { heading: "Heading2" },
   paragraph: { style: "Normal" },
   strong: { style: "Important" },
   small: { style: "Details" },
@@ -55,6 +60,10 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
           run: { size: 26, bold: true },
           paragraph: { keepNext: true, outlineLevel: 0, spacing: { before: 320, after: 120 } },
         },
+        heading2: {
+          run: { size: 22, bold: true },
+          paragraph: { keepNext: true, outlineLevel: 1, spacing: { before: 240, after: 100 } },
+        },
       },
       paragraphStyles: [
         { id: "Normal", name: "Normal", paragraph: { spacing: { before: 100, after: 100 } } },
@@ -74,15 +83,28 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
 }
 
 /** Numbers are text and not a list of Word, because people cite them: they must stay when somebody edits the file. */
-function paragraph({ kind, text, number }: TextBlock, language: string): Paragraph {
+function paragraph({ kind, text, label, indent = 0 }: TextBlock, language: string): Paragraph {
   const rightToLeft = isRightToLeft(text, language);
-  const label = number ? [new TextRun({ rightToLeft, children: [`${number}.`, new Tab()] })] : [];
+  const hanging = label ? Math.max(INDENT, (label.length - 1) * LETTER_WIDTH) : 0;
+  const left = indent * INDENT + hanging;
   return new Paragraph({
     ...STYLES[kind],
-    ...(number ? { indent: { left: INDENT, hanging: INDENT } } : {}),
+    ...(left > 0 ? { indent: { left, hanging } } : {}),
+    tabStops: tabStops(text, left).map((position) => ({ type: "left", position })),
     bidirectional: rightToLeft,
-    children: [...label, ...runs(text, rightToLeft)],
+    children: runs(label ? `${label}\t${text}` : text, rightToLeft),
   });
+}
+
+/** Returns the positions at which the columns of lines with tabs start; none if they are wider than the page. */
+function tabStops(text: string, left: number): number[] {
+  const letters: number[] = [];
+  for (const line of printable(text).split("\n"))
+    for (const [column, cell] of line.split("\t").slice(0, -1).entries())
+      letters[column] = Math.max(letters[column] ?? 0, cell.length);
+  let position = left;
+  const stops = letters.map((count) => (position += count * LETTER_WIDTH + COLUMN_GAP));
+  return position < TEXT_WIDTH - INDENT ? stops : [];
 }
 
 function table({ widths, header, rows }: TableBlock, language: string): Table {
@@ -110,10 +132,11 @@ function table({ widths, header, rows }: TableBlock, language: string): Table {
 }
 
 function runs(text: string, rightToLeft: boolean, style: IRunOptions = {}): TextRun[] {
-  // The API accepts these two characters, but XML does not, and Word would reject the whole file.
-  const lines = text.replace(/[\ufffe\uffff]/g, "\ufffd").split("\n");
-  return lines.flatMap((line, index) => [
-    ...(index > 0 ? [new TextRun({ break: 1 })] : []),
-    ...directionRuns(line, rightToLeft).map((run) => new TextRun({ ...style, ...run })),
-  ]);
+  return printable(text)
+    .split(/([\n\t])/)
+    .flatMap((part) => {
+      if (part === "\n") return new TextRun({ break: 1 });
+      if (part === "\t") return new TextRun({ rightToLeft, children: [new Tab()] });
+      return directionRuns(part, rightToLeft).map((run) => new TextRun({ ...style, ...run }));
+    });
 }

@@ -1,17 +1,17 @@
-import { readFileSync } from "node:fs";
-import { NodeCompiler } from "@myriaddreamin/typst-ts-node-compiler";
-import { PDF_FONTS } from "../available-files.js";
-import type { Pages } from "../document.js";
+import type { Block, Pages, TextBlock } from "../document.js";
 import { isolate, isRightToLeft } from "../text-direction.rules.js";
+import { compiler, replacingBoxes, SET_FONTS } from "./pdf-fonts.js";
+import { splitLines, withGaps } from "./pdf-lines.rules.js";
+import { printable } from "./printable.rules.js";
 
 /** Returns a PDF file. The texts reach Typst as JSON and never as part of the template, so markup in them does nothing. */
 export function renderPdf({ language, title, blocks }: Pages): Buffer {
-  const prepared = blocks.map((block) =>
-    block.kind === "table"
-      ? { header: null, ...block, rows: block.rows.flat().map((cell) => isolate(cell, language)) }
-      : { number: null, ...block, rtl: isRightToLeft(block.text, language) },
-  );
   try {
+    const whole = printable(blocks.flatMap(textsOf).join("\n"));
+    const replaceBoxes = replacingBoxes(whole);
+    const hasColumns = whole.split("\t").length <= MAX_ALIGNED_TABS;
+    const show = (text: string): string => replaceBoxes(printable(hasColumns ? text : withGaps(text)));
+    const prepared = blocks.map((block) => prepare(block, language, show));
     const inputs = { pages: JSON.stringify({ language, title, blocks: prepared }) };
     return compiler.pdf({ mainFileContent: TEMPLATE, inputs });
   } finally {
@@ -19,51 +19,85 @@ export function renderPdf({ language, title, blocks }: Pages): Buffer {
   }
 }
 
-/** Whether the fonts have all letters of a text. Typst draws boxes for missing ones, but refuses to do so in PDF/A. */
-export function hasFontsFor(text: string): boolean {
-  const source = { mainFileContent: "#set document(date: datetime.today())\n#sys.inputs.text", inputs: { text } };
-  try {
-    compiler.pdf(source, { pdfStandard: "a-2b" });
-    return true;
-  } catch {
-    return false;
-  }
-}
+/** Each cell takes about a millisecond. A file with more tabs shows all of them as gaps. */
+const MAX_ALIGNED_TABS = 10_000;
 
-const compiler = NodeCompiler.create({ fontArgs: [{ fontBlobs: PDF_FONTS!.map((path) => readFileSync(path)) }] });
+const textsOf = (block: Block): readonly string[] =>
+  block.kind === "table" ? [block.header ?? [], ...block.rows].flat() : [block.text];
+
+/** Distances and sizes are in points. This is A4 without its margins. */
+const TEXT_WIDTH = 470;
+const INDENT = 28;
+const CELL = { size: 9.5, inset: 4 };
+const SIZES: Partial<Record<TextBlock["kind"], number>> = { title: 20, heading: 12.6, subheading: 11, small: 9 };
+
+function prepare(block: Block, language: string, show: (text: string) => string): object {
+  if (block.kind === "table") {
+    const cells = (row: readonly string[]): object[] =>
+      row.map((text, column) => {
+        const width = (TEXT_WIDTH * block.widths[column]!) / 100 - 2 * CELL.inset;
+        return { width, lines: splitLines(isolate(show(text), language), width / CELL.size) };
+      });
+    return { ...block, header: block.header ? cells(block.header) : null, rows: block.rows.flatMap(cells) };
+  }
+  const { kind, text, label = null, indent = 0 } = block;
+  const size = SIZES[kind] ?? 10.5;
+  const hanging = label ? Math.max(INDENT, label.length * size * 0.55) : 0;
+  const width = TEXT_WIDTH - indent * INDENT - hanging - (kind === "note" ? 20 : 0);
+  const lines = splitLines(show(text), width / size);
+  return { kind, label, size, indent: indent * INDENT, hanging, width, lines, rtl: isRightToLeft(text, language) };
+}
 
 const TEMPLATE = String.raw`
 #let pages = json(bytes(sys.inputs.pages))
 #set document(title: pages.title)
 #set page(paper: "a4", margin: 22mm, numbering: "1")
-#set text(font: "IBM Plex Sans Arabic", size: 10.5pt, lang: pages.language)
+${SET_FONTS}
+#set text(size: 10.5pt, lang: pages.language)
 #set par(leading: 0.85em, spacing: 1.3em)
 #show heading: set text(weight: 600)
 #show heading: set block(above: 1.7em, below: 1.1em, width: 100%)
-#show heading.where(level: 1): set text(size: 20pt)
-// A word that is longer than a line would run off the page.
-#show regex("[\\p{L}\\p{N}]{70,}"): word => word.text.clusters().join("\u{200b}")
+
+// A run that is wider than a line would leave the page. A line can break after a space of zero width.
+#let wrapped(pieces, width) = for (index, piece) in pieces.enumerate() {
+  if calc.even(index) { piece } else {
+    context if measure(piece).width > width { piece.clusters().join("\u{200b}") } else { piece }
+  }
+}
+
+#let aligned(lines, width) = context {
+  let columns = grid(columns: lines.rows.first().len(), column-gutter: 1.5em, row-gutter: 0.85em, ..lines.rows.flatten())
+  if measure(columns).width <= width { columns } else { wrapped(lines.pieces, width) }
+}
+
+#let body(part) = {
+  let width = part.width * 1pt
+  let groups = part.lines.map(lines => if lines.rows == none { wrapped(lines.pieces, width) } else { aligned(lines, width) })
+  if groups.len() == 1 { groups.first() } else { for group in groups { block(width: 100%, spacing: 0.85em, group) } }
+}
 
 #for part in pages.blocks {
   if part.kind == "table" {
-    set text(size: 9.5pt)
+    set text(size: ${CELL.size}pt)
     table(
       columns: part.widths.map(width => width * 1%),
-      inset: (x: 4pt, y: 6pt),
+      inset: (x: ${CELL.inset}pt, y: 6pt),
       stroke: (x: none, y: 0.4pt + luma(190)),
-      ..if part.header != none { (table.header(..part.header.map(cell => text(weight: 600, cell))),) },
-      ..part.rows,
+      ..if part.header != none { (table.header(..part.header.map(cell => text(weight: 600, body(cell)))),) },
+      ..part.rows.map(body),
     )
   } else {
-    set text(dir: if part.rtl { rtl } else { ltr })
-    let content = if part.number == none { part.text } else {
-      grid(columns: (10mm, 1fr), str(part.number) + ".", part.text)
+    set text(dir: if part.rtl { rtl } else { ltr }, size: part.size * 1pt)
+    show heading: set text(size: part.size * 1pt)
+    let content = if part.label == none and part.indent == 0 { body(part) } else {
+      grid(columns: (part.indent * 1pt, part.hanging * 1pt, 1fr), none, part.label, body(part))
     }
     let line = block.with(width: 100%)
     if part.kind == "title" { heading(level: 1, content) }
     else if part.kind == "heading" { heading(level: 2, content) }
+    else if part.kind == "subheading" { heading(level: 3, content) }
     else if part.kind == "strong" { line(text(weight: 600, content)) }
-    else if part.kind == "small" { line(sticky: true, text(size: 9pt, fill: luma(80), content)) }
+    else if part.kind == "small" { line(sticky: true, text(fill: luma(80), content)) }
     else if part.kind == "note" {
       let side = if part.rtl { "right" } else { "left" }
       line(stroke: ((side): 1.5pt + luma(150)), inset: (x: 10pt, y: 4pt), content)
