@@ -44,12 +44,12 @@ function chunkFileNames({ facadeModuleId }) {
 const codeSplitting = {
   groups: [
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
-    { name: "signed-in", test: /\/signed-in\.tsx$/ },
+    { name: "signed-in", test: /\/(signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?$/ },
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|separated-lines|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
     },
     { name: "dialogs", test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/ },
     { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },

@@ -8,9 +8,9 @@ import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { lazy } from "./parts/lazy.js";
-import { Lobby } from "./pages/lobby/lobby.js";
 import { language, t, withMessages } from "./messages/messages.js";
 
+const Lobby = lazy(async () => ({ default: (await import("./pages/lobby/lobby.js")).Lobby }));
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
