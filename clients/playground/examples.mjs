@@ -10,6 +10,7 @@ const GROUPS = {
   more: "More of the main job",
   ballots: "Ballots in every mode",
   secret: "Secret ballots",
+  motions: "Motions",
   breakout: "Ideas and priorities",
   "straw-polls": "Straw polls",
   texts: "Texts and amendments",

@@ -113,6 +113,20 @@ describe("the examples of the playground, run in order", () => {
       expect((await run("zm", "TextChanges")).currentVersion.number).toBe(2);
     });
 
+    await step("retain a paragraph in a separate vote, and defeat a motion to take no action", async () => {
+      await run("zm", "Text");
+      expect((await run(CHAIR, "SeparateVotePreview")).division.separated).toHaveLength(1);
+      for (const [name, choice] of [
+        ["OpenSeparateVote", "FOR"],
+        ["MoveNoAction", "AGAINST"],
+      ] as const) {
+        await succeed(CHAIR, name);
+        await succeed("zm", "CastVote", { choice });
+        for (const next of ["CloseBallot", "DeclareDecision"]) await succeed(CHAIR, next);
+      }
+      expect((await run("zm", "Motions")).motions).toMatchObject([{ result: "RETAINED" }, { result: "DEFEATED" }]);
+    });
+
     await step("ask for consensus, object, and hold a roll-call vote", async () => {
       await succeed(CHAIR, "AskForConsensus");
       await succeed("zm", "ObjectToConsensus");

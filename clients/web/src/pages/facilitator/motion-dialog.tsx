@@ -168,7 +168,8 @@ function ParagraphChoice({ textId: id, chosen, onChoose }: ParagraphChoiceProps)
                   onChoose(isChosen ? current.filter((one) => one !== paragraphId) : [...current, paragraphId])
                 }
               />
-              {label && <bdi>{label}</bdi>} <span dir="auto">{text ?? version.original[index]?.text}</span>
+              {label && <span className="motion-label">{label}</span>}{" "}
+              <span dir="auto">{text ?? version.original[index]?.text}</span>
             </label>
           );
         })}

@@ -243,8 +243,9 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     closeSitting: () => openDialog((close) => <CloseSittingDialog roundTable={roundTable} onClose={close} />),
     announce: async () => {
       const outcome = await declare.run({ input: { ballotId: ballot!.id } });
-      // After a vote on the text, the next step decides which text comes next.
-      if (outcome?.kind === "done" && !ballot!.amendment && !ballot!.motion) chooseText(null);
+      // After a vote on the text or a motion that ends it, the next step decides which text comes next.
+      if (outcome?.kind !== "done" || ballot!.amendment) return;
+      if (!ballot!.motion || outcome.success.ballot.recommendation.state !== "UNDER_CONSIDERATION") chooseText(null);
     },
   };
   const label = (step: Step): string => {

@@ -1,0 +1,93 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { buildConference } from "../support/conference.js";
+import { proposeStructuredText, voteAndDeclare } from "../support/motions.js";
+import { openRoundTable } from "../support/open-round-table.js";
+import { expectSuccess } from "../support/presentation.js";
+import { step } from "../support/step.js";
+import { recommendationOf } from "../support/texts.js";
+import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectText,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
+
+describeInBrowser("motions", () => {
+  let environment: TestEnvironment;
+  beforeAll(async () => void (environment = await openEnvironment()));
+  afterAll(() => environment?.close());
+
+  it("are put by the chair, voted on by delegates and shown in the hall, never as a decision on the text", async () => {
+    const conference = await buildConference(environment.server, { africanDelegations: 4 });
+    const roundTable = await openRoundTable(conference);
+    const { id } = await proposeStructuredText(roundTable);
+    const visit = async (ref: string, path: string, width: number): Promise<Page> =>
+      (await environment.visit(conference.codes.get(ref)!, path, { width })).page;
+    const chair = await visit("facilitator-africa", `/table/${roundTable.id}/text/${id}`, 1024);
+    const phone = await visit("head-zm", `/table/${roundTable.id}`, 360);
+    const hall = await visit("observer-africa", `/hall/${roundTable.id}`, 1920);
+    const dialog = chair.getByRole("dialog");
+    const lastBallot = async (): Promise<string> =>
+      (await recommendationOf(roundTable.chair, id, "motions { ballot { id } }")).motions.at(-1).ballot.id;
+
+    await step("a tie in a separate vote removes a paragraph with its sub-paragraphs", async () => {
+      await chair.getByRole("button", { name: "Motion …" }).click();
+      await dialog.getByRole("radio", { name: "Separate vote" }).check();
+      await dialog.getByRole("checkbox", { name: "Asks members" }).check();
+      await expectCount(dialog.locator("input[type=checkbox]:checked"), 3);
+      await expectText(dialog, "Yes keeps the chosen paragraphs.");
+      await expectAccessible(chair);
+      await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
+      for (const page of [chair, phone, hall]) {
+        await expectText(page.locator("body"), "Keep this in the text?");
+        await expectText(page.locator("body"), "(b) To share their rosters;");
+      }
+      await choose(phone, "FOR");
+      await send(phone);
+      await waitForRecordedVote(phone, "FOR");
+      const ballotId = await lastBallot();
+      await expectSuccess(roundTable.heads.get("head-ke")!.mutate("castVote", { ballotId, choice: "AGAINST" }));
+      await expectText(hall.locator(".hall-count"), "2 of 4");
+      await expectSuccess(roundTable.chair.mutate("closeBallot", { ballotId }));
+      await expectText(chair.locator(".verdict"), "Not retained");
+      await chair.getByRole("button", { name: "Announce the result" }).click();
+      for (const page of [phone, hall]) await expectText(page.locator("body"), "Not retained");
+      await expectText(chair.locator(".resolution"), /^(?![^]*Asks members)[^]*Decides to return/);
+      const sheet = await visit("head-ke", `/ballot/${ballotId}`, 1024);
+      await expectText(
+        sheet.locator("main"),
+        /Shall paragraph 1 of \S+ be retained\?[^]*Yes keeps this part[^]*Not retained/,
+      );
+    });
+
+    await step("the proposer can still withdraw the text", async () => {
+      const own = await visit("head-zm", `/table/${roundTable.id}/text/${id}`, 360);
+      await own.getByRole("button", { name: /^Withdraw/ }).waitFor();
+    });
+
+    await step("the dialog of the ballot says what Yes does to a question in the chair's own words", async () => {
+      await chair.getByRole("button", { name: "Vote on the text" }).click();
+      await dialog.getByRole("button", { name: "Consensus, secret ballot …" }).click();
+      await dialog.getByRole("textbox", { name: "Question in your own words" }).fill("Shall no action be taken?");
+      await expectText(dialog.locator(".notice"), "Yes adopts the whole text.");
+      await dialog.getByRole("button", { name: "Cancel" }).click();
+    });
+
+    await step("a motion to take no action sets the text aside", async () => {
+      await chair.getByRole("button", { name: "Motion …" }).click();
+      await expectText(dialog, "Yes sets the text aside without a vote on it.");
+      await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
+      for (const page of [chair, phone, hall]) await expectText(page.locator("body"), "Take no action on this text?");
+      await voteAndDeclare(roundTable, await lastBallot(), ["FOR", "FOR", "AGAINST"]);
+      for (const page of [chair, phone, hall]) {
+        await expectText(page.locator("body"), "No action taken");
+        expect(await page.locator("body").innerText()).not.toContain("Adopted");
+      }
+    });
+    expect(environment.errors).toEqual([]);
+  }, 180_000);
+});
