@@ -113,7 +113,7 @@ const TEXT_KINDS: readonly ActionKind[] = [
           paragraphs: texts,
           locale: Locale.EN,
         });
-        knownIds.texts.push(made.id);
+        knownIds.texts.push(made.recommendation.id);
       },
   ],
   [
