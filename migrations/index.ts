@@ -59,6 +59,9 @@ import { CreateStrawPoll1764000173000 } from "./1764000173000-CreateStrawPoll.js
 import { IndexForSearch1764000174000 } from "./1764000174000-IndexForSearch.js";
 import { AddParagraphLevel1764000180000 } from "./1764000180000-AddParagraphLevel.js";
 import { AllowLongTexts1764000180100 } from "./1764000180100-AllowLongTexts.js";
+import { AmendSeveralParagraphs1764000180200 } from "./1764000180200-AmendSeveralParagraphs.js";
+import { TranslateSeveralChanges1764000180300 } from "./1764000180300-TranslateSeveralChanges.js";
+import { TrackReferences1764000180400 } from "./1764000180400-TrackReferences.js";
 import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -124,5 +127,8 @@ export const MIGRATIONS = [
   IndexForSearch1764000174000,
   AddParagraphLevel1764000180000,
   AllowLongTexts1764000180100,
+  AmendSeveralParagraphs1764000180200,
+  TranslateSeveralChanges1764000180300,
+  TrackReferences1764000180400,
   AddMotions1764000181000,
 ];

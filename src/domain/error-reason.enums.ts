@@ -101,6 +101,8 @@ export const REASONS = {
   CONCLUSIONS_INCOMPLETE: "The conclusions must be arranged, or arranged again.",
   CONCLUSIONS_PUBLISHED: "The conclusions are published and can no longer change.",
   HAS_OTHER_SPONSORS: "Other delegations also sponsor the recommendation.",
+  LATER_DECISIONS: "Later decisions rest on the amendment that this ballot adopted.",
+  REFERENCE_NEEDS_WORDS: "Another number alone cannot make the reference lead to this paragraph.",
   NO_CHANGE: "The amendment would change nothing.",
   NO_OPERATIVE_PARAGRAPH: "The text has no operative paragraph, so it cannot be put to the vote.",
   NO_OTHER_SPONSOR: "No other delegation sponsors the recommendation.",

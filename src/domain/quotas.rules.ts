@@ -9,7 +9,7 @@ export const QUOTAS = {
   textsWithForwarded: 1_000,
   amendmentsOfDelegation: 100,
   /** Pages also load the words of withdrawn amendments. */
-  amendmentCharactersOfDelegation: 100_000,
+  amendmentCharactersOfDelegation: 1_000_000,
   amendmentsToText: 200,
   /** On one agenda item, with withdrawn ones. */
   ideasOfDelegation: 100,

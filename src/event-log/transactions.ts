@@ -66,6 +66,16 @@ export class Transaction extends EntityManager {
     await this.query("INSERT INTO live_topic (topic_id, scope_id, parent_id) VALUES ($1, $2, $3)", values);
   }
 
+  /** Runs `work` only to learn whether it throws. Its rows, events and callbacks are dropped. */
+  async tryOut(work: (tx: Transaction) => Promise<void>): Promise<void> {
+    await this.query("SAVEPOINT trial");
+    try {
+      await work(new Transaction(this, this.actorId, { events: [], auditRows: {}, callbacks: [] }));
+    } finally {
+      await this.query("ROLLBACK TO SAVEPOINT trial");
+    }
+  }
+
   /** Calls `callback` after the commit, and never if the transaction is rolled back. */
   afterCommit(callback: () => void): void {
     this.collected.callbacks.push(callback);

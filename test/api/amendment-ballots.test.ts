@@ -137,7 +137,7 @@ describe("a ballot on an amendment", () => {
     expect(await readText(id)).toMatchObject({ currentVersion: { number: 2 }, amendments: [{ state: "ADOPTED" }] });
   });
 
-  it("can be annulled if it rejected the amendment, which is then in order again, but not if it adopted the amendment", async () => {
+  it("can be annulled if it rejected or adopted the amendment, which is then in order again", async () => {
     const secretariat = await conference.as("secretariat");
     const { id, amendmentIds } = await propose(([one]) => ({ kind: "REPLACE", paragraphId: one, text: "Uno." }));
     const annul = async (ballotId: string) => {
@@ -150,7 +150,8 @@ describe("a ballot on an amendment", () => {
     expect((await readText(id)).amendments[0].state).toBe("IN_ORDER");
     const adopted = await open(id, amendmentIds[0]);
     await vote(adopted.ballot.id, { zm: "FOR" });
-    expect(await annul(adopted.ballot.id)).toMatchObject({ code: "INVALID_STATE" });
+    expect(await annul(adopted.ballot.id)).toMatchObject({ ballot: { state: "ANNULLED" } });
+    expect((await readText(id)).amendments[0].state).toBe("IN_ORDER");
     const { amendments } = await recommendationOf(
       roundTable.chair,
       id,
@@ -158,7 +159,7 @@ describe("a ballot on an amendment", () => {
     );
     expect(amendments[0].ballots).toEqual([
       { state: "ANNULLED", supersedes: null },
-      { state: "CLOSED", supersedes: { id: rejected.ballot.id } },
+      { state: "ANNULLED", supersedes: { id: rejected.ballot.id } },
     ]);
   });
 

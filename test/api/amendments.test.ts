@@ -105,7 +105,7 @@ describe("amendments", () => {
       [{ kind: "DELETE", paragraphId: paragraph(1), text: "x" }, "text", /takes no/],
       [{ kind: "DELETE", paragraphId: other.paragraphIds[0] }, "paragraphId", /current version/],
       [{ kind: "REPLACE", paragraphId: paragraph(2), text: texts[2] }, "text", /already reads so/],
-      [{ kind: "REPLACE", paragraphId: paragraph(2), text: "a\n\nb" }, "text", /blank line/],
+      [{ kind: "REPLACE", paragraphId: paragraph(2), text: "a\n\nb", levels: [] }, "levels", /adds 1/],
       [{ kind: "ADD", text: texts[3], afterParagraphId: paragraph(4) }, "text", /already has/],
       [{ kind: "ADD", text: "x", afterParagraphId: paragraph(0) }, "afterParagraphId", /that kind/],
       [{ kind: "MOVE", paragraphId: paragraph(2) }, "afterParagraphId", /there already/],

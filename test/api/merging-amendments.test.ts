@@ -352,7 +352,7 @@ describe("amendments to one paragraph", () => {
       });
     });
 
-    it("that adopted one, nothing has changed if the decision was not declared; otherwise it cannot be annulled", async () => {
+    it("that adopted one, all are as before, whether or not the decision took effect", async () => {
       const { target, months, weeks } = await contradicting();
       const same = await amend(kenya!, target, amended(REPLY, [["six months", "three months"]]));
       const states = async () => Promise.all([months, weeks, same].map((id) => stateOf(id, "state text reason")));
@@ -365,9 +365,9 @@ describe("amendments to one paragraph", () => {
       const adopted = await vote(target.id, months, "FOR");
       const after = await states();
       expect(after.map(({ state }) => state)).toEqual(["ADOPTED", "IN_ORDER", "LAPSED"]);
-      expect(await annul(adopted)).toMatchObject({ code: "INVALID_STATE" });
-      expect(await states()).toEqual(after);
-      expect(await paragraphTextsOf(zambia!, target.id)).toEqual([amended(REPLY, [["six months", "three months"]])]);
+      expect(await annul(adopted)).toMatchObject({ ballot: { state: "ANNULLED" } });
+      expect(await states()).toEqual(before);
+      expect(await paragraphTextsOf(zambia!, target.id)).toEqual([REPLY]);
     });
   });
 

@@ -2,12 +2,12 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { AmendmentKind } from "../../src/domain/recommendation/amendments/amendment.enums.js";
 import {
-  type AmendmentChange,
   applyChange,
   lapseReasonIn,
   placeAfter,
   proposedEdits,
 } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
 import { consequences, consequencesOfRevision } from "../../src/domain/recommendation/amendments/consequences.rules.js";
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
 import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
@@ -201,7 +201,9 @@ describe("adopting amendments to random texts", () => {
     fc.assert(
       fc.property(scene, (given) => {
         const { paragraphs, pending } = prepare(given);
-        const order = votingOrder(paragraphs, pending);
+        const order = votingOrder(paragraphs, pending).map(({ number, rank }) => {
+          return { id: pending.find((one) => one.number === number)!.id, rank };
+        });
         expect(order.map(({ rank }) => rank)).toEqual(pending.map((_, index) => index + 1));
         expect(order.map(({ id }) => id).sort()).toEqual(pending.map(({ id }) => id).sort());
         const rankOf = new Map(order.map(({ id, rank }) => [id, rank]));

@@ -1,10 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { AmendmentKind } from "../../src/domain/recommendation/amendments/amendment.enums.js";
-import {
-  type AmendmentChange,
-  applyChange,
-  placeAfter,
-} from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import { applyChange, placeAfter } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
+import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
 import { consequences, consequencesOfRevision } from "../../src/domain/recommendation/amendments/consequences.rules.js";
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
 import { editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
@@ -150,21 +147,21 @@ describe("the voting order", () => {
       remove(4, "b"),
     ];
     expect(votingOrder(TEXT, changes)).toEqual([
-      { id: "A.5", rank: 1, distance: 2 / 10, reason: "Changes 2 of the 6 words of A.3, so it is voted on first." },
-      { id: "A.3", rank: 2, distance: 6 / 10, reason: "Adds a paragraph of 6 words: furthest from the text." },
-      { id: "A.4", rank: 3, distance: 3 / 10, reason: "Removes operative paragraph 2 (3 words)." },
-      { id: "A.2", rank: 4, distance: 1 / 10, reason: "Changes 1 of the 3 words of operative paragraph 2." },
-      { id: "A.1", rank: 5, distance: 0, reason: "Moves operative paragraph 1 without changing its text." },
+      { number: 5, rank: 1, distance: 2 / 10, reason: "Changes 2 of the 6 words of A.3, so it is voted on first." },
+      { number: 3, rank: 2, distance: 6 / 10, reason: "Adds a paragraph of 6 words: furthest from the text." },
+      { number: 4, rank: 3, distance: 3 / 10, reason: "Removes operative paragraph 2 (3 words)." },
+      { number: 2, rank: 4, distance: 1 / 10, reason: "Changes 1 of the 3 words of operative paragraph 2." },
+      { number: 1, rank: 5, distance: 0, reason: "Moves operative paragraph 1 without changing its text." },
     ]);
   });
 
   it("puts a deletion before any replacement of the paragraph", () => {
     const long = replace(1, "a", Array(50).fill("word").join(" "));
-    expect(votingOrder(TEXT, [long, remove(2, "a")]).map(({ id }) => id)).toEqual(["A.2", "A.1"]);
+    expect(votingOrder(TEXT, [long, remove(2, "a")]).map(({ number }) => number)).toEqual([2, 1]);
   });
 
   it("puts the lower number first if two amendments are equally far", () => {
-    expect(votingOrder(TEXT, [remove(2, "a"), remove(1, "b")]).map(({ id }) => id)).toEqual(["A.1", "A.2"]);
+    expect(votingOrder(TEXT, [remove(2, "a"), remove(1, "b")]).map(({ number }) => number)).toEqual([1, 2]);
   });
 });
 

@@ -2,7 +2,8 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { paragraphLabels, paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
 import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
-import { paragraphName, paragraphsHash } from "../../src/domain/recommendation/paragraphs.rules.js";
+import { paragraphName } from "../../src/domain/recommendation/paragraph-name.rules.js";
+import { paragraphsHash } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { parentIndexes, structureProblem, withDescendants } from "../../src/domain/recommendation/structure.rules.js";
 
 const LEVELS = { p: "PARAGRAPH", a: "SUBPARAGRAPH", i: "SUB_SUBPARAGRAPH", u: "UNNUMBERED", H: "HEADING", X: "ANNEX" };

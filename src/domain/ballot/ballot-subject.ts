@@ -8,6 +8,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { unsettledAmendments } from "../recommendation/amendments/settle-amendments.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { amendmentSymbol } from "../recommendation/amendments/amendment.rules.js";
+import { changesOf, wordingOf } from "../recommendation/amendments/change.rules.js";
 import * as vote from "../recommendation/amendments/amendment-vote.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { textsHash } from "../recommendation/paragraphs.rules.js";
@@ -148,7 +149,7 @@ export async function reopenSubject(tx: Transaction, roundTable: RoundTable, bal
   if (later.length > 0) return;
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
   if (ballot.amendmentId !== null) {
-    await vote.reopenAmendment(tx, ballot.amendmentId);
+    await vote.reverseDecision(tx, ballot.amendmentId);
     return returnToAgenda(tx, text.agendaItemId);
   }
   if (!isSettled(ballot, outcome)) return;
@@ -195,9 +196,15 @@ function languagesOf(texts: readonly RecommendationText[]): string {
   return canonicalJson(sorted.map(({ locale, text }) => ({ locale, sha256: sha256(text) })));
 }
 
-/** Returns the change that an amendment makes, with its current text, in canonical JSON. */
-function changeOf({ kind, paragraphId, place, paragraphKind, parentId, amendedText, text }: Amendment): string {
-  return canonicalJson({ kind, paragraphId, place, paragraphKind, parentId, text: amendedText ?? text });
+/** Returns what an amendment changes, with its current text, in canonical JSON. */
+function changeOf(amendment: Amendment): string {
+  const { kind, paragraphId, place, paragraphKind, parentId } = amendment;
+  const all = changesOf(amendment);
+  const changes = all.map(({ id, kind, paragraphId, place, paragraphKind, levels, text }) => {
+    return { id, kind, paragraphId, place, paragraphKind, levels, text };
+  });
+  const more = amendment.changes && { changes };
+  return canonicalJson({ kind, paragraphId, place, paragraphKind, parentId, text: wordingOf(all), ...more });
 }
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");

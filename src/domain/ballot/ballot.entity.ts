@@ -85,7 +85,7 @@ export class Ballot {
   @Field(() => String, {
     nullable: true,
     description:
-      "Hexadecimal SHA-256 of everything that is voted on, in canonical JSON, as it was at the opening. For a whole text: {locale, text} of each conformed language, ordered by locale. For an amendment: {kind, paragraphId, paragraphKind, parentId, place, text}. For a motion: {motion, paragraphIds}. Null in old ballots.",
+      "Hexadecimal SHA-256 of everything that is voted on, in canonical JSON, as it was at the opening. For a whole text: {locale, text} of each conformed language, ordered by locale. For an amendment: {kind, paragraphId, paragraphKind, parentId, place, text}, with `changes` if it has several, splits a paragraph, sets levels or changes the title. For a motion: {motion, paragraphIds}. Null in old ballots.",
   })
   @Column({ type: "text", nullable: true })
   subjectHash!: string | null;

@@ -41,7 +41,12 @@ import * as ballotEvents from "./ballot.events.js";
 import * as procedureEvents from "./procedure/procedure.events.js";
 import * as secretEvents from "./secret/secret.events.js";
 import * as motionEvents from "./motions/motion.events.js";
-import { BallotMotionResolver, MotionResolver, RecommendationMotionsResolver } from "./motions/motion.fields.js";
+import {
+  BallotMotionResolver,
+  MotionResolver,
+  RecommendationMotionsResolver,
+  TextDivisionResolver,
+} from "./motions/motion.fields.js";
 import { MotionMutations } from "./motions/motion.mutations.js";
 
 export const ballotModule: DomainModule = {
@@ -73,6 +78,7 @@ export const ballotModule: DomainModule = {
         new BallotMutations(opening, voting, closing),
         new MotionMutations(opening),
         new MotionResolver(),
+        new TextDivisionResolver(),
         new BallotMotionResolver(),
         new RecommendationMotionsResolver(),
         new BallotScheduleMutations(closing),

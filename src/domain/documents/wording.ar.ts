@@ -108,6 +108,7 @@ export const ar: typeof en = {
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "صيغ {symbol}، «{title}».",
   "record.text": "عُرض على المائدة المستديرة النص {symbol} المعنون «{title}».",
+  "record.reference": "صحّحت الرئاسة، كتغيير تحريري في {symbol}، إحالةً من {cited} إلى {corrected}.",
   "record.amendment": "اقترح وفد {name} التعديل {symbol}.",
   "record.statement": "أدلى وفد {name} ببيان.",
   "record.question": "طرح وفد {name} سؤالاً.",

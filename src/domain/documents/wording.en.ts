@@ -107,6 +107,8 @@ export const en = {
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "{symbol}, “{title}”, was drafted.",
   "record.text": "The round table had before it {symbol}, “{title}”.",
+  "record.reference":
+    "As an editorial change in {symbol}, the chair corrected a reference from {cited} to {corrected}.",
   "record.amendment": "{name} proposed the amendment {symbol}.",
   "record.statement": "{name} made a statement.",
   "record.question": "{name} asked a question.",

@@ -109,6 +109,8 @@ export const es: typeof en = {
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "Se redactó {symbol}, «{title}».",
   "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",
+  "record.reference":
+    "Como cambio de redacción en {symbol}, la presidencia corrigió una remisión: {corrected} en lugar de {cited}.",
   "record.amendment": "La delegación de {name} propuso la enmienda {symbol}.",
   "record.statement": "La delegación de {name} hizo una declaración.",
   "record.question": "La delegación de {name} formuló una pregunta.",

@@ -108,6 +108,8 @@ export const fr: typeof en = {
   "record.option": "{name} : {count}.",
   "record.withdrawnText": "Le texte {symbol}, « {title} », a été rédigé.",
   "record.text": "La table ronde était saisie du texte {symbol}, « {title} ».",
+  "record.reference":
+    "À titre de modification rédactionnelle dans {symbol}, la présidence a corrigé un renvoi\u00a0: {corrected} au lieu de {cited}.",
   "record.amendment": "Une délégation ({name}) a proposé l’amendement {symbol}.",
   "record.statement": "Une délégation ({name}) a fait une déclaration.",
   "record.question": "Une délégation ({name}) a posé une question.",

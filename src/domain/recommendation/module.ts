@@ -10,6 +10,8 @@ import {
 } from "./amendments/amendment.fields.js";
 import { AmendmentMutations } from "./amendments/amendment.mutations.js";
 import { AmendmentService } from "./amendments/amendment.service.js";
+import { AmendmentChangesResolver } from "./amendments/change.fields.js";
+import { ProposeAmendmentMutations } from "./amendments/propose-amendment.mutations.js";
 import { CommentEdit } from "./comments/comment-edit.entity.js";
 import { CommentReactionMutations } from "./comments/comment-reaction.mutations.js";
 import { CommentReactionService } from "./comments/comment-reaction.service.js";
@@ -57,6 +59,8 @@ import {
 } from "./recommendation.fields.js";
 import { RecommendationMutations } from "./recommendation.mutations.js";
 import { RecommendationService } from "./recommendation.service.js";
+import { ReferenceResolver } from "./reference.resolver.js";
+import { ReferenceService } from "./reference.service.js";
 import { Sponsorship } from "./sponsorship.entity.js";
 import { SponsorshipService } from "./sponsorship.service.js";
 import { TranslationMutations } from "./translation.mutations.js";
@@ -108,11 +112,10 @@ export const recommendationModule: DomainModule = {
       new RecommendationSponsorsResolver(),
       new SponsorshipResolver(),
       new AgendaItemRecommendationsResolver(),
-      new AmendmentMutations(
-        new AmendmentProposalService(transactions),
-        new AmendmentService(transactions),
-        new AmendmentTranslationService(transactions),
-      ),
+      new ReferenceResolver(new ReferenceService(transactions)),
+      new ProposeAmendmentMutations(new AmendmentProposalService(transactions)),
+      new AmendmentChangesResolver(),
+      new AmendmentMutations(new AmendmentService(transactions), new AmendmentTranslationService(transactions)),
       new AmendmentResolver(),
       new AmendmentAcceptanceResolver(),
       new RecommendationAmendmentsResolver(),

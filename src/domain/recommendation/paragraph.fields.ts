@@ -13,7 +13,8 @@ import { labelOf } from "./numbering.rules.js";
 import { compareVersionsCached } from "./version-diff.js";
 import { OutdatedTranslation, Paragraph, ParagraphChange, TextPiece, VersionLanguage } from "./paragraph.types.js";
 import { ParagraphChangeKind, ParagraphLevel, PieceOperation } from "./paragraph.enums.js";
-import { type Paragraph as PlainParagraph, paragraphsHash } from "./paragraphs.rules.js";
+import { paragraphsHash } from "./paragraphs.rules.js";
+import { readOriginal } from "./read-original.js";
 import { Recommendation } from "./recommendation.entity.js";
 import {
   outdatedTextsOf,
@@ -221,15 +222,5 @@ async function readParagraphs(context: Context, versionId: string, locale: Local
     ...one,
     locale,
     text: one.texts.find((text) => text.locale === locale)?.text ?? null,
-  }));
-}
-
-async function readOriginal(context: Context, version: RecommendationVersion): Promise<PlainParagraph[]> {
-  return (await context.load(paragraphsOf, version.id)).map(({ paragraphId: id, kind, level, place, texts }) => ({
-    id,
-    kind,
-    level,
-    place,
-    text: texts.find((text) => text.locale === version.originalLocale)!.text,
   }));
 }

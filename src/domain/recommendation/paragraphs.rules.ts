@@ -1,11 +1,10 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { normalizeText } from "../../platform/kernel/text.js";
-import { countParagraphs, labelOf, roman } from "./numbering.rules.js";
 import { pairTexts } from "./pair-texts.rules.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { comparePlaces, type Place } from "./place.rules.js";
-import { parentIndexes, type Structured } from "./structure.rules.js";
+import type { Structured } from "./structure.rules.js";
 
 export const MAX_PARAGRAPHS = 1_000;
 
@@ -18,6 +17,8 @@ export interface ParagraphContent extends Structured {
 export interface Paragraph extends ParagraphContent {
   readonly id: string;
   readonly place: Place;
+  /** Set if this stands for the title, which amendments change like a paragraph. */
+  readonly isTitle?: true;
 }
 
 /** Splits a text into paragraphs, which are separated by blank lines. */
@@ -44,22 +45,6 @@ const rank = ({ kind }: { readonly kind: ParagraphKind }): number => (kind === P
 /** Whether all preambular paragraphs come before the operative ones. */
 export function isPreambleFirst(paragraphs: readonly Structured[]): boolean {
   return paragraphs.every((one, index) => index === 0 || rank(paragraphs[index - 1]!) <= rank(one));
-}
-
-/** Returns the name of a paragraph for messages, for example "operative paragraph 2 (a)". */
-export function paragraphName(paragraphs: readonly (Structured & { readonly id: string })[], id: string): string {
-  const index = paragraphs.findIndex((one) => one.id === id);
-  if (index === -1) return "a paragraph";
-  const { kind, level } = paragraphs[index]!;
-  const count = countParagraphs(paragraphs)[index]!;
-  if (count.number !== null) return `operative paragraph ${count.number}`;
-  if (level === ParagraphLevel.ANNEX) return labelOf(count, "EN")!;
-  if (level === ParagraphLevel.HEADING) return `heading ${roman(count.ordinal!).toUpperCase()}`;
-  const parent = parentIndexes(paragraphs)[index] ?? null;
-  if (count.ordinal !== null && parent !== null)
-    return `${paragraphName(paragraphs, paragraphs[parent]!.id)} ${labelOf(count, "EN")}`;
-  const nth = paragraphs.slice(0, index + 1).filter((one) => one.kind === kind && one.level === level).length;
-  return `${level === ParagraphLevel.UNNUMBERED ? "unnumbered" : "preambular"} paragraph ${nth}`;
 }
 
 /** Returns the paragraphs of a first version, with new ids and places. */

@@ -26,3 +26,13 @@ export function placeBetween(left: Place | null, right: Place | null, number: nu
     right !== null && right.length > start.length && start.every((part, index) => part === right[index]);
   return rightExtendsLeft ? [...start, right[start.length]! - 1, number] : [...start, number];
 }
+
+/**
+ * Returns places that follow `place` directly. They come before `next`, and before all places that `placeBetween()` has
+ * created after `place` for pending amendments.
+ */
+export function placesBehind(place: Place, next: Place | null, count: number): Place[] {
+  const isExtended = next !== null && next.length > place.length && place.every((part, index) => part === next[index]);
+  const gap = Math.min(0, isExtended ? next[place.length]! : 0) - 1_000;
+  return Array.from({ length: Math.max(0, count) }, (_, index) => [...place, gap, index]);
+}

@@ -6,6 +6,7 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
+import type { MeantTarget, RecordedCorrection } from "./references.rules.js";
 
 @ObjectType({
   implements: Node,
@@ -52,6 +53,14 @@ export class RecommendationVersion {
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   createdById!: string | null;
+
+  /** What references mean whose numbers lead elsewhere in this version; null if there are none. */
+  @Column({ type: "jsonb", nullable: true })
+  meantTargets!: readonly MeantTarget[] | null;
+
+  /** Set if the chair created this version by correcting references. */
+  @Column({ type: "jsonb", nullable: true })
+  corrections!: readonly RecordedCorrection[] | null;
 }
 
 export enum Conformity {

@@ -48,6 +48,9 @@ export class RecommendationProposedEvent extends RecommendationEvent {}
 @roundTableEvent("RECOMMENDATION_REVISED", actorForEveryone, "A recommendation has a new version.")
 export class RecommendationRevisedEvent extends VersionEvent {}
 
+@roundTableEvent("REFERENCES_CORRECTED", actorForEveryone, "The chair corrected the numbers of references in a text.")
+export class ReferencesCorrectedEvent extends VersionEvent {}
+
 @roundTableEvent("RECOMMENDATION_WITHDRAWN", actorForEveryone, "A recommendation was withdrawn.")
 export class RecommendationWithdrawnEvent extends RecommendationEvent {}
 

@@ -1,11 +1,18 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
-import type { Locale } from "../../platform/graphql/locale.js";
+import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { joinText, type Paragraph } from "./paragraphs.rules.js";
 import { auditVersion } from "./recommendation.audit.js";
 import type { Recommendation } from "./recommendation.entity.js";
 import { versionHash } from "./recommendation.rules.js";
+import {
+  bindingsOf,
+  carryReferences,
+  type CitedTargets,
+  type MeantTarget,
+  type RecordedCorrection,
+} from "./references.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
 
 /** A translation of a paragraph with an adopted amendment. It is a draft until the secretariat has conformed it. */
@@ -13,6 +20,8 @@ export interface MergedTranslation {
   readonly id: string;
   readonly locale: Locale;
   readonly text: string;
+  /** Set if only a number was corrected, in the same way as in the original. Then it is no draft. */
+  readonly keepsConformity?: boolean;
 }
 
 /** A version with its paragraphs in the original language. */
@@ -29,6 +38,8 @@ export interface NewVersion {
   readonly paragraphs: readonly Paragraph[];
   /** The participation that created the version; null if the round table created it by adopting an amendment. */
   readonly by: string | null;
+  readonly meantTargets?: readonly MeantTarget[];
+  readonly corrections?: readonly RecordedCorrection[] | undefined;
 }
 
 export async function readCurrentText(
@@ -49,9 +60,13 @@ export async function writeVersion(tx: EntityManager, version: NewVersion): Prom
   const { recommendationId, number, title, locale, paragraphs, by } = version;
   const id = uuidv7();
   const text = joinText(paragraphs.map((one) => one.text));
+  const references = [version.meantTargets, version.corrections].map((list) =>
+    list?.length ? JSON.stringify(list) : null,
+  );
   await tx.query(
-    "INSERT INTO recommendation_version (id, recommendation_id, number, title, original_locale, hash, created_by_id) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-    [id, recommendationId, number, title, locale, versionHash(title, locale, text), by],
+    `INSERT INTO recommendation_version (id, recommendation_id, number, title, original_locale, hash, created_by_id, meant_targets, corrections)
+     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
+    [id, recommendationId, number, title, locale, versionHash(title, locale, text), by, ...references],
   );
   await tx.query(
     "INSERT INTO recommendation_text (version_id, locale, text, conformity, filed_by_id) VALUES ($1, $2, $3, $4, $5)",
@@ -93,7 +108,8 @@ export async function copyTranslations(
   );
   await tx.query(
     `INSERT INTO paragraph_text (version_id, paragraph_id, locale, text)
-     SELECT $1, t.id, t.locale, t.text FROM json_to_recordset($2::json) AS t(id uuid, locale text, text text)`,
+     SELECT $1, t.id, t.locale, t.text FROM json_to_recordset($2::json) AS t(id uuid, locale text, text text)
+     ON CONFLICT DO NOTHING`,
     [toId, JSON.stringify(merged)],
   );
   await tx.query(
@@ -105,8 +121,20 @@ export async function copyTranslations(
      LEFT JOIN recommendation_text w ON w.version_id = $1 AND w.locale = t.locale
      WHERE v.id = $2 GROUP BY t.locale, w.conformity, w.filed_by_id
      HAVING count(*) = (SELECT count(*) FROM recommendation_paragraph WHERE version_id = $2)`,
-    [fromId, toId, merged.map(({ locale }) => locale)],
+    [fromId, toId, merged.flatMap(({ locale, keepsConformity }) => (keepsConformity ? [] : locale))],
   );
+}
+
+export interface TextChange extends Pick<NewVersion, "paragraphs" | "by" | "meantTargets" | "corrections"> {
+  readonly title?: string;
+  /** Used only if the title changes. */
+  readonly titleTranslations?: Translations;
+  /** Those with the id of the recommendation translate a new title. */
+  readonly translations?: readonly MergedTranslation[];
+  /** What the references mean that the change adds. */
+  readonly cited?: CitedTargets | null;
+  /** The number of an earlier version. If the text is the same again, its conformed translations count as conformed. */
+  readonly restores?: number;
 }
 
 /**
@@ -116,24 +144,42 @@ export async function replaceText(
   tx: Transaction,
   recommendation: Recommendation,
   before: CurrentText,
-  change: {
-    readonly title?: string;
-    readonly paragraphs: readonly Paragraph[];
-    readonly translations?: readonly MergedTranslation[];
-    readonly by: string | null;
-  },
+  change: TextChange,
 ): Promise<number> {
+  const { id: recommendationId } = recommendation;
+  const { paragraphs, by, corrections, translations = [] } = change;
   const number = recommendation.currentVersion + 1;
   const title = change.title ?? recommendation.title;
   const { id, originalLocale: locale } = before.version;
-  const next = { recommendationId: recommendation.id, number, title, locale };
-  const versionId = await writeVersion(tx, { ...next, paragraphs: change.paragraphs, by: change.by });
-  await copyTranslations(tx, id, versionId, change.translations);
+  const bindings = bindingsOf({ paragraphs: before.paragraphs, locale, meant: before.version.meantTargets ?? [] });
+  const meantTargets = change.meantTargets ?? carryReferences(bindings, paragraphs, locale, change.cited ?? {});
+  const next = { recommendationId, number, title, locale, paragraphs, by, meantTargets, corrections };
+  const versionId = await writeVersion(tx, next);
+  const titles = translations.filter((one) => one.id === recommendationId);
+  const merged = translations.filter((one) => one.id !== recommendationId);
+  await copyTranslations(tx, id, versionId, merged);
+  if (change.restores) await restoreConformity(tx, versionId, change.restores);
   await auditVersion(tx, versionId);
   await tx.query(
     `UPDATE recommendation SET title = $2, current_version = $3,
-       title_translations = CASE WHEN title = $2 THEN title_translations ELSE '{}' END WHERE id = $1`,
-    [recommendation.id, title, number],
+       title_translations = CASE WHEN title = $2 THEN title_translations ELSE $4 END WHERE id = $1`,
+    [
+      recommendationId,
+      title,
+      number,
+      change.titleTranslations ?? Object.fromEntries(titles.map((one) => [languageTag(one.locale), one.text])),
+    ],
   );
   return number;
+}
+
+async function restoreConformity(tx: EntityManager, versionId: string, earlierNumber: number): Promise<void> {
+  await tx.query(
+    `UPDATE recommendation_text n SET conformity = o.conformity, filed_by_id = o.filed_by_id
+     FROM recommendation_version v
+     JOIN recommendation_version w ON w.recommendation_id = v.recommendation_id AND w.number = $2 AND w.hash = v.hash
+     JOIN recommendation_text o ON o.version_id = w.id AND o.conformity = 'CONFORMED'
+     WHERE v.id = $1 AND n.version_id = v.id AND n.locale = o.locale AND n.text = o.text AND n.conformity = 'DRAFT'`,
+    [versionId, earlierNumber],
+  );
 }

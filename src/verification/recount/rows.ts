@@ -75,6 +75,8 @@ export interface AmendmentRow {
   readonly texts: readonly string[];
   /** The paragraph in the version that its adoption created; null if it was not adopted or amends another amendment. */
   readonly result: { readonly text: string | null } | null;
+  /** Only if the ballot lists changes: the paragraphs of that version in order, and its title with the id of the text. */
+  readonly version: readonly { readonly id: string; readonly text: string }[] | null;
 }
 
 /** What the recount needs of a rule set. Old rule sets define no majorities and no further rounds. */
@@ -184,12 +186,25 @@ const BALLOTS = `
          WHERE x.text IS NOT NULL AND (a.id IN (x.id, x.parent_id) OR a.parent_id IN (x.id, x.parent_id))
          UNION ALL SELECT p.text FROM recommendation_version w JOIN paragraph_text p ON p.version_id = w.id AND p.locale = w.original_locale
          WHERE w.recommendation_id = b.recommendation_id AND w.number <= b.version_number
-           AND p.paragraph_id IN (a.paragraph_id, (SELECT x.paragraph_id FROM amendment x WHERE x.id = a.parent_id))),
-       'result', CASE WHEN a.state = 'ADOPTED' AND a.parent_id IS NULL THEN json_build_object('text', (
+           AND p.paragraph_id = ANY (t.ids)
+         UNION ALL SELECT w.title FROM recommendation_version w
+         WHERE w.recommendation_id = b.recommendation_id AND w.number <= b.version_number AND w.recommendation_id = ANY (t.ids)),
+       'version', CASE WHEN t.is_in_text AND a.changes IS NOT NULL THEN (
+         SELECT jsonb_agg(jsonb_build_object('id', p.paragraph_id, 'text', p.text) ORDER BY r.position)
+           || jsonb_build_object('id', w.recommendation_id, 'text', w.title)
+         FROM recommendation_version w JOIN recommendation_paragraph r ON r.version_id = w.id
+         JOIN paragraph_text p ON p.version_id = w.id AND p.paragraph_id = r.paragraph_id AND p.locale = w.original_locale
+         WHERE w.recommendation_id = b.recommendation_id AND w.number = b.version_number + 1 GROUP BY w.id) END,
+       'result', CASE WHEN t.is_in_text THEN json_build_object('text', (
          SELECT p.text FROM recommendation_version w JOIN paragraph_text p ON p.version_id = w.id AND p.locale = w.original_locale
          WHERE w.recommendation_id = b.recommendation_id AND w.number = b.version_number + 1
            AND p.paragraph_id = coalesce(a.paragraph_id, a.id))) END)
-     FROM amendment a WHERE a.id = b.amendment_id) AS amendment,
+     FROM amendment a CROSS JOIN LATERAL (SELECT
+       a.state = 'ADOPTED' AND a.parent_id IS NULL AND b.state <> 'ANNULLED' AS is_in_text,
+       ARRAY(SELECT unnest(ARRAY[x.paragraph_id, (c ->> 'paragraphId')::uuid])
+         FROM amendment x LEFT JOIN jsonb_array_elements(x.changes) c ON true WHERE x.id IN (a.id, a.parent_id)
+         UNION SELECT id::uuid FROM regexp_matches(b.subject, '"paragraphId":"([-0-9a-f]{36})"', 'g') m, unnest(m) id) AS ids) t
+     WHERE a.id = b.amendment_id) AS amendment,
     (SELECT json_build_object('round', p.round, 'majority', coalesce(p.majority_name, p.majority),
        'isSameQuestion', p.recommendation_id = b.recommendation_id AND p.amendment_id IS NOT DISTINCT FROM b.amendment_id
          AND p.motion_id IS NULL AND b.motion_id IS NULL,

@@ -49,18 +49,42 @@ function checkLanguages(sheet: Sheet, { texts, version, subjectHash }: BallotRow
  */
 function checkAmendment(sheet: Sheet, ballot: BallotRow, amendment: AmendmentRow, subject: Members): void {
   const { texts, hasPlace, fixed, result } = amendment;
-  const { place = null, text = null, ...rest } = subject;
+  const { place = null, text = null, changes, ...rest } = subject;
   sheet.compare("TEXT", canonical(fixed), canonical(rest));
   sheet.compare("TEXT", `place: ${hasPlace}`, `place: ${place !== null}`);
   const known = new Set(texts.flatMap(wordsOf));
   const unknown = typeof text === "string" ? wordsOf(text).filter((word) => !known.has(word)) : [];
   sheet.none("TEXT", "words that nobody proposed", unknown);
+  if (Array.isArray(changes)) return checkChanges(sheet, ballot, amendment, changes.filter(isMembers), text);
   const hasText = fixed["kind"] === "ADD" || fixed["kind"] === "REPLACE";
   sheet.compare("TEXT", `text: ${hasText}`, `text: ${typeof text === "string"}`);
   if (result === null || ballot.decision?.outcome !== "ADOPTED" || fixed["kind"] === "MOVE") return;
   const read = (value: unknown): string =>
     typeof value === "string" ? sha256(value.normalize("NFC")) : "no paragraph";
   sheet.compare("TEXT", read(text), read(result.text));
+}
+
+/** An amendment with several changes: their texts together are its text, and the next version has each of them. */
+function checkChanges(
+  sheet: Sheet,
+  ballot: BallotRow,
+  { result, version }: AmendmentRow,
+  changes: readonly Members[],
+  text: Value,
+): void {
+  const textOf = (value: Value | undefined): string => (typeof value === "string" ? value.normalize("NFC") : "");
+  const texts = changes.flatMap((change) => (change["text"] === null ? [] : textOf(change["text"])));
+  sheet.compare("TEXT", sha256(texts.join("\n\n")), sha256(textOf(text)));
+  if (result === null || ballot.decision?.outcome !== "ADOPTED") return;
+  const paragraphs = version ?? [];
+  const isMissing = (change: Members): boolean => {
+    const at = paragraphs.findIndex(({ id }) => id === (change["paragraphId"] ?? change["id"]));
+    if (change["text"] === null) return (change["kind"] === "DELETE") !== (at === -1);
+    const whole = textOf(change["text"]);
+    const parts = change["levels"] ? whole.split(/\n\s*\n/).flatMap((part) => part.trim() || []) : [whole];
+    return parts.some((part, index) => at === -1 || textOf(paragraphs[at + index]?.text) !== part);
+  };
+  sheet.none("TEXT", "changes that the next version lacks", changes.filter(isMissing));
 }
 
 const wordsOf = (text: string): string[] => text.normalize("NFC").match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];

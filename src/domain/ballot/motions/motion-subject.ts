@@ -3,8 +3,10 @@ import { requireDistinct } from "../../../platform/graphql/input.js";
 import { canonicalJson } from "../../../platform/kernel/json.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
-import { consequencesOfRevision } from "../../recommendation/amendments/consequences.rules.js";
-import { changeOf, unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import { allChangesOf } from "../../recommendation/amendments/change.rules.js";
+import { outcomesOfRevision } from "../../recommendation/amendments/outcomes.rules.js";
+import { withTitle } from "../../recommendation/amendments/title.rules.js";
+import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { readCurrentText } from "../../recommendation/text-versions.js";
@@ -87,10 +89,10 @@ async function separate(
     );
   const { separated, remaining } = divide(paragraphs, chosen);
   const pending = await unsettledAmendments(tx, recommendation.id);
-  const effects = hasOperativeParagraph(remaining)
-    ? consequencesOfRevision(paragraphs, remaining, pending.map(changeOf))
-    : null;
-  const affected = pending.filter(({ id }) => !effects || effects.get(id)?.change === null);
+  const [before, after] = [paragraphs, remaining].map((one) => withTitle(one, recommendation.id, recommendation.title));
+  const outcomes = outcomesOfRevision(before!, after!, pending.flatMap(allChangesOf), "KEPT");
+  const isAffected = (number: number): boolean => (outcomes.get(number)?.effect ?? "REBASED") !== "REBASED";
+  const affected = hasOperativeParagraph(remaining) ? pending.filter(({ number }) => isAffected(number)) : pending;
   if (affected.length > 0) {
     const symbols = affected.map(({ number }) => amendmentSymbol(recommendation.symbol, number)).join(", ");
     const message = `Amendments that depend on these paragraphs are decided first. Not settled yet: ${symbols}.`;

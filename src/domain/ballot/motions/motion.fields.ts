@@ -1,4 +1,5 @@
-import { Arg, Ctx, FieldResolver, ID, Resolver, Root } from "type-graphql";
+import type { GraphQLResolveInfo } from "graphql";
+import { Arg, Ctx, FieldResolver, ID, Info, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { rejectArgument } from "../../../platform/graphql/input.js";
 import { Locale } from "../../../platform/graphql/locale.js";
@@ -6,6 +7,8 @@ import { shareable } from "../../../platform/graphql/sharing.js";
 import { countParagraphs } from "../../recommendation/numbering.rules.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById, versionsOf } from "../../recommendation/recommendation.loaders.js";
+import { ShiftedReferenceObject } from "../../recommendation/reference.types.js";
+import { REFERENCE_ROWS, shiftedBy } from "../../recommendation/shifted-references.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { Ballot } from "../ballot.entity.js";
 import { BallotState, Outcome } from "../ballot.enums.js";
@@ -51,6 +54,23 @@ export class MotionResolver {
   ): Promise<TextDivision> | null {
     if (kind !== MotionKind.SEPARATE_VOTE) return null;
     return readDivision(context, ballot.recommendationId, ballot.versionNumber, ballot.motionParagraphIds!, locale);
+  }
+}
+
+@Resolver(() => TextDivision)
+export class TextDivisionResolver {
+  @shareable
+  @FieldResolver(() => [ShiftedReferenceObject], {
+    description: `The references that shift or break if the paragraphs are not retained. Counts as ${REFERENCE_ROWS} rows.`,
+  })
+  shiftedReferences(
+    @Root() { version, separated }: TextDivision,
+    @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
+  ): Promise<ShiftedReferenceObject[]> {
+    context.rows.charge(REFERENCE_ROWS, info);
+    const ids = new Set(separated.map(({ paragraphId }) => paragraphId));
+    return shiftedBy(context, version, (paragraphs) => paragraphs.filter(({ id }) => !ids.has(id)));
   }
 }
 
@@ -129,6 +149,7 @@ async function readDivision(
   const { separated, remaining } = divide(paragraphs, paragraphIds);
   const counts = countParagraphs(remaining);
   return {
+    version,
     separated,
     remaining: remaining.map((one, index) => ({ ...one, count: counts[index]!, number: counts[index]!.number })),
     hasOperativeParagraph: hasOperativeParagraph(remaining),

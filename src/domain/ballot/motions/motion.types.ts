@@ -3,6 +3,7 @@ import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { Paragraph } from "../../recommendation/paragraph.types.js";
+import type { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
 import { Ballot } from "../ballot.entity.js";
 import { MotionKind } from "./motion.enums.js";
 
@@ -50,4 +51,6 @@ export class TextDivision {
     description: "Whether an operative paragraph remains. If none does, the text counts as not adopted.",
   })
   hasOperativeParagraph!: boolean;
+
+  version!: RecommendationVersion;
 }

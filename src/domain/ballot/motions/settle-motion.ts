@@ -120,7 +120,7 @@ async function revise(
 ): Promise<void> {
   const version = await replaceText(tx, text, source, { paragraphs, translations, by: null });
   tx.publish(RecommendationRevisedEvent, text.roundTableId, { recommendationId: text.id, version });
-  await adaptAmendmentsToRevision(tx, text, current, paragraphs);
+  await adaptAmendmentsToRevision(tx, text, current, paragraphs, "KEPT");
 }
 
 /** Returns the translations of paragraphs that the later version has and the earlier one lacks. */

@@ -1,10 +1,14 @@
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
+import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { refuse } from "../../../platform/kernel/refusal.js";
+import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
 import { refuseState } from "../../refusals.js";
 import { type Admission, isChair } from "../../round-table/admission.policy.js";
+import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Ballot } from "../ballot.entity.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
 import { BallotState } from "../ballot.enums.js";
@@ -22,10 +26,13 @@ import { publishBallotEvent } from "../publish-ballot-event.js";
 export class AnnulmentService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Proposes an annulment. Does nothing if the same person has proposed it with the same reason. */
+  /**
+   * Proposes an annulment, unless later steps rest on the decision. Does nothing if the same person has proposed it with the same
+   * reason.
+   */
   async propose(viewer: Viewer, ballotId: string, reason: string): Promise<Ballot> {
     const why = requireText("reason", reason, 500);
-    return this.withLockedAnnulment(viewer, ballotId, async (tx, { ballot, admission }, current) => {
+    return this.withLockedAnnulment(viewer, ballotId, async (tx, { ballot, admission, roundTable }, current) => {
       const proposedById = admission.participationId;
       if (current?.reason === why && current.proposedById === proposedById) return;
       requireClosed(ballot);
@@ -44,6 +51,7 @@ export class AnnulmentService {
         proposedById,
         proposedAs: officeOf(admission),
       });
+      await requireReopenable(tx, roundTable, ballot);
       publishBallotEvent(tx, AnnulmentProposedEvent, ballot, { ballotId: ballot.id, reason: why });
     });
   }
@@ -94,6 +102,22 @@ export class AnnulmentService {
       const where = { ballotId: locked.ballot.id, withdrawnAt: IsNull() };
       await work(tx, locked, await tx.findOneBy(Annulment, where));
     });
+  }
+}
+
+const PASSING = ["BALLOT_OPEN", "DECISION_NOT_DECLARED"];
+
+/**
+ * Throws what the confirmation would throw. A proposal may wait for the end of another ballot, unless it takes an
+ * amendment out of the text that this other ballot is about.
+ */
+async function requireReopenable(tx: Transaction, roundTable: RoundTable, ballot: Ballot): Promise<void> {
+  try {
+    await tx.tryOut((trial) => reopenSubject(trial, roundTable, ballot));
+  } catch (error) {
+    const mayWait = error instanceof Refusal && error.reason instanceof InvalidState && PASSING.includes(error.reason.reason);
+    const { amendmentId: id } = ballot;
+    if (!mayWait || (id !== null && (await tx.existsBy(Amendment, { id, state: AmendmentState.ADOPTED })))) throw error;
   }
 }
 

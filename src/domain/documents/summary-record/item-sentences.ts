@@ -12,7 +12,7 @@ import type { Amendment } from "../../recommendation/amendments/amendment.entity
 import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
-import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
+import { recommendationsOfItem, versionsOf } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
 import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
@@ -112,6 +112,7 @@ class SentenceWriter {
     const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
       ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
+      this.editorialChanges(source),
       ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
@@ -136,6 +137,15 @@ class SentenceWriter {
   finalState(source: Recommendation | Amendment, symbol: string): SummarySentence[] {
     const key = `record.${source.state}`;
     return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol }) }] : [];
+  }
+
+  private async editorialChanges({ id, symbol }: Recommendation): Promise<TimedSentence[]> {
+    return (await this.context.load(versionsOf, id)).flatMap((source) =>
+      (source.corrections ?? []).flatMap(({ cited, corrected }) => {
+        const text = this.wording.text("record.reference", { symbol, cited, corrected });
+        return cited === corrected ? [] : { source, text, at: source.createdAt };
+      }),
+    );
   }
 
   private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {

@@ -1,4 +1,4 @@
-import type { AmendmentChange } from "./apply-amendment.rules.js";
+import type { AmendmentChange } from "./change.rules.js";
 import { rebaseEdits } from "./rebase-edits.rules.js";
 import type { Edit } from "./word-edits.rules.js";
 

@@ -1,29 +1,36 @@
 import type { Context } from "../../../platform/graphql/context.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import { countParagraphs } from "../numbering.rules.js";
 import type { Paragraph as PlainParagraph } from "../paragraphs.rules.js";
 import type { Paragraph } from "../paragraph.types.js";
-import type { DiffPiece } from "../word-diff.rules.js";
+import { readOriginal } from "../read-original.js";
+import type { RecommendationVersion } from "../recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { paragraphsOf, versionsOf } from "../recommendation.loaders.js";
-import { applyChange } from "./apply-amendment.rules.js";
-import { changeOf } from "./settle-amendments.js";
+import type { ShiftedReferenceObject } from "../reference.types.js";
+import { shiftedBy } from "../shifted-references.js";
+import type { DiffPiece } from "../word-diff.rules.js";
+import { mayBeAlternatives } from "./alternatives.rules.js";
 import type { Amendment } from "./amendment.entity.js";
+import { AmendmentEffect, AmendmentSuggestion } from "./amendment.enums.js";
 import { amendmentById, amendmentsOf } from "./amendment.loaders.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
-import { mayBeAlternatives } from "./alternatives.rules.js";
 import type { AmendmentConsequence, AmendmentContradiction, VotingPlace } from "./amendment.types.js";
-import { AmendmentEffect, AmendmentKind, AmendmentSuggestion } from "./amendment.enums.js";
-import { consequences } from "./consequences.rules.js";
-import { contradictionsOf, reasonFor, shouldLapse } from "./contradictions.rules.js";
+import { applyChanges } from "./apply-amendment.rules.js";
+import { allChangesOf, type AmendmentChange, changesOf } from "./change.rules.js";
+import { contradictionsOf, reasonFor, restOf, shouldLapse } from "./contradictions.rules.js";
+import { outcomesOfAdoption } from "./outcomes.rules.js";
+import { joinPieces, piecesOfChange } from "./pieces.rules.js";
 import type { Contradiction } from "./rebase-edits.rules.js";
+import { withoutTitle, withTitle } from "./title.rules.js";
 import { votingOrder } from "./voting-order.rules.js";
-import { piecesOf } from "./word-edits.rules.js";
 
-/** The paragraphs of a version in two forms: for the pure functions in the `*.rules.ts` files, and for the API. */
+/** The paragraphs of a version in two forms: with the title for the pure functions, and by id for the API. */
 interface VersionText {
+  readonly version: RecommendationVersion;
   readonly paragraphs: readonly PlainParagraph[];
-  readonly graphqlParagraphs: readonly Paragraph[];
-  readonly locale: Paragraph["texts"][number]["locale"];
+  readonly objects: ReadonlyMap<string, Paragraph>;
+  readonly locale: Locale;
 }
 
 /** Returns a paragraph as it is in the version to which the amendment applies. */
@@ -32,9 +39,7 @@ export async function paragraphIn(
   amendment: Amendment,
   id: string | null,
 ): Promise<Paragraph | null> {
-  if (id === null) return null;
-  const { graphqlParagraphs } = await textOf(context, amendment.recommendationId, amendment.baseVersion);
-  return graphqlParagraphs.find(({ paragraphId }) => paragraphId === id) ?? null;
+  return id === null ? null : ((await baseOf(context, amendment)).objects.get(id) ?? null);
 }
 
 /**
@@ -42,20 +47,21 @@ export async function paragraphIn(
  * other one with its changed text.
  */
 export async function previewOf(context: Context, amendment: Amendment): Promise<Paragraph[]> {
-  const { paragraphs, graphqlParagraphs, locale } = await textOf(
-    context,
-    amendment.recommendationId,
-    amendment.baseVersion,
-  );
-  const parent = amendment.parentId ? await context.load(amendmentById, amendment.parentId) : null;
-  const change = parent ? { ...changeOf(parent), text: changeOf(amendment).text } : changeOf(amendment);
-  const after = applyChange(paragraphs, change);
+  const { paragraphs, objects, locale } = await baseOf(context, amendment);
+  const after = withoutTitle(applyChanges(paragraphs, await changesToText(context, amendment)));
   const counts = countParagraphs(after);
   return after.map(({ id, kind, level, text }, index) => {
-    const unchanged = graphqlParagraphs.find((one) => one.paragraphId === id && one.text === text);
-    const texts = unchanged?.texts ?? [{ locale, text }];
-    return { paragraphId: id, kind, level, count: counts[index]!, number: counts[index]!.number, locale, text, texts };
+    const [old, count] = [objects.get(id), counts[index]!];
+    const texts = old?.text === text ? old.texts : [{ locale, text }];
+    return { paragraphId: id, kind, level, count, number: count.number, locale, text, texts };
   });
+}
+
+/** Returns the references that adopting an amendment would shift or break; empty if that would not change the text. */
+export async function shiftedByAdoption(context: Context, amendment: Amendment): Promise<ShiftedReferenceObject[]> {
+  if (!isUnsettled(amendment.state) || amendment.parentId !== null) return [];
+  const { version } = await baseOf(context, amendment);
+  return shiftedBy(context, version, (paragraphs) => applyChanges(paragraphs, changesOf(amendment)), amendment.cited);
 }
 
 /** Returns the effects on other amendments if this one is adopted; empty once it is settled. */
@@ -63,13 +69,13 @@ export async function consequencesOf(context: Context, amendment: Amendment): Pr
   if (!isUnsettled(amendment.state)) return [];
   const all = await context.load(amendmentsOf, amendment.recommendationId);
   const pending = all.filter((one) => isUnsettled(one.state));
-  const { paragraphs } = await textOf(context, amendment.recommendationId, amendment.baseVersion);
-  const effects = consequences(paragraphs, pending.map(changeOf), changeOf(amendment));
+  const { paragraphs } = await baseOf(context, amendment);
+  const outcomes = outcomesOfAdoption(paragraphs, pending.flatMap(allChangesOf), changesOf(amendment));
   return pending.flatMap((one) => {
-    const consequence = effects.get(one.id);
-    if (!consequence) return [];
-    const { effect, reason, phrasesToRead } = consequence;
-    const contradictions = consequence.contradictions.map((found) => withAmendment(found, all));
+    const outcome = outcomes.get(one.number);
+    if (!outcome) return [];
+    const { effect, reason, phrasesToRead } = outcome;
+    const contradictions = outcome.contradictions.map((found) => withAmendment(found, all));
     return { amendment: one, effect: AmendmentEffect[effect], reason, contradictions, phrasesToRead };
   });
 }
@@ -89,37 +95,43 @@ export async function suggestionOf(context: Context, amendment: Amendment): Prom
 }
 
 /**
- * Returns the text that an amendment changes, with its deleted and inserted words. After an amendment to another
- * amendment is settled, only its own text is known.
+ * Returns the texts that some changes of an amendment concern, with their deleted and inserted words. After an amendment
+ * to another amendment is settled, only its own text is known.
  */
-export async function piecesWith(context: Context, amendment: Amendment): Promise<DiffPiece[]> {
-  const { text, edits } = changeOf(amendment);
-  const before = await amendedTextOf(context, amendment);
-  const own: DiffPiece[] = text === null ? [] : [{ op: "INSERT", text }];
-  if (!before) return own;
-  if (amendment.kind === AmendmentKind.MOVE) return [{ op: "EQUAL", text: before }];
-  return edits ? piecesOf(before, edits) : [{ op: "DELETE", text: before }, ...own];
+export async function piecesWith(
+  context: Context,
+  amendment: Amendment,
+  changes: readonly AmendmentChange[] = changesOf(amendment),
+): Promise<DiffPiece[]> {
+  const targetOf = await targetsOf(context, amendment);
+  const { paragraphs } = await baseOf(context, amendment);
+  return joinPieces(changes.map((change) => piecesOfChange(change, targetOf(change), paragraphs)));
 }
 
 /**
- * Returns the text with only those changes of an amendment that no adopted one contradicts, in pieces. Empty if there are
+ * Returns the texts with only those changes of an amendment that no adopted one contradicts, in pieces. Empty if there are
  * none, or if nothing contradicts the amendment.
  */
 export async function remainingPiecesOf(context: Context, amendment: Amendment): Promise<DiffPiece[]> {
-  const edits = amendment.edits ?? [];
-  const rest = edits.filter(({ contested }) => !contested);
-  const before = await amendedTextOf(context, amendment);
-  const isContradicted = isUnsettled(amendment.state) && rest.length < edits.length;
-  return before && isContradicted && rest.length > 0 ? piecesOf(before, rest) : [];
+  const all = await context.load(amendmentsOf, amendment.recommendationId);
+  if (contradictionsOf(amendment, all).length === 0) return [];
+  const targetOf = await targetsOf(context, amendment);
+  const rest = changesOf(amendment).flatMap((change) => restOf(amendment, change, targetOf(change) ?? "", all) ?? []);
+  return piecesWith(context, amendment, rest);
 }
 
 /** Returns the amendments that the chair can rule to be alternatives to this one. */
 export async function possibleAlternativesOf(context: Context, amendment: Amendment): Promise<Amendment[]> {
-  const text = isUnsettled(amendment.state) && (await amendedTextOf(context, amendment));
-  if (!text) return [];
+  if (!isUnsettled(amendment.state)) return [];
+  const targetOf = await targetsOf(context, amendment);
+  const own = changesOf(amendment).flatMap((change) => (change.edits ? { change, text: targetOf(change)! } : []));
   const all = await context.load(amendmentsOf, amendment.recommendationId);
   const others = all.filter(({ id, state }) => id !== amendment.id && (isUnsettled(state) || isInText(state)));
-  return others.filter((one) => mayBeAlternatives(text, changeOf(one), isInText(one.state), changeOf(amendment)));
+  return others.filter((one) =>
+    changesOf(one).some((other) =>
+      own.some(({ change, text }) => mayBeAlternatives(text, other, isInText(one.state), change)),
+    ),
+  );
 }
 
 /** Returns the recommended voting order of the amendments that are not settled. */
@@ -127,22 +139,38 @@ export async function votingOrderOf(context: Context, recommendation: Recommenda
   const unsettled = (await context.load(amendmentsOf, recommendation.id)).filter(({ state }) => isUnsettled(state));
   if (unsettled.length === 0) return [];
   const { paragraphs } = await textOf(context, recommendation.id, recommendation.currentVersion);
-  return votingOrder(paragraphs, unsettled.map(changeOf)).map(({ id, rank, distance, reason }) => ({
-    amendment: unsettled.find((one) => one.id === id)!,
+  const byNumber = new Map(unsettled.map((one) => [one.number, one]));
+  return votingOrder(paragraphs, unsettled.flatMap(changesOf)).map(({ number, rank, distance, reason }) => ({
+    amendment: byNumber.get(number)!,
     rank,
     distance,
     reason,
   }));
 }
 
+/** Returns the changes to the text. For an amendment to an amendment, those of the other one with the new words. */
+async function changesToText(context: Context, amendment: Amendment): Promise<AmendmentChange[]> {
+  const own = changesOf(amendment);
+  if (amendment.parentId === null) return own;
+  const { parentId, text, levels } = own[0]!;
+  const parent = (await context.load(amendmentById, amendment.parentId))!;
+  return changesOf(parent).map((one) => (one.id === parentId ? { ...one, text, ...(levels && { levels }) } : one));
+}
+
 /**
- * Returns the text that an amendment changes; null if it adds a paragraph, or if it is settled and changed the text of
- * another amendment.
+ * Returns a function that gives the text that a change of this amendment changes. That is null if it adds a paragraph, or
+ * if it is settled and changed the text of another amendment.
  */
-async function amendedTextOf(context: Context, amendment: Amendment): Promise<string | null> {
-  if (amendment.parentId === null) return (await paragraphIn(context, amendment, amendment.paragraphId))?.text ?? null;
-  const parent = await context.load(amendmentById, amendment.parentId);
-  return isUnsettled(amendment.state) ? changeOf(parent!).text : null;
+async function targetsOf(context: Context, amendment: Amendment): Promise<(change: AmendmentChange) => string | null> {
+  if (amendment.parentId === null) {
+    const { objects, version } = await baseOf(context, amendment);
+    return ({ paragraphId: id }) =>
+      id === version.recommendationId ? version.title : (objects.get(id!)?.text ?? null);
+  }
+  const parent = isUnsettled(amendment.state)
+    ? changesOf((await context.load(amendmentById, amendment.parentId))!)
+    : [];
+  return ({ parentId }) => parent.find(({ id }) => id === parentId)?.text ?? null;
 }
 
 function withAmendment(contradiction: Contradiction, all: readonly Amendment[]): AmendmentContradiction {
@@ -150,21 +178,19 @@ function withAmendment(contradiction: Contradiction, all: readonly Amendment[]):
   return { adopted: all.find(({ number }) => number === by) ?? null, phrase, reason: reasonFor([contradiction]) };
 }
 
+export function baseOf(context: Context, { recommendationId, baseVersion }: Amendment): Promise<VersionText> {
+  return textOf(context, recommendationId, baseVersion);
+}
+
+const known = new WeakMap<object, VersionText>();
+
 async function textOf(context: Context, recommendationId: string, number: number): Promise<VersionText> {
-  const versions = await context.load(versionsOf, recommendationId);
-  const version = versions.find((one) => one.number === number)!;
+  const version = (await context.load(versionsOf, recommendationId)).find((one) => one.number === number)!;
+  const [rows, plain] = await Promise.all([context.load(paragraphsOf, version.id), readOriginal(context, version)]);
+  if (known.has(rows)) return known.get(rows)!;
   const locale = version.originalLocale;
-  const graphqlParagraphs = (await context.load(paragraphsOf, version.id)).map((one) => ({
-    ...one,
-    locale,
-    text: one.texts.find((text) => text.locale === locale)!.text,
-  }));
-  const paragraphs = graphqlParagraphs.map(({ paragraphId: id, kind, level, place, text }) => ({
-    id,
-    kind,
-    level,
-    place,
-    text,
-  }));
-  return { paragraphs, graphqlParagraphs, locale };
+  const objects = new Map(rows.map((one, index) => [one.paragraphId, { ...one, locale, text: plain[index]!.text }]));
+  const text = { version, paragraphs: withTitle(plain, recommendationId, version.title), objects, locale };
+  known.set(rows, text);
+  return text;
 }

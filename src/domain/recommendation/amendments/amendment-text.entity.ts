@@ -1,7 +1,7 @@
 import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { Participation } from "../../conference/participation.entity.js";
-import { Amendment } from "./amendment.entity.js";
+import { Amendment, type TranslatedChanges } from "./amendment.entity.js";
 import type { Edit } from "./word-edits.rules.js";
 
 /** A translation of an amendment. It changes the translation of the paragraph in the same way as the original. */
@@ -22,6 +22,10 @@ export class AmendmentText {
   /** For REPLACE: the phrases that it changes in the newest translation of the paragraph or amendment. */
   @Column({ type: "jsonb", nullable: true })
   edits!: readonly Edit[] | null;
+
+  /** The text and the phrases of each change that has a text. Null if there is one, which the other columns describe. */
+  @Column({ type: "jsonb", nullable: true })
+  changes!: TranslatedChanges["changes"];
 
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../../event-log/transactions.js";
 import { StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { requireId } from "../../../platform/graphql/input.js";
+import { requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { Conference } from "../../conference/conference.entity.js";
@@ -9,17 +9,18 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { requireNotOver } from "../../round-table/access.js";
 import type { Recommendation } from "../recommendation.entity.js";
-import { requireParagraphText } from "../text-input.js";
+import { joinText } from "../paragraphs.rules.js";
+import { readWording } from "../reading/read-text.rules.js";
+import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../text-input.js";
 import { readCurrentText } from "../text-versions.js";
 import { AmendmentText } from "./amendment-text.entity.js";
-import type { Amendment } from "./amendment.entity.js";
+import { Amendment } from "./amendment.entity.js";
 import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
 import type { FileAmendmentTranslationInput } from "./amendment.mutations.js";
 import { lockAmendment } from "./lock-amendment.js";
 import { isUnsettled } from "./amendment.rules.js";
-import type { AmendmentChange } from "./apply-amendment.rules.js";
-import { deleteTexts, readTranslations } from "./merge-translations.js";
-import { changeOf } from "./settle-amendments.js";
+import { type AmendmentChange, changesOf, paragraphsWrittenBy } from "./change.rules.js";
+import { deleteTexts, inLanguage, readTexts, readTranslations, textColumnsFor } from "./merge-translations.js";
 import { applyEdits, editsBetween, keepTypography } from "./word-edits.rules.js";
 
 /** Lets the secretariat translate amendments, so that adopting them also changes the translations of the text. */
@@ -35,10 +36,11 @@ export class AmendmentTranslationService {
       const { roundTable, admission } = access;
       requireNotOver(roundTable);
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
-      const text = requireParagraphText("text", submitted);
+      const text = requireText("text", submitted, MAX_TEXT_LENGTH);
       await requireTranslatable(tx, recommendation, amendment, locale, roundTable.conferenceId);
-      const before = await readTarget(tx, recommendation, amendment, locale);
-      const translation = { locale, ...withEdits(before, changeOf(amendment), text) };
+      const changes = changesOf(amendment).filter((change) => change.text !== null);
+      const targets = await readTargets(tx, recommendation, amendment, changes, locale);
+      const translation = { locale, ...textColumnsFor(id, translate(recommendation, changes, targets, text)) };
       const existing = await tx.findOneBy(AmendmentText, { amendmentId: id, locale });
       if (existing?.text === translation.text) return amendment;
       if (expectedText != null && expectedText !== (existing?.text ?? ""))
@@ -61,7 +63,7 @@ async function requireTranslatable(
 ): Promise<void> {
   if (!isUnsettled(amendment.state))
     refuseState("AMENDMENT_STATE", amendment, `The amendment is ${amendment.state} and needs no translation.`);
-  if (amendment.text === null)
+  if (changesOf(amendment).every(({ text }) => text === null))
     refuseInput("AMENDMENT_HAS_NO_TEXT", "amendmentId", `A ${amendment.kind} amendment has no text to translate.`, [
       amendment,
     ]);
@@ -75,39 +77,53 @@ async function requireTranslatable(
     );
 }
 
-/** Returns the translation of the text that an amendment changes; null if it adds a paragraph. */
-async function readTarget(
+/** Returns for each change the translation of the text that it changes; null if it adds a paragraph. */
+async function readTargets(
   tx: EntityManager,
   recommendation: Recommendation,
-  { paragraphId, parentId, state }: Amendment,
+  { parentId, state }: Amendment,
+  changes: readonly AmendmentChange[],
   locale: Locale,
-): Promise<string | null> {
+): Promise<(string | null)[]> {
   if (parentId !== null) {
-    const parent = await tx.findOneBy(AmendmentText, { amendmentId: parentId, locale });
-    return (
-      parent?.text ??
-      refuseState("TRANSLATION_MISSING", state, "Translate the amendment that this one amends first.", [
-        { id: parentId },
-      ])
-    );
+    const parent = [await tx.findOneByOrFail(Amendment, { id: parentId })];
+    const found = inLanguage(parent, await readTexts(tx, parent), locale).find(({ id }) => id === changes[0]!.parentId);
+    const message = "Translate the amendment that this one amends first.";
+    return [found?.text ?? refuseState("TRANSLATION_MISSING", state, message, parent)];
   }
-  if (paragraphId === null) return null;
-  const translated = await readTranslations(tx, recommendation);
-  const found = translated.find((one) => one.id === paragraphId && one.locale === locale && !one.isOutdated);
-  return (
-    found?.text ??
-    refuseState("TRANSLATION_MISSING", state, "Translate the paragraph that this amendment changes first.", [
-      recommendation,
-    ])
+  const translated = (await readTranslations(tx, recommendation)).filter(
+    (one) => one.locale === locale && !one.isOutdated,
   );
+  return changes.map(({ paragraphId }) => {
+    if (paragraphId === null) return null;
+    const message = `Translate the ${paragraphId === recommendation.id ? "title" : "paragraph"} that this amendment changes first.`;
+    const found = translated.find(({ id }) => id === paragraphId);
+    return found?.text ?? refuseState("TRANSLATION_MISSING", state, message, [recommendation]);
+  });
 }
 
-function withEdits(
-  before: string | null,
-  { edits: original, number }: AmendmentChange,
-  text: string,
-): Pick<AmendmentText, "text" | "edits"> {
-  if (before === null) return { text, edits: null };
-  const edits = editsBetween(before, keepTypography(before, text), original?.[0]?.order ?? number);
-  return { text: applyEdits(before, edits), edits };
+/** Shares out the paragraphs of a translation among the changes, and finds the phrases that each one changes. */
+function translate(
+  recommendation: Recommendation,
+  changes: readonly AmendmentChange[],
+  targets: readonly (string | null)[],
+  translation: string,
+): AmendmentChange[] {
+  const earlier = targets.flatMap((text) => text ?? []);
+  const parts = readWording(translation, earlier).map(({ text }) => text);
+  const counts = changes.map((change) => paragraphsWrittenBy(change).length);
+  const count = counts.reduce((sum, one) => sum + one, 0);
+  if (parts.length !== count)
+    refuseInput(
+      "PARAGRAPHS_DIFFER",
+      "text",
+      `The text has ${parts.length} paragraphs, but the amendment has ${count}.`,
+    );
+  return changes.map((change, index) => {
+    const [text, before] = [joinText(parts.splice(0, counts[index])), targets[index]!];
+    if (change.paragraphId === recommendation.id) requireText("text", text, MAX_TITLE_LENGTH);
+    if (before === null) return { ...change, text, edits: null };
+    const edits = editsBetween(before, keepTypography(before, text), change.edits?.[0]?.order ?? change.number);
+    return { ...change, text: applyEdits(before, edits), edits };
+  });
 }

@@ -1,26 +1,25 @@
 import { type EntityManager, In, IsNull, MoreThan } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { refuseState } from "../../refusals.js";
-import type { Paragraph } from "../paragraphs.rules.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { readCurrentText } from "../text-versions.js";
+import { requireNoAmendmentUnderVote, requireTextNotVotedOn } from "./amendment-checks.js";
+import { Amendment } from "./amendment.entity.js";
+import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { AmendmentAdoptedEvent, AmendmentRejectedEvent, AmendmentRuledEvent, idsOf } from "./amendment.events.js";
+import { isInText, isUnsettled } from "./amendment.rules.js";
+import { allChangesOf, type AmendmentChange, changesOf, columnsFor } from "./change.rules.js";
+import { reasonFor } from "./contradictions.rules.js";
+import { deleteOutdatedTexts } from "./merge-translations.js";
+import { outcomesOfAdoption, outcomesOfRevision } from "./outcomes.rules.js";
 import {
-  changeOf,
   incorporate,
   lapseSubAmendments,
+  readAmendedText,
   readContradictions,
   settle,
   unsettledAmendments,
 } from "./settle-amendments.js";
-import { requireNoAmendmentUnderVote, requireTextNotVotedOn } from "./amendment-checks.js";
-import type { AmendmentChange } from "./apply-amendment.rules.js";
-import { consequences, consequencesOfRevision } from "./consequences.rules.js";
-import { reasonFor } from "./contradictions.rules.js";
-import { Amendment } from "./amendment.entity.js";
-import { isInText, isUnsettled } from "./amendment.rules.js";
-import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
-import { deleteOutdatedTexts } from "./merge-translations.js";
+import { undoAdoptionOf } from "./undo-adoption.js";
 import { votingOrder } from "./voting-order.rules.js";
 
 /** An amendment that is put to the vote. The chair may depart from the recommended order, but gets a warning. */
@@ -58,9 +57,17 @@ export async function returnFromVote(tx: EntityManager, amendmentId: string): Pr
   return tx.findOneByOrFail(Amendment, { id: amendmentId });
 }
 
+/** Called when a ballot is annulled. Like `reopenAmendment()`, but also takes an adopted amendment out of the text. */
+export async function reverseDecision(tx: Transaction, amendmentId: string): Promise<void> {
+  const { amendment, recommendation } = await lockRecommendation(tx, amendmentId);
+  if (amendment.state !== AmendmentState.ADOPTED) return reopenAmendment(tx, amendmentId);
+  await requireTextNotVotedOn(tx, recommendation);
+  await undoAdoptionOf(tx, recommendation, amendment);
+}
+
 /**
- * Called when a ballot is annulled: PUT_TO_VOTE or REJECTED → IN_ORDER. Lapsed amendments to it stay lapsed. Throws
- * `InvalidState` if the amendment is already part of the text. Only another amendment can undo that.
+ * PUT_TO_VOTE or REJECTED → IN_ORDER, for another vote. Lapsed amendments to it stay lapsed. Throws `InvalidState` in
+ * other states.
  */
 export async function reopenAmendment(tx: EntityManager, amendmentId: string): Promise<void> {
   const { amendment, recommendation } = await lockRecommendation(tx, amendmentId);
@@ -74,21 +81,15 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
     );
   await requireTextNotVotedOn(tx, recommendation);
   const isRejected = state === AmendmentState.REJECTED;
-  const { edits, text, place } = isRejected
-    ? await adaptToCurrentText(tx, recommendation, amendment)
-    : changeOf(amendment);
-  await tx.update(
-    Amendment,
-    { id: amendmentId },
-    {
-      state: AmendmentState.IN_ORDER,
-      settledAt: null,
-      baseVersion: recommendation.currentVersion,
-      edits,
-      amendedText: text === amendment.text ? null : text,
-      place: place && [...place],
-    },
+  if (isRejected && amendment.parentId !== null) await requireUnchangedParent(tx, amendment, amendment.parentId);
+  const isMoved = isRejected && amendment.parentId === null;
+  const columns = columnsFor(
+    amendment,
+    isMoved ? await moveToVersion(tx, recommendation, amendment) : allChangesOf(amendment),
   );
+  const reopened = { state: AmendmentState.IN_ORDER, settledAt: null, baseVersion: recommendation.currentVersion };
+  await tx.update(Amendment, { id: amendmentId }, { ...reopened, ...columns });
+  if (isMoved) await deleteOutdatedTexts(tx, recommendation, [{ ...amendment, ...columns }]);
 }
 
 /**
@@ -122,63 +123,43 @@ function requireState(amendment: Amendment, wanted: AmendmentState, otherwise: s
 
 async function warningsFor(tx: EntityManager, recommendation: Recommendation, chosen: Amendment): Promise<string[]> {
   const pending = await unsettledAmendments(tx, recommendation.id);
-  const { paragraphs } = await readCurrentText(tx, recommendation);
-  const [first] = votingOrder(paragraphs, pending.map(changeOf));
+  const [first] = votingOrder(await readAmendedText(tx, recommendation), pending.flatMap(changesOf));
   const warnings: string[] = [];
-  if (first && first.id !== chosen.id)
-    warnings.push(`A.${pending.find(({ id }) => id === first.id)!.number} comes first. ${first.reason}`);
+  if (first && first.number !== chosen.number) warnings.push(`A.${first.number} comes first. ${first.reason}`);
   const contradictions = await readContradictions(tx, chosen);
   if (contradictions.length > 0) warnings.push(reasonFor(contradictions));
   return warnings;
 }
 
 /**
- * Returns what a rejected amendment changes in the current text. Throws `InvalidState` if the paragraph or the amendment
- * that it would change no longer exists.
+ * Moves the changes of a rejected amendment past everything that has been adopted or revised since, one by one. Throws
+ * `InvalidState` if the paragraphs that it would change no longer exist.
  */
-async function adaptToCurrentText(
-  tx: EntityManager,
-  recommendation: Recommendation,
-  amendment: Amendment,
-): Promise<AmendmentChange> {
-  const change = changeOf(amendment);
-  if (amendment.parentId !== null) {
-    await requireUnchangedParent(tx, amendment, amendment.parentId);
-    return change;
-  }
-  const adapted = await moveToVersion(tx, recommendation, amendment);
-  await deleteOutdatedTexts(tx, recommendation, change);
-  return adapted;
-}
-
-/** Moves the changes of a rejected amendment past everything that has been adopted or revised since, one by one. */
 async function moveToVersion(
   tx: EntityManager,
   { id: recommendationId, currentVersion }: Recommendation,
   amendment: Amendment,
-): Promise<AmendmentChange> {
-  const textOf = async (number: number): Promise<readonly Paragraph[]> =>
-    (await readCurrentText(tx, { id: recommendationId, currentVersion: number })).paragraphs;
+): Promise<readonly AmendmentChange[]> {
   const inText = (await tx.findBy(Amendment, { recommendationId, parentId: IsNull() })).filter((one) =>
     isInText(one.state),
   );
-  let change = changeOf(amendment);
-  let before = await textOf(amendment.baseVersion);
+  let changes: readonly AmendmentChange[] = allChangesOf(amendment);
+  let before = await readAmendedText(tx, { id: recommendationId, currentVersion: amendment.baseVersion });
   for (let version = amendment.baseVersion; version < currentVersion; version += 1) {
-    const after = await textOf(version + 1);
-    const adopted = inText.find(({ baseVersion }) => baseVersion === version);
+    const after = await readAmendedText(tx, { id: recommendationId, currentVersion: version + 1 });
+    const adopted = inText.filter(({ baseVersion }) => baseVersion === version).flatMap(changesOf);
     // Amendments that were adopted before edits were stored have none.
-    const hasEdits = adopted && (adopted.kind !== AmendmentKind.REPLACE || adopted.edits !== null);
-    const effects = hasEdits
-      ? consequences(before, [change], changeOf(adopted))
-      : consequencesOfRevision(before, after, [change]);
-    const consequence = effects.get(change.id);
-    if (consequence?.change === null)
-      refuseState("TEXT_CHANGED", amendment, `The amendment cannot be reopened. ${consequence.reason}`);
-    change = consequence?.change ?? change;
+    const hasEdits = adopted.length > 0 && adopted.every(({ kind, edits }) => kind !== AmendmentKind.REPLACE || edits);
+    const outcomes = hasEdits
+      ? outcomesOfAdoption(before, changes, adopted)
+      : outcomesOfRevision(before, after, changes, "RENUMBERED");
+    const outcome = outcomes.get(amendment.number);
+    if (outcome?.changes === null)
+      refuseState("TEXT_CHANGED", amendment, `The amendment cannot be reopened. ${outcome.reason}`);
+    changes = outcome?.changes ?? changes;
     before = after;
   }
-  return change;
+  return changes;
 }
 
 /** Throws `InvalidState` if the amendment that a rejected one would change is settled or has changed since. */

@@ -1,5 +1,6 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
 import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import type { Locale, Translations } from "../../../platform/graphql/locale.js";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { smallRows } from "../../../platform/graphql/row-budget.js";
@@ -8,13 +9,15 @@ import { Participation } from "../../conference/participation.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import type { ParagraphKind } from "../paragraph.enums.js";
 import { Recommendation } from "../recommendation.entity.js";
+import type { CitedTargets } from "../references.rules.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
+import type { StoredChange } from "./change.rules.js";
 import type { Edit } from "./word-edits.rules.js";
 
 @ObjectType({
   implements: Node,
   description:
-    "A change to one paragraph of a recommendation, or to the text of another amendment, that a delegation proposes.",
+    "A change to paragraphs or the title of a recommendation, or to the text of another amendment, that a delegation proposes.",
 })
 @guard(inherited)
 @shareable
@@ -64,7 +67,9 @@ export class Amendment {
   @Column({ type: "integer" })
   baseVersion!: number;
 
-  @Field(() => AmendmentKind, { description: "The kind of change." })
+  @Field(() => AmendmentKind, {
+    description: "The kind of change. If there are several `changes`, that of the first one that has a text.",
+  })
   @Column({ type: "text" })
   kind!: AmendmentKind;
 
@@ -85,7 +90,7 @@ export class Amendment {
   @Column({ type: "text", nullable: true })
   paragraphKind!: ParagraphKind | null;
 
-  /** The text as proposed. */
+  /** The text as proposed. Blank lines separate the texts of several changes. */
   @Column({ type: "text", nullable: true })
   text!: string | null;
 
@@ -102,6 +107,21 @@ export class Amendment {
    */
   @Column({ type: "jsonb", nullable: true })
   edits!: readonly Edit[] | null;
+
+  /**
+   * Its changes as they apply to `baseVersion`. Null if it makes one plain change, which the other columns describe. Read
+   * both forms with `changesOf()`.
+   */
+  @Column({ type: "jsonb", nullable: true })
+  changes!: readonly StoredChange[] | null;
+
+  /** The paragraphs that the references in its text meant when it was proposed. */
+  @Column({ type: "jsonb", nullable: true })
+  cited!: CitedTargets | null;
+
+  /** Set while it is ADOPTED, for an annulment of its ballot. Loaded only on request, because it can be long. */
+  @Column({ type: "jsonb", nullable: true, select: false })
+  beforeAdoption?: BeforeAdoption | null;
 
   /** The numbers of amendments that the chair ruled to be alternatives to this one. */
   @Column({ type: "integer", array: true, default: () => "'{}'" })
@@ -142,6 +162,21 @@ export class Amendment {
   })
   @Column({ type: "timestamptz", nullable: true })
   settledAt!: Date | null;
+}
+
+/** What an adoption overwrote: the amendments that it changed or ended, their translations, and those of the title. */
+export interface BeforeAdoption {
+  readonly amendments: readonly SavedAmendment[];
+  readonly texts: (TranslatedChanges & { amendmentId: string; locale: Locale; filedById: string })[];
+  readonly titleTranslations: Translations;
+}
+
+type SavedAmendment = Pick<Amendment, "id" | "state" | "reason" | "changes" | "amendedText" | "edits" | "place">;
+
+export interface TranslatedChanges {
+  readonly text: string;
+  readonly edits: readonly Edit[] | null;
+  readonly changes: readonly Pick<StoredChange, "id" | "text" | "edits">[] | null;
 }
 
 @ObjectType({

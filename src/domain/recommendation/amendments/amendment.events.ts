@@ -99,6 +99,13 @@ export class AmendmentAlternativesRuledEvent extends AmendmentEvent<{
   }
 }
 
+@roundTableEvent(
+  "AMENDMENT_REOPENED",
+  actorForEveryone,
+  "An adoption was annulled, and this amendment is as it was before.",
+)
+export class AmendmentReopenedEvent extends AmendmentEvent {}
+
 @roundTableEvent("AMENDMENT_TRANSLATED", actorForEveryone, "A translation of an amendment was filed.")
 export class AmendmentTranslatedEvent extends AmendmentEvent<{ locale: Locale }> {
   @Field(() => Locale, { description: "The language of the translation." })

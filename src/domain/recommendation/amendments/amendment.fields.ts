@@ -22,6 +22,7 @@ import {
   shownAmendmentById,
 } from "./amendment.loaders.js";
 import { amendmentSymbol } from "./amendment.rules.js";
+import { changesOf, wordingOf } from "./change.rules.js";
 import { AmendmentSuggestion } from "./amendment.enums.js";
 import { AmendmentConsequence, AmendmentContradiction, VotingPlace } from "./amendment.types.js";
 import {
@@ -73,10 +74,11 @@ export class AmendmentResolver {
   @FieldResolver(() => Paragraph, {
     nullable: true,
     description:
-      "The paragraph that the amendment deletes, replaces or moves, as it is in `baseVersion`; null for ADD and for an amendment to another amendment.",
+      "The paragraph that the amendment deletes, replaces or moves, as it is in `baseVersion`; null for ADD, for the title and for an amendment to another amendment. If there are several `changes`, that of the first one that has a text.",
   })
   paragraph(@Root() amendment: Amendment, @Ctx() context: Context): Promise<Paragraph | null> {
-    return paragraphIn(context, amendment, amendment.paragraphId);
+    const changes = changesOf(amendment);
+    return paragraphIn(context, amendment, (changes.find(({ text }) => text !== null) ?? changes[0]!).paragraphId);
   }
 
   @shareable
@@ -102,10 +104,10 @@ export class AmendmentResolver {
   @FieldResolver(() => String, {
     nullable: true,
     description:
-      "The whole new text. It includes what was adopted since the proposal, and the changes of amendments to this one. Null for DELETE and MOVE.",
+      "The whole new text. It includes what was adopted since the proposal, and the changes of amendments to this one. Blank lines separate its paragraphs, and the texts of several `changes`. Null for DELETE and MOVE.",
   })
   text(@Root() amendment: Amendment): string | null {
-    return amendment.amendedText ?? amendment.text;
+    return wordingOf(changesOf(amendment));
   }
 
   @shareable
@@ -201,7 +203,7 @@ export class AmendmentResolver {
   @shareable
   @FieldResolver(() => [TextPiece], {
     description:
-      "The paragraph or amendment that this one changes, in pieces. EQUAL and DELETE together give the text in `baseVersion`, EQUAL and INSERT the text with this amendment. A settled amendment to another amendment has only its new text.",
+      "The paragraph or amendment that this one changes, in pieces. EQUAL and DELETE together give the text in `baseVersion`, EQUAL and INSERT the text with this amendment. A blank line separates several `changes`. A settled amendment to another amendment has only its new text.",
   })
   async pieces(@Root() amendment: Amendment, @Ctx() context: Context): Promise<TextPiece[]> {
     return toPieces(await piecesWith(context, amendment));

@@ -1,77 +1,13 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
-import {
-  IdempotencyConflict,
-  InvalidInput,
-  InvalidState,
-  StaleVersion,
-} from "../../../platform/graphql/domain-errors.js";
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
 import { Locale } from "../../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
-import { ParagraphKind } from "../paragraph.enums.js";
-import type { AmendmentProposalService } from "./amendment-proposal.service.js";
 import type { AmendmentTranslationService } from "./amendment-translation.service.js";
 import { Amendment } from "./amendment.entity.js";
-import { AmendmentKind, ContradictionRuling } from "./amendment.enums.js";
+import { ContradictionRuling } from "./amendment.enums.js";
 import type { AmendmentService } from "./amendment.service.js";
-
-@InputType({ description: "Input for proposing an amendment." })
-export class ProposeAmendmentInput extends RetryableInput {
-  @Field(() => ID, { description: "The recommendation to amend." })
-  recommendationId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The number of the version that the amendment changes. If it is no longer current, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => AmendmentKind, {
-    description: "The kind of change. It must be REPLACE for an amendment to another amendment.",
-  })
-  kind!: AmendmentKind;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "The paragraph to delete, replace or move: `Paragraph.paragraphId` in the current version.",
-  })
-  paragraphId?: string | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "For ADD and MOVE: the paragraph of the same kind after which the paragraph will be. If omitted, it will be the first of its kind.",
-  })
-  afterParagraphId?: string | null;
-
-  @Field(() => ParagraphKind, {
-    nullable: true,
-    description: "For ADD: the kind of the new paragraph; OPERATIVE if omitted.",
-  })
-  paragraphKind?: ParagraphKind | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "For ADD and REPLACE: the new text in the original language, up to 20,000 characters, without blank lines.",
-  })
-  text?: string | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The amendment whose text this one changes. It must not itself change another amendment. Omit it to amend the recommendation.",
-  })
-  parentId?: string | null;
-}
-
-const ProposeAmendment = mutationResult(
-  "proposeAmendment",
-  "The amendment was proposed. Next, the chair rules whether it is in order.",
-  { amendment: [Amendment, "The amendment."] },
-  [InvalidInput, InvalidState, StaleVersion, RoundTableNotOpen, IdempotencyConflict],
-);
 
 @InputType({ description: "Input for ruling on an amendment." })
 export class RuleOnAmendmentInput {
@@ -160,7 +96,7 @@ export class FileAmendmentTranslationInput {
 
   @Field(() => String, {
     description:
-      "The whole new text in this language, up to 20,000 characters, without blank lines. For REPLACE, it must differ from the current translation in the same way as in the original language.",
+      "The whole new text in this language, up to 300,000 characters. It must have as many paragraphs, separated by blank lines, as `Amendment.text`. For REPLACE, it must differ from the current translation in the same way as in the original language.",
   })
   text!: string;
 
@@ -196,18 +132,9 @@ const WithdrawAmendment = mutationResult(
 @Resolver()
 export class AmendmentMutations {
   constructor(
-    private readonly proposals: AmendmentProposalService,
     private readonly amendments: AmendmentService,
     private readonly translations: AmendmentTranslationService,
   ) {}
-
-  @mutation(
-    ProposeAmendment,
-    "Proposes to add, delete, replace or move a paragraph, or to change the text of another amendment. Only delegations seated at the round table may do this.",
-  )
-  async proposeAmendment(@input(ProposeAmendmentInput) input: ProposeAmendmentInput, @currentViewer viewer: Viewer) {
-    return ProposeAmendment.success({ amendment: await this.proposals.propose(viewer, input) });
-  }
 
   @mutation(
     RuleOnAmendment,

@@ -1,50 +1,91 @@
 import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
-import { type Paragraph, paragraphName, sortParagraphs } from "../paragraphs.rules.js";
-import { comparePlaces, type Place, placeBetween } from "../place.rules.js";
+import { paragraphName } from "../paragraph-name.rules.js";
+import { type Paragraph, sortParagraphs } from "../paragraphs.rules.js";
+import { comparePlaces, type Place, placeBetween, placesBehind } from "../place.rules.js";
+import { depthOf, withDescendants } from "../structure.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
+import { type AmendmentChange, paragraphsWrittenBy } from "./change.rules.js";
 import { type Edit, editsBetween, isSameEdit, keepTypography } from "./word-edits.rules.js";
 
-/** The change that an amendment makes to the current text. */
-export interface AmendmentChange {
-  readonly id: string;
-  readonly number: number;
-  readonly kind: AmendmentKind;
-  readonly paragraphId: string | null;
-  readonly place: Place | null;
-  readonly paragraphKind: ParagraphKind | null;
-  /** For ADD and REPLACE: the whole text with this amendment. */
-  readonly text: string | null;
-  /** For REPLACE: the phrases that the amendment changes. In its paragraph or parent, they give `text`. */
-  readonly edits: readonly Edit[] | null;
-  /** Set for an amendment to another amendment. Then `text` replaces the text of that one, and no paragraph changes. */
-  readonly parentId: string | null;
-  /** The numbers of amendments that the chair ruled to be alternatives to this one. */
-  readonly alternatives: readonly number[];
+/** Maximum length of a text with everything that its open amendments add, in characters. */
+export const MAX_AMENDED_CHARACTERS = 600_000;
+
+/** Returns the paragraphs after all changes of an amendment. */
+export function applyChanges(paragraphs: readonly Paragraph[], changes: readonly AmendmentChange[]): Paragraph[] {
+  return inOrderOfApplication(paragraphs, changes).reduce<Paragraph[]>(applyChange, [...paragraphs]);
 }
 
 /**
- * Returns the paragraphs after an amendment. An added paragraph gets the id of the amendment. Ignores a missing
- * paragraph.
+ * All changes of an amendment refer to the text before it. So sub-paragraphs must reach their paragraph before another
+ * one is put behind it, and before it is moved or deleted.
  */
-export function applyChange(paragraphs: readonly Paragraph[], change: AmendmentChange): Paragraph[] {
-  const { kind, paragraphId, text, place } = change;
-  switch (kind) {
-    case AmendmentKind.ADD:
-      return sortParagraphs([
-        ...paragraphs,
-        { id: change.id, kind: change.paragraphKind!, level: ParagraphLevel.PARAGRAPH, text: text!, place: place! },
-      ]);
-    case AmendmentKind.DELETE:
-      return paragraphs.filter(({ id }) => id !== paragraphId);
-    case AmendmentKind.REPLACE:
-      return paragraphs.map((one) => (one.id === paragraphId ? { ...one, text: text! } : one));
-    case AmendmentKind.MOVE:
-      return sortParagraphs(paragraphs.map((one) => (one.id === paragraphId ? { ...one, place: place! } : one)));
-  }
+export function inOrderOfApplication(
+  paragraphs: readonly Paragraph[],
+  changes: readonly AmendmentChange[],
+): AmendmentChange[] {
+  const rank = (change: AmendmentChange): number => {
+    if (change.place === null) return change.kind === AmendmentKind.DELETE ? 1 : -10;
+    return -depthOf(levelOf(paragraphs, change));
+  };
+  const ranked = changes.map((change) => ({ change, rank: rank(change) }));
+  return ranked.sort((one, other) => one.rank - other.rank).map(({ change }) => change);
 }
 
-/** Maximum length of a text with all its open amendments, in characters. This is half of `MAX_STORED_TEXT_LENGTH`. */
-export const MAX_AMENDED_CHARACTERS = 100_000;
+/** Returns the level of the first paragraph that a change adds or moves. */
+function levelOf(paragraphs: readonly Paragraph[], { paragraphId, levels }: AmendmentChange): ParagraphLevel {
+  return paragraphs.find(({ id }) => id === paragraphId)?.level ?? levels?.[0] ?? ParagraphLevel.PARAGRAPH;
+}
+
+/**
+ * Returns the paragraphs after a change. An added paragraph gets the id of the change. A paragraph is deleted or moved
+ * with its sub-paragraphs. Ignores a missing paragraph.
+ */
+export function applyChange(paragraphs: readonly Paragraph[], change: AmendmentChange): Paragraph[] {
+  if (change.kind === AmendmentKind.ADD) {
+    const added = paragraphsWrittenBy(change).map((one) => ({ ...one, kind: change.paragraphKind! }));
+    return insert(paragraphs, added, change);
+  }
+  if (change.kind === AmendmentKind.REPLACE)
+    return paragraphs.flatMap((one, index) => {
+      if (one.id !== change.paragraphId) return one;
+      const parts = paragraphsWrittenBy(change, one.level);
+      const places = [one.place, ...placesBehind(one.place, paragraphs[index + 1]?.place ?? null, parts.length - 1)];
+      return parts.map((part, at) => ({ ...one, ...part, place: places[at]! }));
+    });
+  const taken = withDescendants(paragraphs, change.paragraphId!);
+  const ids = new Set(taken.map(({ id }) => id));
+  const rest = paragraphs.filter(({ id }) => !ids.has(id));
+  return change.kind === AmendmentKind.DELETE ? rest : insert(rest, taken, change);
+}
+
+/** Puts paragraphs at the place of a change, but never between another paragraph and its sub-paragraphs. */
+function insert(
+  paragraphs: readonly Paragraph[],
+  rows: readonly Omit<Paragraph, "place">[],
+  change: AmendmentChange,
+): Paragraph[] {
+  const depth = Math.min(...rows.map(({ level }) => depthOf(level)));
+  const later = paragraphs.filter((one) => one.kind === rows[0]?.kind && comparePlaces(one.place, change.place!) >= 0);
+  let skipped = 0;
+  // Another change of the same amendment may have taken the place.
+  const isTaken = later.length > 0 && comparePlaces(later[0]!.place, change.place!) === 0;
+  while (isTaken && later[skipped] && change.place!.every((part, at) => part === later[skipped]!.place[at])) skipped += 1;
+  while (skipped < later.length && depthOf(later[skipped]!.level) > depth) skipped += 1;
+  const next = later[skipped]?.place ?? null;
+  const first = skipped === 0 ? change.place! : placeBetween(later[skipped - 1]!.place, next, change.number);
+  const places = [first, ...placesBehind(first, next, rows.length - 1)];
+  return sortParagraphs([...paragraphs, ...rows.map((row, index) => ({ ...row, place: places[index]! }))]);
+}
+
+/** Returns the paragraph or annex to which an added or moved paragraph would belong; null if there is none. */
+export function containerOf(paragraphs: readonly Paragraph[], change: AmendmentChange): Paragraph | null {
+  const own = paragraphs.find(({ id }) => id === change.paragraphId);
+  const kind = change.paragraphKind ?? own?.kind;
+  const depth = depthOf(levelOf(paragraphs, change));
+  const contains = (one: Paragraph): boolean =>
+    depthOf(one.level) < depth && one.kind === kind && comparePlaces(one.place, change.place!) < 0;
+  return paragraphs.findLast(contains) ?? null;
+}
 
 /**
  * Returns what an amendment changes if its delegation wants the text `before` to read as `text`; empty if it changes no
@@ -66,20 +107,21 @@ export function proposedEdits(
   }));
 }
 
-/** Returns an amendment as changed by an amendment to it. `paragraph` is the text that a REPLACE changes. */
+/** Returns a change as reworded by an amendment to it. `paragraph` is the text that a REPLACE changes. */
 export function amendedBy(
   parent: AmendmentChange,
-  { text }: AmendmentChange,
+  { text, levels }: AmendmentChange,
   paragraph: string | null,
 ): AmendmentChange {
-  if (parent.kind !== AmendmentKind.REPLACE) return { ...parent, text };
+  const reworded = { ...parent, text, ...(levels && { levels }) };
+  if (parent.kind !== AmendmentKind.REPLACE) return reworded;
   const contested = (parent.edits ?? []).filter((edit) => edit.contested);
   const edits = editsBetween(paragraph!, text!, parent.number).map((edit) => {
     // Words that an adopted amendment contradicts are still contradicted if they are worded differently.
     const former = contested.find((one) => one.from <= edit.to && edit.from <= one.to);
     return former ? { ...edit, contested: former.contested! } : edit;
   });
-  return { ...parent, text, edits };
+  return { ...reworded, edits };
 }
 
 /** Returns the place for a paragraph that is added or moved after `afterId`; null means first of its kind. */
@@ -129,8 +171,9 @@ export function lapseReasonIn(
   if (!own) return `${capitalize(paragraphName(before, paragraphId!))} is no longer part of the text.`;
   if (kind === AmendmentKind.REPLACE && own.text === text)
     return `${capitalize(paragraphName(paragraphs, own.id))} already reads so.`;
-  if (kind === AmendmentKind.DELETE && paragraphs.length === 1) return "It would leave no text.";
-  return null;
+  if (kind !== AmendmentKind.DELETE) return null;
+  const size = paragraphs.length - (paragraphs.at(-1)!.isTitle ? 1 : 0);
+  return withDescendants(paragraphs, own.id).length === size ? "It would leave no text." : null;
 }
 
 export function capitalize(words: string): string {

@@ -2,23 +2,18 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { refuseInput, refuseState } from "../../refusals.js";
 import type { Recommendation } from "../recommendation.entity.js";
-import { readCurrentText } from "../text-versions.js";
 import { contestInsertions, mayBeAlternatives } from "./alternatives.rules.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
 import { ContradictionRuling } from "./amendment.enums.js";
 import { AmendmentAlternativesRuledEvent, AmendmentReducedEvent, idsOf } from "./amendment.events.js";
 import { isInText, isUnsettled } from "./amendment.rules.js";
+import { allChangesOf, type AmendmentChange, changesOf } from "./change.rules.js";
 import { consequencesOfRuling } from "./consequences.rules.js";
-import { reasonFor } from "./contradictions.rules.js";
+import { contradictionsOf, reasonFor, restOf } from "./contradictions.rules.js";
 import { deleteTexts } from "./merge-translations.js";
-import {
-  applyConsequences,
-  changeOf,
-  lapseAmendments,
-  readContradictions,
-  unsettledAmendments,
-} from "./settle-amendments.js";
-import type { Edit } from "./word-edits.rules.js";
+import { outcomesOf } from "./outcomes.rules.js";
+import { applyOutcomes, lapseAmendments, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
+import { applyEdits } from "./word-edits.rules.js";
 
 /** Ends an amendment that adopted ones contradict, or limits it to the rest. */
 export async function ruleOnContradiction(
@@ -27,13 +22,15 @@ export async function ruleOnContradiction(
   amendment: Amendment,
   ruling: ContradictionRuling,
 ): Promise<void> {
-  const contradictions = await readContradictions(tx, amendment);
+  const all = await tx.findBy(Amendment, { recommendationId: recommendation.id });
+  const contradictions = contradictionsOf(amendment, all);
   if (contradictions.length === 0)
     refuseState("AMENDMENT_NOT_CONTRADICTED", amendment, "No adopted amendment contradicts this one.");
   if (ruling === ContradictionRuling.LAPSE)
     return lapseAmendments(tx, [{ amendment, reason: reasonFor(contradictions) }]);
-  const rest = (amendment.edits ?? []).filter(({ contested }) => !contested);
-  if (rest.length === 0)
+  const targetOf = await readTargets(tx, recommendation, amendment);
+  const rest = new Map(changesOf(amendment).map((one) => [one.id, restOf(amendment, one, targetOf(one), all)]));
+  if ([...rest.values()].every((change) => change === null))
     refuseState(
       "AMENDMENT_CONTRADICTED",
       amendment,
@@ -42,7 +39,7 @@ export async function ruleOnContradiction(
   // The sponsors accepted another text.
   await tx.delete(AmendmentAcceptance, { amendmentId: amendment.id });
   tx.publish(AmendmentReducedEvent, amendment.roundTableId, idsOf(amendment));
-  await replaceEdits(tx, recommendation, amendment, rest);
+  await replaceChanges(tx, recommendation, { ...amendment, changes: amendment.changes && changesOf(amendment) }, rest);
 }
 
 /**
@@ -61,9 +58,9 @@ export async function ruleOnAlternatives(
   const isPending = isUnsettled(other.state);
   if (!isPending && !(areAlternatives && isInText(other.state)))
     refuseState("AMENDMENT_STATE", other, `The other amendment is ${other.state}. The ruling would change nothing.`);
-  const before = await readTarget(tx, recommendation, amendment);
-  const [change, otherChange] = [changeOf(amendment), changeOf(other)];
-  if (areAlternatives && !mayBeAlternatives(before, otherChange, !isPending, change))
+  const targetOf = await readTargets(tx, recommendation, amendment);
+  const pairs = changesOf(amendment).flatMap((own) => changesOf(other).map((theirs) => ({ own, theirs })));
+  if (areAlternatives && !pairs.some(({ own, theirs }) => mayBeAlternatives(targetOf(own), theirs, !isPending, own)))
     refuseInput("AMENDMENTS_COMPATIBLE", "alternativeId", "The two amendments do not insert words at one place.", [
       amendment,
       other,
@@ -77,29 +74,38 @@ export async function ruleOnAlternatives(
       await tx.query(`UPDATE amendment SET alternatives = ${update}(alternatives, $2) WHERE id = $1`, [one.id, number]);
   const details = { alternativeId: other.id, areAlternatives };
   tx.publish(AmendmentAlternativesRuledEvent, amendment.roundTableId, { ...idsOf(amendment), ...details });
-  const contested = isPending ? null : contestInsertions(before, otherChange, change);
-  if (contested) await replaceEdits(tx, recommendation, amendment, contested);
+  const contested = (isPending ? [] : pairs).flatMap(({ own, theirs }) => {
+    const edits = contestInsertions(targetOf(own), theirs, own);
+    return edits ? [[own.id, { ...own, edits, text: applyEdits(targetOf(own), edits) }] as const] : [];
+  });
+  if (contested.length > 0) await replaceChanges(tx, recommendation, amendment, new Map(contested));
 }
 
-/** Gives an amendment other edits, and adapts the amendments to it. */
-async function replaceEdits(
+/** Replaces or removes changes of an amendment, and adapts the amendments to it. */
+async function replaceChanges(
   tx: Transaction,
   recommendation: Recommendation,
   amendment: Amendment,
-  edits: readonly Edit[],
+  changed: ReadonlyMap<string, AmendmentChange | null>,
 ): Promise<void> {
   // They translate the old text.
   await deleteTexts(tx, amendment.id);
-  const pending = await unsettledAmendments(tx, recommendation.id);
-  const before = await readTarget(tx, recommendation, amendment);
-  const effects = consequencesOfRuling(before, { ...changeOf(amendment), edits }, pending.map(changeOf));
-  await applyConsequences(tx, recommendation.id, pending, effects);
+  const subs = (await unsettledAmendments(tx, recommendation.id)).filter(({ parentId }) => parentId === amendment.id);
+  const pending = [amendment, ...subs];
+  const outcomes = outcomesOf(pending.flatMap(allChangesOf), [(open) => consequencesOfRuling(changed, open)]);
+  await applyOutcomes(tx, recommendation.id, pending, outcomes);
 }
 
-/** Returns the text that an amendment changes: that of its paragraph or of the amendment that it amends. */
-async function readTarget(tx: EntityManager, recommendation: Recommendation, amendment: Amendment): Promise<string> {
-  if (amendment.parentId !== null)
-    return changeOf(await tx.findOneByOrFail(Amendment, { id: amendment.parentId })).text!;
-  const { paragraphs } = await readCurrentText(tx, recommendation);
-  return paragraphs.find(({ id }) => id === amendment.paragraphId)?.text ?? "";
+/** Returns a function that gives the text that a change changes: that of its paragraph or of the change that it amends. */
+async function readTargets(
+  tx: EntityManager,
+  recommendation: Recommendation,
+  { parentId }: Amendment,
+): Promise<(change: AmendmentChange) => string> {
+  const targets =
+    parentId === null
+      ? await readAmendedText(tx, recommendation)
+      : changesOf(await tx.findOneByOrFail(Amendment, { id: parentId }));
+  const texts = new Map(targets.map(({ id, text }) => [id, text]));
+  return (change) => texts.get(change.parentId ?? change.paragraphId!) ?? "";
 }

@@ -1,20 +1,23 @@
-import { type Paragraph, paragraphName } from "../paragraphs.rules.js";
+import { paragraphName } from "../paragraph-name.rules.js";
+import type { Paragraph } from "../paragraphs.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import {
   amendedBy,
-  type AmendmentChange,
   applyChange,
   capitalize,
+  containerOf,
   isSameOrder,
   lapseReasonIn,
   paragraphBefore,
   placeAfter,
 } from "./apply-amendment.rules.js";
+import { type AmendmentChange, paragraphsWrittenBy } from "./change.rules.js";
+import { followSplit } from "./follow-split.rules.js";
 import { type AdoptedEdits, type Contradiction, rebaseEdits } from "./rebase-edits.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
 import { applyEdits, editsBetween } from "./word-edits.rules.js";
 
-/** The effect on a pending amendment when the text changes. */
+/** The effect on one change of a pending amendment when the text changes. */
 export interface Consequence {
   /** CONTAINED and LAPSES end the amendment. CONTRADICTED leaves it to the chair. */
   readonly effect: "REBASED" | "CONTRADICTED" | "CONTAINED" | "LAPSES";
@@ -22,11 +25,15 @@ export interface Consequence {
   readonly reason: string;
   readonly contradictions: readonly Contradiction[];
   readonly phrasesToRead: readonly string[];
-  /** The amendment as it applies to the new text; null if it ends. */
+  /** The change as it applies to the new text; null if it ends. */
   readonly change: AmendmentChange | null;
+  /** What it changes in other parts of its paragraph, if that was split. */
+  readonly further?: readonly AmendmentChange[];
+  /** Set if it ends because the paragraph that it needs is gone. */
+  readonly lost?: Contradiction;
 }
 
-/** Returns the effects of adopting an amendment on the others, by amendment id. Unaffected amendments are left out. */
+/** Returns the effects of adopting a change on the others, by their ids. Unaffected changes are left out. */
 export function consequences(
   paragraphs: readonly Paragraph[],
   others: readonly AmendmentChange[],
@@ -37,26 +44,31 @@ export function consequences(
   return withSubAmendments(pending, adopted, (other) => consequenceOf(paragraphs, after, adopted, other));
 }
 
-/** Returns the effects on the pending amendments when the sponsors revise the text. */
+/** A revision by the sponsors gives all paragraphs new places. Other changes keep them. */
+export type Places = "RENUMBERED" | "KEPT";
+
+/** Returns the effects on the pending amendments when the text changes in another way than by an adoption. */
 export function consequencesOfRevision(
   before: readonly Paragraph[],
   after: readonly Paragraph[],
   pending: readonly AmendmentChange[],
+  places: Places = "RENUMBERED",
 ): Map<string, Consequence> {
-  return withSubAmendments(pending, null, (change) => consequenceOfRevision(before, after, change));
+  return withSubAmendments(pending, null, (change) => consequenceOfRevision(before, after, change, places));
 }
 
-/**
- * Returns the effects if an amendment gets other edits by a ruling of the chair, also on the amendments to it. `before`
- * is the text that it changes.
- */
+/** Returns the effects on the amendments to `changed`, which a ruling of the chair gives other words or ends. */
 export function consequencesOfRuling(
-  before: string,
-  amendment: AmendmentChange,
+  changed: ReadonlyMap<string, AmendmentChange | null>,
   pending: readonly AmendmentChange[],
 ): Map<string, Consequence> {
-  const change = { ...amendment, text: applyEdits(before, amendment.edits!) };
-  return withSubAmendments(pending, null, ({ id }) => (id === change.id ? rebased(change, "") : null));
+  const consequenceFor = ({ id }: AmendmentChange): Consequence | null => {
+    const change = changed.get(id);
+    return change === undefined ? null : change === null ? ends("LAPSES", "") : rebased(change, "");
+  };
+  const found = withSubAmendments(pending, null, consequenceFor);
+  for (const sub of pending) if (sub.parentId !== null && changed.has(sub.id)) found.set(sub.id, consequenceFor(sub)!);
+  return found;
 }
 
 /** `adopted` is null if no amendment was adopted. */
@@ -86,22 +98,43 @@ function consequenceOf(
 ): Consequence | null {
   if (adopted.parentId !== null) return other.id === adopted.parentId ? reworded(before, adopted, other) : null;
   const isSameParagraph = adopted.paragraphId !== null && adopted.paragraphId === other.paragraphId;
-  if (isSameParagraph && adopted.kind === AmendmentKind.REPLACE && other.kind === AmendmentKind.REPLACE) {
-    const { text } = before.find(({ id }) => id === other.paragraphId)!;
-    const reason = `${capitalize(paragraphName(after, other.paragraphId!))} now has a different text.`;
-    return consequenceOnSameText(text, adoptedEdits(adopted, other), other, reason);
+  if (adopted.kind === AmendmentKind.REPLACE) {
+    if (isSameParagraph) return consequenceOfReplacement(before, after, adopted, other);
+    if (before.length === after.length) return null;
   }
   // An ADD lapses only if the adopted amendment added the same text, not if such a paragraph existed before.
   const compared = other.kind === AmendmentKind.ADD ? after.filter(({ id }) => id === adopted.id) : after;
   const lapse = lapseReasonIn(compared, other, before);
   const isSame = other.kind === adopted.kind && (isSameParagraph || other.kind === AmendmentKind.ADD);
-  if (lapse !== null) return isSame ? ends("CONTAINED", `A.${adopted.number} says the same.`) : ends("LAPSES", lapse);
-  if (!isSameParagraph) return consequenceForPlace(before, after, other);
+  if (lapse !== null)
+    return isSame
+      ? ends("CONTAINED", `A.${adopted.number} says the same.`)
+      : lapses(before, after, other, adopted.number, lapse);
+  if (!isSameParagraph) return consequenceForPlace(before, after, other, adopted.number);
   const name = paragraphName(after, adopted.paragraphId!);
-  if (adopted.kind !== AmendmentKind.MOVE) return rebased(other, `${capitalize(name)} now has a different text.`);
   if (other.kind !== AmendmentKind.MOVE) return rebased(other, `Its paragraph was moved and is now ${name}.`);
   if (isSameOrder(after, applyChange(after, other))) return ends("CONTAINED", `A.${adopted.number} says the same.`);
   return contradicted(other, [{ by: adopted.number, phrase: null }]);
+}
+
+/** Returns the effect on another change of the paragraph that `adopted` rewords or splits. */
+function consequenceOfReplacement(
+  before: readonly Paragraph[],
+  after: readonly Paragraph[],
+  adopted: AmendmentChange,
+  other: AmendmentChange,
+): Consequence {
+  const { text, level } = before.find(({ id }) => id === other.paragraphId)!;
+  const parts = paragraphsWrittenBy(adopted, level);
+  if (parts.length === 0) return lapses(before, after, other, adopted.number, lapseReasonIn(after, other, before)!);
+  const reason = `${capitalize(paragraphName(after, other.paragraphId!))} now has a different text.`;
+  const consequence =
+    other.kind === AmendmentKind.REPLACE
+      ? consequenceOnSameText(text, adoptedEdits(adopted, other), other, reason)
+      : rebased(other, reason);
+  if (consequence.change === null || parts[0]!.text === adopted.text) return consequence;
+  const [change, ...further] = followSplit(consequence.change, adopted.text!, parts);
+  return change ? { ...consequence, change, further } : ends("CONTAINED", `A.${adopted.number} says the same.`);
 }
 
 /** Returns the effect on an amendment when an amendment to it is adopted. It ends if it has no effect any more. */
@@ -151,13 +184,19 @@ function consequenceOnSameText(
   return contradicted(change, contradictions);
 }
 
-/** An added or moved paragraph keeps its place, but another paragraph may now come before it. */
+/**
+ * An added or moved paragraph keeps its place, but another paragraph may now come before it. A sub-paragraph stays with
+ * the paragraph to which it belongs.
+ */
 function consequenceForPlace(
   before: readonly Paragraph[],
   after: readonly Paragraph[],
   other: AmendmentChange,
+  by: number | null,
 ): Consequence | null {
   if (other.place === null) return null;
+  if (containerOf(before, other)?.id !== containerOf(after, other)?.id)
+    return followNeighbour(before, after, other, by, "The paragraph to which it belongs has another place.");
   const kind = other.paragraphKind ?? before.find(({ id }) => id === other.paragraphId)!.kind;
   const precedingBefore = paragraphBefore(before, kind, other.place, other.paragraphId);
   const precedingAfter = paragraphBefore(after, kind, other.place, other.paragraphId);
@@ -178,9 +217,10 @@ function consequenceOfRevision(
   before: readonly Paragraph[],
   after: readonly Paragraph[],
   change: AmendmentChange,
+  places: Places,
 ): Consequence | null {
   const lapse = lapseReasonIn(after, change, before);
-  if (lapse !== null) return ends("LAPSES", lapse);
+  if (lapse !== null) return lapses(before, after, change, null, lapse);
   if (change.kind === AmendmentKind.REPLACE) {
     const [old, now] = [before, after].map((one) => one.find(({ id }) => id === change.paragraphId)!.text) as [
       string,
@@ -190,11 +230,46 @@ function consequenceOfRevision(
     const revision = { number: null, edits: editsBetween(old, now, 0), isAlternative: false };
     return consequenceOnSameText(old, revision, change, "Its paragraph now has a different text.");
   }
-  if (change.place === null) return null;
+  if (places === "KEPT") return consequenceForPlace(before, after, change, null);
+  return change.place === null ? null : followNeighbour(before, after, change, null, "The text was revised.");
+}
+
+/** Puts an added or moved paragraph after the nearest earlier one that still exists. It lapses without its container. */
+function followNeighbour(
+  before: readonly Paragraph[],
+  after: readonly Paragraph[],
+  change: AmendmentChange,
+  by: number | null,
+  reason: string,
+): Consequence {
+  const ids = new Set(after.map(({ id }) => id));
+  const container = containerOf(before, change);
+  if (container && !ids.has(container.id)) {
+    const lapse = `${capitalize(paragraphName(before, container.id))} is no longer part of the text.`;
+    return { ...ends("LAPSES", lapse), lost: lossOf(container, change, by) };
+  }
   const kind = change.paragraphKind ?? after.find(({ id }) => id === change.paragraphId)!.kind;
-  const remaining = before.filter(({ id }) => after.some((one) => one.id === id));
-  const anchor = paragraphBefore(remaining, kind, change.place, change.paragraphId);
-  return rebased({ ...change, place: placeAfter(after, kind, anchor, change) }, "The text was revised.");
+  const remaining = before.filter(({ id }) => ids.has(id));
+  const anchor = paragraphBefore(remaining, kind, change.place!, change.paragraphId);
+  return rebased({ ...change, place: placeAfter(after, kind, anchor, change) }, reason);
+}
+
+/** Ends a change. It counts as lost unless the text now is as it wanted. */
+function lapses(
+  before: readonly Paragraph[],
+  after: readonly Paragraph[],
+  change: AmendmentChange,
+  by: number | null,
+  reason: string,
+): Consequence {
+  const own = before.find(({ id }) => id === change.paragraphId);
+  const isThere = after.some(({ id }) => id === change.paragraphId);
+  const isDone = isThere !== (change.kind === AmendmentKind.DELETE);
+  return { ...ends("LAPSES", reason), ...(own && !isDone && { lost: lossOf(own, change, by) }) };
+}
+
+function lossOf({ text: original }: Paragraph, { text }: AmendmentChange, by: number | null): Contradiction {
+  return { by, phrase: { original, adopted: "", proposed: text ?? original } };
 }
 
 function adoptedEdits({ number, edits }: AmendmentChange, other: AmendmentChange): AdoptedEdits {

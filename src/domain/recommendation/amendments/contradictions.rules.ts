@@ -1,7 +1,9 @@
 import type { Amendment } from "./amendment.entity.js";
 import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { isInText } from "./amendment.rules.js";
+import { allChangesOf, type AmendmentChange, changesOf } from "./change.rules.js";
 import { type Contradiction, contradictionsIn } from "./rebase-edits.rules.js";
+import { applyEdits } from "./word-edits.rules.js";
 
 /**
  * Returns what the chair has to decide about a pending amendment because adopted ones contradict it. `all` are the
@@ -9,13 +11,31 @@ import { type Contradiction, contradictionsIn } from "./rebase-edits.rules.js";
  */
 export function contradictionsOf(amendment: Amendment, all: readonly Amendment[]): Contradiction[] {
   if (amendment.settledAt !== null) return [];
-  if (amendment.kind !== AmendmentKind.MOVE) return contradictionsIn(amendment.edits ?? []);
+  return allChangesOf(amendment).flatMap((change) => contradictionsOfChange(amendment, change, all));
+}
+
+/** Returns a change without what adopted amendments contradict; null if nothing remains. `before` is its old text. */
+export function restOf(
+  amendment: Amendment,
+  change: AmendmentChange,
+  before: string,
+  all: readonly Amendment[],
+): AmendmentChange | null {
+  if (contradictionsOfChange(amendment, change, all).length === 0) return change;
+  const edits = change.lost ? [] : (change.edits ?? []).filter(({ contested }) => !contested);
+  return edits.length === 0 ? null : { ...change, edits, text: applyEdits(before, edits) };
+}
+
+function contradictionsOfChange(
+  { proposedAt }: Amendment,
+  { kind, paragraphId, edits, lost }: AmendmentChange,
+  all: readonly Amendment[],
+): Contradiction[] {
+  if (lost) return [lost];
+  if (kind !== AmendmentKind.MOVE) return contradictionsIn(edits ?? []);
+  const isSameMove = (one: AmendmentChange): boolean => one.kind === kind && one.paragraphId === paragraphId;
   const moves = all.filter(
-    (one) =>
-      one.kind === AmendmentKind.MOVE &&
-      one.paragraphId === amendment.paragraphId &&
-      isInText(one.state) &&
-      one.settledAt! > amendment.proposedAt,
+    (one) => isInText(one.state) && one.settledAt! > proposedAt && changesOf(one).some(isSameMove),
   );
   return moves.map(({ number }) => ({ by: number, phrase: null }));
 }

@@ -1,18 +1,21 @@
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Paragraph } from "../paragraphs.rules.js";
-import type { Recommendation } from "../recommendation.entity.js";
+import { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../recommendation.events.js";
 import { readCurrentText, replaceText } from "../text-versions.js";
-import { AmendmentLapsedEvent, idsOf } from "./amendment.events.js";
-import { type AmendmentChange, applyChange } from "./apply-amendment.rules.js";
+import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
-import { type Consequence, consequences, consequencesOfRevision } from "./consequences.rules.js";
-import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
+import { AmendmentLapsedEvent, idsOf } from "./amendment.events.js";
+import { applyChanges } from "./apply-amendment.rules.js";
+import { allChangesOf, changesOf, columnsFor } from "./change.rules.js";
+import type { Places } from "./consequences.rules.js";
 import { contradictionsOf } from "./contradictions.rules.js";
-import { adaptToTranslation, mergeTranslations } from "./merge-translations.js";
+import { adaptToTranslation, deleteTexts, mergeTranslations, readTexts, targetsOf } from "./merge-translations.js";
+import { type Outcomes, outcomesOfAdoption, outcomesOfRevision } from "./outcomes.rules.js";
 import type { Contradiction } from "./rebase-edits.rules.js";
+import { titleIn, withoutTitle, withTitle } from "./title.rules.js";
 
 /** How an amendment became part of the text: by a decision of the round table, or accepted by the sponsors. */
 export type Adoption = "VOTE" | "ACCEPTANCE";
@@ -27,11 +30,13 @@ export async function readContradictions(tx: EntityManager, amendment: Amendment
   return contradictionsOf(amendment, await tx.findBy(Amendment, { recommendationId: amendment.recommendationId }));
 }
 
-/** Returns the change that an amendment makes, for the pure functions in the `*.rules.ts` files. */
-export function changeOf(amendment: Amendment): AmendmentChange {
-  const { id, number, kind, paragraphId, place, paragraphKind, parentId, edits, alternatives } = amendment;
-  const text = amendment.amendedText ?? amendment.text;
-  return { id, number, kind, paragraphId, place, paragraphKind, text, edits, parentId, alternatives };
+/** Returns the paragraphs of a version and its title, as the rules of amendments take them. */
+export async function readAmendedText(
+  tx: EntityManager,
+  recommendation: Pick<Recommendation, "id" | "currentVersion">,
+): Promise<Paragraph[]> {
+  const { paragraphs, version } = await readCurrentText(tx, recommendation);
+  return withTitle(paragraphs, recommendation.id, version.title);
 }
 
 /**
@@ -47,39 +52,63 @@ export async function incorporate(
   by: string | null,
 ): Promise<void> {
   const before = await readCurrentText(tx, recommendation);
+  const text = withTitle(before.paragraphs, recommendation.id, before.version.title);
   const others = (await unsettledAmendments(tx, recommendation.id)).filter(({ id }) => id !== amendment.id);
-  const change = changeOf(amendment);
-  const effects = consequences(before.paragraphs, others.map(changeOf), change);
-  const translations = await mergeTranslations(tx, recommendation, before.paragraphs, change, others.map(changeOf));
+  const changes = changesOf(amendment);
+  const outcomes = outcomesOfAdoption(text, others.flatMap(allChangesOf), changes);
+  const affected = others.filter(({ number }) => outcomes.has(number));
+  if (adoption === "VOTE") await saveBeforeAdoption(tx, recommendation, amendment, affected);
+  const translations = await mergeTranslations(tx, recommendation, text, amendment, others);
   await settle(tx, amendment.id, adoption === "VOTE" ? AmendmentState.ADOPTED : AmendmentState.ACCEPTED_BY_SPONSORS);
   if (amendment.parentId === null) {
-    const paragraphs = applyChange(before.paragraphs, change);
-    const version = await replaceText(tx, recommendation, before, { paragraphs, translations, by });
+    const after = applyChanges(text, changes);
+    const change = { title: titleIn(after), paragraphs: withoutTitle(after), translations, cited: amendment.cited, by };
+    const version = await replaceText(tx, recommendation, before, change);
     const payload = { recommendationId: recommendation.id, version };
     tx.publish(RecommendationRevisedEvent, recommendation.roundTableId, payload);
   } else {
     // The sponsors accepted the old text.
     await tx.query("DELETE FROM amendment_acceptance WHERE amendment_id = $1", [amendment.parentId]);
   }
-  await applyConsequences(tx, recommendation.id, others, effects);
+  await applyOutcomes(tx, recommendation.id, affected, outcomes);
 }
 
-/** Adapts the pending amendments to the changed text and ends those that lapse. */
-export async function applyConsequences(
+/** Keeps what the adoption overwrites, so that its ballot can be annulled. */
+async function saveBeforeAdoption(
+  tx: EntityManager,
+  { titleTranslations }: Recommendation,
+  adopted: Amendment,
+  affected: readonly Amendment[],
+): Promise<void> {
+  const amendments = affected.map(({ id, state, reason, changes, amendedText, edits, place }) => {
+    return { id, state, reason, changes, amendedText, edits, place };
+  });
+  const beforeAdoption = { amendments, texts: await readTexts(tx, affected), titleTranslations };
+  await tx.update(Amendment, { id: adopted.id }, { beforeAdoption });
+}
+
+/** Adapts pending amendments to the changed text and ends those that lapse. */
+export async function applyOutcomes(
   tx: Transaction,
   recommendationId: string,
   pending: readonly Amendment[],
-  effects: ReadonlyMap<string, Consequence>,
+  outcomes: Outcomes,
 ): Promise<void> {
+  const rows = [];
+  const lapsing = [];
+  for (const amendment of pending) {
+    const { changes, reason } = outcomes.get(amendment.number) ?? { changes: undefined, reason: "" };
+    if (changes === null) lapsing.push({ amendment, reason });
+    if (!changes) continue;
+    rows.push({ id: amendment.id, ...columnsFor(amendment, changes) });
+    if (targetsOf(changes) !== targetsOf(changesOf(amendment))) await deleteTexts(tx, amendment.id);
+  }
   await tx.query(
-    `UPDATE amendment a SET edits = c.edits, amended_text = nullif(c.text, a.text), place = c.place
-     FROM json_to_recordset($1::json) AS c(id uuid, edits jsonb, text text, place int[]) WHERE a.id = c.id`,
-    [JSON.stringify([...effects.values()].flatMap(({ change }) => change ?? []))],
+    `UPDATE amendment a SET edits = c.edits, amended_text = c."amendedText", place = c.place, changes = c.changes
+     FROM json_to_recordset($1::json) AS c(id uuid, edits jsonb, "amendedText" text, place int[], changes jsonb)
+     WHERE a.id = c.id AND a.settled_at IS NULL`,
+    [JSON.stringify(rows)],
   );
-  const lapsing = pending.flatMap((amendment) => {
-    const consequence = effects.get(amendment.id);
-    return consequence?.change === null ? [{ amendment, reason: consequence.reason }] : [];
-  });
   await lapseAmendments(tx, lapsing);
   await updateBaseVersions(tx, recommendationId);
 }
@@ -119,16 +148,19 @@ export async function settle(
   );
 }
 
-/** Adapts the open amendments to a new version by the proposer. */
+/** Adapts the open amendments to a new version that no amendment created. `recommendation` is the row from before it. */
 export async function adaptAmendmentsToRevision(
   tx: Transaction,
   recommendation: Recommendation,
   before: readonly Paragraph[],
   after: readonly Paragraph[],
+  places: Places = "RENUMBERED",
 ): Promise<void> {
   await requireNoAmendmentUnderVote(tx, recommendation);
   const pending = await unsettledAmendments(tx, recommendation.id);
-  await applyConsequences(tx, recommendation.id, pending, consequencesOfRevision(before, after, pending.map(changeOf)));
+  const { id, title } = await tx.findOneByOrFail(Recommendation, { id: recommendation.id });
+  const [old, now] = [withTitle(before, id, recommendation.title), withTitle(after, id, title)];
+  await applyOutcomes(tx, id, pending, outcomesOfRevision(old, now, pending.flatMap(allChangesOf), places));
 }
 
 /** Adapts the translations of the open amendments. Call it before the new translation is stored. */
@@ -138,8 +170,7 @@ export async function adaptAmendmentsToTranslation(
   translation: Parameters<typeof adaptToTranslation>[4],
 ): Promise<void> {
   const pending = await unsettledAmendments(tx, recommendation.id);
-  const { paragraphs } = await readCurrentText(tx, recommendation);
-  await adaptToTranslation(tx, recommendation, paragraphs, pending.map(changeOf), translation);
+  await adaptToTranslation(tx, recommendation, await readAmendedText(tx, recommendation), pending, translation);
 }
 
 /** Marks all open amendments to a withdrawn recommendation as lapsed. */

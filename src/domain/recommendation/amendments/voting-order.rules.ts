@@ -1,17 +1,21 @@
-import { type Paragraph, paragraphName } from "../paragraphs.rules.js";
-import { type AmendmentChange, capitalize } from "./apply-amendment.rules.js";
+import { paragraphName } from "../paragraph-name.rules.js";
+import type { Paragraph } from "../paragraphs.rules.js";
+import { withDescendants } from "../structure.rules.js";
+import { type AmendmentChange, byAmendment, paragraphsWrittenBy } from "./change.rules.js";
+import { capitalize } from "./apply-amendment.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import { countWords, type Edit } from "./word-edits.rules.js";
 
 /** How far an amendment is from the current text. */
-export interface Distance {
+interface Distance {
   /** The number of words that it changes, deletes or adds. */
   readonly words: number;
   readonly reason: string;
 }
 
 export interface VotingRank {
-  readonly id: string;
+  /** The number of the amendment. */
+  readonly number: number;
   readonly rank: number;
   /**
    * Changed words divided by the words of the text. 0 for a move; above 1 if more words are added than the text has.
@@ -29,46 +33,58 @@ const KINDS = [AmendmentKind.DELETE, AmendmentKind.REPLACE, AmendmentKind.ADD, A
  * with the same distance are sorted by kind and then by number.
  */
 export function votingOrder(paragraphs: readonly Paragraph[], changes: readonly AmendmentChange[]): VotingRank[] {
-  const total = Math.max(1, wordCount(paragraphs));
+  const total = Math.max(1, wordCount(paragraphs.filter(({ isTitle }) => !isTitle)));
   const byId = new Map(changes.map((one) => [one.id, one]));
-  const measured = changes.map((change) => ({ change, ...distanceOf(paragraphs, change, byId) }));
+  const texts = new Map(paragraphs.map(({ id, text }) => [id, text]));
+  const measured = [...byAmendment(changes).values()].map((group) => {
+    const distances = group.map((change) => distanceOf(paragraphs, change, texts, byId));
+    const words = distances.reduce((sum, one) => sum + one.words, 0);
+    const parent = byId.get(group[0]!.parentId ?? "")?.number;
+    return { change: group[0]!, parent, words, reason: distances.map(({ reason }) => reason).join("; ") };
+  });
   type Measured = (typeof measured)[number];
   const byDistance = (one: Measured, other: Measured): number =>
     other.words - one.words ||
     KINDS.indexOf(one.change.kind) - KINDS.indexOf(other.change.kind) ||
     one.change.number - other.change.number;
-  const subsOf = (id: string): Measured[] => measured.filter(({ change }) => change.parentId === id).sort(byDistance);
-  const heads = measured.filter(({ change }) => change.parentId === null || !byId.has(change.parentId));
-  const ordered = heads.sort(byDistance).flatMap((head) => [...subsOf(head.change.id), head]);
-  const first = heads[0]?.change.id;
-  return ordered.map(({ change, words, reason }, index) => ({
-    id: change.id,
+  const subs = measured.filter(({ parent }) => parent !== undefined).sort(byDistance);
+  const heads = measured.filter(({ parent }) => parent === undefined).sort(byDistance);
+  const ordered = heads.flatMap((head) => [...subs.filter(({ parent }) => parent === head.change.number), head]);
+  return ordered.map((one, index) => ({
+    number: one.change.number,
     rank: index + 1,
-    distance: words / total,
-    reason: capitalize(change.id === first ? `${reason}: furthest from the text.` : `${reason}.`),
+    distance: one.words / total,
+    reason: capitalize(one === heads[0] ? `${one.reason}: furthest from the text.` : `${one.reason}.`),
   }));
 }
 
-export function distanceOf(
+function distanceOf(
   paragraphs: readonly Paragraph[],
   change: AmendmentChange,
+  texts: ReadonlyMap<string, string>,
   others: ReadonlyMap<string, AmendmentChange>,
 ): Distance {
   const { kind, text, edits, paragraphId, parentId } = change;
   if (parentId !== null) return distanceOfSub(change, others.get(parentId));
-  const currentText = paragraphs.find(({ id }) => id === paragraphId)?.text ?? "";
+  const currentText = texts.get(paragraphId ?? "") ?? "";
   const size = countWords(currentText);
   const name = paragraphId === null ? "" : paragraphName(paragraphs, paragraphId);
   switch (kind) {
-    case AmendmentKind.DELETE:
-      return { words: size, reason: `removes ${name} (${formatWordCount(size)})` };
+    case AmendmentKind.DELETE: {
+      const words = wordCount(withDescendants(paragraphs, paragraphId!));
+      return { words, reason: `removes ${name} (${formatWordCount(words)})` };
+    }
     case AmendmentKind.REPLACE: {
       const words = countChangedWords(currentText, edits!);
       return { words, reason: `changes ${words} of the ${formatWordCount(size)} of ${name}` };
     }
     case AmendmentKind.ADD: {
       const words = countWords(text!);
-      return { words, reason: `adds a paragraph of ${formatWordCount(words)}` };
+      const count = paragraphsWrittenBy(change).length;
+      return {
+        words,
+        reason: `adds ${count > 1 ? `${count} paragraphs` : "a paragraph"} of ${formatWordCount(words)}`,
+      };
     }
     case AmendmentKind.MOVE:
       return { words: 0, reason: `moves ${name} without changing its text` };

@@ -1,4 +1,5 @@
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
+import type { MeantTarget } from "../references.rules.js";
 import { parentIndexes } from "../structure.rules.js";
 import { mergeKeys, parentKey } from "./merge-keys.rules.js";
 
@@ -26,6 +27,7 @@ export interface Source {
   readonly locale: string;
   readonly languages: readonly SourceLanguage[];
   readonly paragraphs: readonly SourceParagraph[];
+  readonly meantTargets: readonly MeantTarget[];
 }
 
 /** A paragraph and the source that contains it. */

@@ -14,6 +14,7 @@ import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { requireRoomAtRoundTable } from "../text-quotas.js";
 import type { AssembledText, Source } from "./assemble-text.rules.js";
 import type { LineageRelation } from "./lineage.enums.js";
+import { mergedReferences } from "./merged-references.rules.js";
 
 /** A new recommendation that is created from others. */
 export interface TextFromSources {
@@ -55,6 +56,7 @@ export async function readSource(tx: EntityManager, recommendation: Recommendati
     locale: version.originalLocale,
     languages,
     paragraphs,
+    meantTargets: version.meantTargets ?? [],
   };
 }
 
@@ -76,13 +78,15 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
     currentVersion: 1,
   });
   const paragraphs = text.paragraphs.map((one, index) => ({ ...one, id: uuidv4(), place: [index + 1] }));
+  const originals = paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! }));
   const versionId = await writeVersion(tx, {
     recommendationId: id,
     number: 1,
     title,
     locale,
     by,
-    paragraphs: paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! })),
+    paragraphs: originals.map(({ id, kind, level, place, text }) => ({ id, kind, level, place, text })),
+    meantTargets: mergedReferences(originals, locale),
   });
   await writeTranslations(tx, versionId, paragraphs, newText);
   await auditVersion(tx, versionId);

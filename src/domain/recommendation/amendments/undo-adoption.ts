@@ -1,0 +1,211 @@
+import { type EntityManager, In } from "typeorm";
+import type { Transaction } from "../../../event-log/transactions.js";
+import { refuseState } from "../../refusals.js";
+import type { Paragraph } from "../paragraphs.rules.js";
+import { Recommendation } from "../recommendation.entity.js";
+import { RecommendationRevisedEvent } from "../recommendation.events.js";
+import { type MergedTranslation, readCurrentText, replaceText } from "../text-versions.js";
+import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
+import { AmendmentText } from "./amendment-text.entity.js";
+import { Amendment, type BeforeAdoption } from "./amendment.entity.js";
+import { AmendmentState } from "./amendment.enums.js";
+import { AmendmentReopenedEvent, idsOf } from "./amendment.events.js";
+import { amendmentSymbol, isInText, isUnsettled } from "./amendment.rules.js";
+import { allChangesOf, changesOf } from "./change.rules.js";
+import { consequencesOfRuling } from "./consequences.rules.js";
+import { deleteOutdatedTexts, deleteTexts, readTranslations } from "./merge-translations.js";
+import { type Outcomes, outcomesOf, outcomesOfRevision } from "./outcomes.rules.js";
+import { applyOutcomes, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
+import { titleIn, withoutTitle } from "./title.rules.js";
+import { type TextHistory, undoAdoption, type UndoneAdoption } from "./undo-adoption.rules.js";
+
+/**
+ * Takes an adopted amendment out of the text, in a new version. It is in order again, and the amendments that its adoption
+ * changed or ended are as they were. Throws `InvalidState` if later decisions rest on it.
+ */
+export async function undoAdoptionOf(
+  tx: Transaction,
+  recommendation: Recommendation,
+  adopted: Amendment,
+): Promise<void> {
+  await requireNoAmendmentUnderVote(tx, recommendation);
+  const all = await tx.find(Amendment, { where: { recommendationId: recommendation.id }, order: { number: "ASC" } });
+  const saved = await readBeforeAdoption(tx, adopted, all);
+  const history = await readHistory(tx, recommendation, adopted);
+  const undone = undoAdoption(history);
+  requireNoLaterDecision(recommendation, adopted, { all, saved, undone });
+  await requireNoLaterMotion(tx, adopted, undone);
+  const current =
+    adopted.parentId === null ? await restoreText(tx, recommendation, adopted, saved, undone) : recommendation;
+  const reopened = await restoreAmendments(tx, adopted, all, saved);
+  await adaptAmendments(tx, recommendation.id, { all, reopened, history, paragraphs: undone.paragraphs });
+  const open = await unsettledAmendments(tx, recommendation.id);
+  await deleteOutdatedTexts(tx, current, open);
+  for (const one of open) if (reopened.has(one.id)) tx.publish(AmendmentReopenedEvent, one.roundTableId, idsOf(one));
+}
+
+async function readBeforeAdoption(
+  tx: EntityManager,
+  adopted: Amendment,
+  all: readonly Amendment[],
+): Promise<BeforeAdoption> {
+  const { beforeAdoption } = await tx.findOneOrFail(Amendment, {
+    where: { id: adopted.id },
+    select: { id: true, beforeAdoption: true },
+  });
+  if (beforeAdoption) return beforeAdoption;
+  const wasOpen = ({ id, proposedAt, settledAt }: Amendment): boolean =>
+    id !== adopted.id && proposedAt <= adopted.settledAt! && (settledAt === null || settledAt >= adopted.settledAt!);
+  if (all.some(wasOpen) || (adopted.kind === "REPLACE" && adopted.edits === null))
+    refuseState(
+      "LATER_DECISIONS",
+      adopted,
+      "An older release adopted this amendment, and did not record how the amendments read before. Propose another amendment instead.",
+    );
+  return { amendments: [], texts: [], titleTranslations: {} };
+}
+
+async function readHistory(
+  tx: EntityManager,
+  recommendation: Recommendation,
+  adopted: Amendment,
+): Promise<TextHistory> {
+  const read = (currentVersion: number): Promise<Paragraph[]> =>
+    readAmendedText(tx, { id: recommendation.id, currentVersion });
+  const before = await read(adopted.baseVersion);
+  const after = adopted.parentId === null ? await read(adopted.baseVersion + 1) : before;
+  return { before, after, now: await read(recommendation.currentVersion) };
+}
+
+interface Undoing {
+  readonly all: readonly Amendment[];
+  readonly saved: BeforeAdoption;
+  readonly undone: UndoneAdoption;
+}
+
+/** A decision rests on the adoption if it is about words that the adoption made, in the text or in another amendment. */
+function requireNoLaterDecision({ symbol }: Recommendation, adopted: Amendment, { all, saved, undone }: Undoing): void {
+  const savedIds = new Set(saved.amendments.map(({ id }) => id));
+  const restsOnIt = (one: Amendment): boolean =>
+    one.parentId === null
+      ? one.id === adopted.parentId || changesOf(one).some(({ paragraphId }) => undone.touched.has(paragraphId!))
+      : savedIds.has(one.parentId) && (isInText(one.state) || savedIds.has(one.id));
+  const isDecided = ({ state }: Amendment): boolean => isInText(state) || state === AmendmentState.REJECTED;
+  const later = all.filter((one) => one.id !== adopted.id && isDecided(one) && one.settledAt! >= adopted.settledAt!);
+  const resting = later.filter(restsOnIt);
+  const symbols = resting.map(({ number }) => amendmentSymbol(symbol, number)).join(", ");
+  const obstacle = resting.length > 0 ? `The later decision on ${symbols} rests on it.` : undone.obstacle;
+  if (obstacle !== null)
+    refuseState("LATER_DECISIONS", adopted.state, `The adoption cannot be annulled. ${obstacle}`, resting);
+  const parent = all.find(({ id }) => id === adopted.parentId);
+  const isEndedByIt = parent?.state === AmendmentState.LAPSED && parent.baseVersion === adopted.baseVersion;
+  if (parent && !isUnsettled(parent.state) && !isEndedByIt)
+    refuseState("LATER_DECISIONS", parent, `The adoption cannot be annulled. What it amends is ${parent.state}.`);
+}
+
+/** A separate vote rests on the adoption if it was about a paragraph that the adoption made. */
+async function requireNoLaterMotion(tx: EntityManager, adopted: Amendment, { touched }: UndoneAdoption): Promise<void> {
+  const later: { id: string; state: string }[] = await tx.query(
+    `SELECT id, state FROM ballot WHERE recommendation_id = $1 AND motion_id IS NOT NULL AND version_number > $2
+       AND (state = 'CLOSED' OR state = 'DECLARED' AND motion_paragraph_ids && $3::uuid[])`,
+    [adopted.recommendationId, adopted.baseVersion, [...touched]],
+  );
+  const undeclared = later.filter(({ state }) => state === "CLOSED");
+  if (undeclared.length > 0)
+    refuseState("DECISION_NOT_DECLARED", adopted.state, "The result of a motion must be declared first.", undeclared);
+  if (later.length > 0)
+    refuseState(
+      "LATER_DECISIONS",
+      adopted.state,
+      "The adoption cannot be annulled. A later separate vote rests on it.",
+      later,
+    );
+}
+
+/** Writes the version without the adoption. Returns the recommendation with the number of that version. */
+async function restoreText(
+  tx: Transaction,
+  recommendation: Recommendation,
+  { baseVersion }: Amendment,
+  saved: BeforeAdoption,
+  { paragraphs, touched }: UndoneAdoption,
+): Promise<Pick<Recommendation, "id" | "currentVersion">> {
+  const { id, roundTableId } = recommendation;
+  const kept = new Set(withoutTitle(paragraphs).map((one) => one.id));
+  const earlier = await readTranslations(tx, { id, currentVersion: baseVersion });
+  const translations: MergedTranslation[] = earlier.filter(
+    (one) => touched.has(one.id) && kept.has(one.id) && !one.isOutdated,
+  );
+  const currentVersion = await replaceText(tx, recommendation, await readCurrentText(tx, recommendation), {
+    title: titleIn(paragraphs),
+    titleTranslations: saved.titleTranslations,
+    paragraphs: withoutTitle(paragraphs),
+    translations,
+    restores: baseVersion,
+    by: null,
+  });
+  tx.publish(RecommendationRevisedEvent, roundTableId, { recommendationId: id, version: currentVersion });
+  return { id, currentVersion };
+}
+
+/** Returns the ids of the amendments that are open again, or read again as they did. */
+async function restoreAmendments(
+  tx: EntityManager,
+  adopted: Amendment,
+  all: readonly Amendment[],
+  saved: BeforeAdoption,
+): Promise<Set<string>> {
+  await tx.update(
+    Amendment,
+    { id: adopted.id },
+    { state: AmendmentState.IN_ORDER, settledAt: null, beforeAdoption: null },
+  );
+  const open = new Set([adopted.id, ...all.filter(({ state }) => isUnsettled(state)).map(({ id }) => id)]);
+  const reopened = new Set([adopted.id]);
+  // In the order of numbers, an amendment comes before those that amend it.
+  for (const { id, state, reason, ...columns } of saved.amendments) {
+    const now = all.find((one) => one.id === id)!;
+    const comesBack = now.state === AmendmentState.LAPSED && (now.parentId === null || open.has(now.parentId));
+    if (!comesBack && !open.has(id)) continue;
+    await tx.update(Amendment, { id }, { ...columns, ...(comesBack && { state, reason, settledAt: null }) });
+    if (now.amendedText !== columns.amendedText) {
+      await deleteTexts(tx, id);
+      // The sponsors accepted other words.
+      await tx.query("DELETE FROM amendment_acceptance WHERE amendment_id = $1", [id]);
+    }
+    open.add(id);
+    reopened.add(id);
+  }
+  const texts = saved.texts.filter(({ amendmentId }) => reopened.has(amendmentId));
+  if (texts.length > 0) await tx.upsert(AmendmentText, texts, ["amendmentId", "locale"]);
+  return reopened;
+}
+
+interface Restoration {
+  /** The amendments before any of them was restored. */
+  readonly all: readonly Amendment[];
+  readonly reopened: ReadonlySet<string>;
+  readonly history: TextHistory;
+  readonly paragraphs: readonly Paragraph[];
+}
+
+/** Moves the restored amendments past later changes, and those that were proposed since the adoption back before it. */
+async function adaptAmendments(
+  tx: Transaction,
+  recommendationId: string,
+  { all, reopened, history, paragraphs }: Restoration,
+): Promise<void> {
+  const revision = (from: readonly Paragraph[], amendments: readonly Amendment[]): Outcomes =>
+    outcomesOfRevision(from, paragraphs, amendments.flatMap(allChangesOf), "KEPT");
+  const restored = await tx.findBy(Amendment, { id: In([...reopened]) });
+  await applyOutcomes(tx, recommendationId, restored, revision(history.before, restored));
+  const others = all.filter(({ id, state }) => isUnsettled(state) && !reopened.has(id));
+  const outcomes = revision(history.now, others);
+  // Newer amendments to a restored one follow its words.
+  const words = (await tx.findBy(Amendment, { id: In([...reopened]) })).flatMap(changesOf);
+  const parents = all.filter(({ id }) => reopened.has(id)).flatMap(changesOf);
+  const changed = new Map(parents.map(({ id }) => [id, words.find((one) => one.id === id) ?? null]));
+  const subs = others.filter(({ parentId }) => reopened.has(parentId!)).flatMap(changesOf);
+  const ofSubs = outcomesOf(subs, [(open) => consequencesOfRuling(changed, [...parents, ...open])]);
+  await applyOutcomes(tx, recommendationId, others, new Map([...outcomes, ...ofSubs]));
+}
