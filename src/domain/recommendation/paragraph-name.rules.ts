@@ -3,20 +3,22 @@ import { ParagraphLevel } from "./paragraph.enums.js";
 import type { Paragraph } from "./paragraphs.rules.js";
 import { parentIndexes } from "./structure.rules.js";
 
+type Named = Pick<Paragraph, "id" | "kind" | "level" | "isTitle">;
+
 /** Hundreds of amendments ask for names in the same text. */
-const known = new WeakMap<readonly Paragraph[], ReadonlyMap<string, string>>();
+const known = new WeakMap<readonly Named[], ReadonlyMap<string, string>>();
 
 /** Returns the name of a paragraph for messages, for example "operative paragraph 2 (a)". */
-export function paragraphName(paragraphs: readonly Paragraph[], id: string): string {
+export function paragraphName(paragraphs: readonly Named[], id: string): string {
   if (!known.has(paragraphs)) known.set(paragraphs, namesOf(paragraphs));
   return known.get(paragraphs)!.get(id) ?? "a paragraph";
 }
 
-function namesOf(paragraphs: readonly Paragraph[]): Map<string, string> {
+function namesOf(paragraphs: readonly Named[]): Map<string, string> {
   const [counts, parents] = [countParagraphs(paragraphs), parentIndexes(paragraphs)];
   const names = new Map<string, string>();
   let [preambular, unnumbered] = [0, 0];
-  const nameOf = ({ level, isTitle }: Paragraph, index: number): string => {
+  const nameOf = ({ level, isTitle }: Named, index: number): string => {
     const [count, parent] = [counts[index]!, paragraphs[parents[index] ?? -1]];
     if (isTitle) return "the title";
     if (count.number !== null) return `operative paragraph ${count.number}`;

@@ -115,7 +115,8 @@ async function requireReopenable(tx: Transaction, roundTable: RoundTable, ballot
   try {
     await tx.tryOut((trial) => reopenSubject(trial, roundTable, ballot));
   } catch (error) {
-    const mayWait = error instanceof Refusal && error.reason instanceof InvalidState && PASSING.includes(error.reason.reason);
+    const mayWait =
+      error instanceof Refusal && error.reason instanceof InvalidState && PASSING.includes(error.reason.errorReason);
     const { amendmentId: id } = ballot;
     if (!mayWait || (id !== null && (await tx.existsBy(Amendment, { id, state: AmendmentState.ADOPTED })))) throw error;
   }
