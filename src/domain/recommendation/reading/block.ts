@@ -12,3 +12,9 @@ export interface Block {
   readonly isPageMark: boolean;
   readonly isStored: boolean;
 }
+
+/** Returns the text of a block with its typed number. */
+export function typedText({ number, text }: Block): string {
+  if (!number) return text;
+  return number.prefix + (number.rest === "" && /^[^\n]/.test(text) ? " " : "") + text;
+}

@@ -42,7 +42,7 @@ export function typedLevels(blocks: readonly Pick<Block, "number" | "text">[]): 
 
 /** Decides "(i)" after "(h)" by the numbers that follow, or else by a colon before it. */
 function letterOrNumeral(
-  [before, , next, afterNext]: readonly Pick<Block, "number" | "text">[],
+  [before, own, next, afterNext]: readonly Pick<Block, "number" | "text">[],
   letter: number,
   numeral: number,
 ): ParagraphLevel {
@@ -50,7 +50,8 @@ function letterOrNumeral(
   if (following.SUB_SUBPARAGRAPH === numeral + 1) return SUB_SUBPARAGRAPH;
   if (following.SUBPARAGRAPH === letter + 1) return SUBPARAGRAPH;
   if (endingOf(before?.text ?? "") === ":") return SUB_SUBPARAGRAPH;
-  if (following.SUBPARAGRAPH === letter) return later.SUB_SUBPARAGRAPH === 2 ? SUBPARAGRAPH : SUB_SUBPARAGRAPH;
+  if (following.SUBPARAGRAPH === letter)
+    return later.SUB_SUBPARAGRAPH === 2 || endingOf(own!.text) === ":" ? SUBPARAGRAPH : SUB_SUBPARAGRAPH;
   return numeral > 1 && following.SUB_SUBPARAGRAPH !== 1 ? SUB_SUBPARAGRAPH : SUBPARAGRAPH;
 }
 

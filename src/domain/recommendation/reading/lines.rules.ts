@@ -27,9 +27,12 @@ export function linesOf(text: string, stored: ReadonlySet<string>): Line[] {
   const lines: Line[] = [];
   let after: Gap = "blank";
   let startsPage = false;
-  for (const [index, typed] of text.split(/\r\n?|\n/).entries()) {
+  let number = 0;
+  for (const typed of text.split(/\r\n?|\n/)) {
+    number += 1;
     const count = lines.length;
     for (const part of cleanText(typed).split(/([\n\f\u2028\u2029])/u)) {
+      if (/^[\n\f\u2028\u2029]$/u.test(part)) number += 1;
       if (part === "\f") startsPage = true;
       else if (part === "\u2029") after = "blank";
       else if (part === "\u2028" && after === "line") after = "break";
@@ -37,7 +40,7 @@ export function linesOf(text: string, stored: ReadonlySet<string>): Line[] {
         const line = part.trim();
         lines.push({
           text: line,
-          number: index + 1,
+          number,
           after,
           startsPage,
           numbers: typedNumbersOf(line),

@@ -3,6 +3,7 @@ import { countParagraphs } from "../numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
+import { typedText } from "./block.js";
 import { blocksOf } from "./blocks.rules.js";
 import { fitLevels, typedLevels } from "./levels.rules.js";
 import { groupsOf, linesOf } from "./lines.rules.js";
@@ -43,7 +44,7 @@ export function readTranslation(text: string, original: readonly Structured[]): 
   const lines = linesOf(text, new Set());
   const groups = groupsOf(lines);
   const blocks = blocksOf(lines);
-  const read = blocks.map(({ number, text: rest }) => (number ? `${number.typed} ${rest}`.trim() : rest));
+  const read = blocks.map(typedText);
   const starts = new Set(groups.map(([first]) => first!.number));
   const isByBlankLines =
     groups.length === original.length &&

@@ -5,7 +5,7 @@ import { pairTexts } from "../pair-texts.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
-import type { Block } from "./block.js";
+import { type Block, typedText } from "./block.js";
 import { blocksOf } from "./blocks.rules.js";
 import { fitLevels, isNumbered, preambleLength, typedLevels, untypedLevel } from "./levels.rules.js";
 import { linesOf } from "./lines.rules.js";
@@ -55,9 +55,13 @@ export interface Note {
 /** Finds the paragraphs of a text as people type or paste it, with their kinds and levels. docs/pasting.md has the rules. */
 export function readText(text: string, options: ReadingOptions): Reading {
   const { locale, earlier = [], corrections = [] } = options;
-  const stored = new Set((options.isByBlankLines ? splitText(text) : earlier.map((one) => one.text)).map(visibleText));
+  const stored = new Map(earlier.map((one) => [visibleText(one.text), one]));
+  const whole = new Set(options.isByBlankLines ? splitText(text).map(visibleText) : stored.keys());
+  const corrected = new Set(corrections.flatMap(({ line, level }) => (level ? [line] : [])));
   const omitted = new Set(corrections.flatMap(({ line, isOmitted }) => (isOmitted ? [line] : [])));
-  const all = blocksOf(linesOf(text, stored)).map(withText);
+  const all = blocksOf(linesOf(text, whole)).map((block) =>
+    withText(corrected.has(block.line) ? block : asStored(block, stored)),
+  );
   const blocks = all.filter(({ line }) => !omitted.has(line));
   const rows = structureOf(blocks, earlier, corrections);
   const counts = countParagraphs(rows);
@@ -88,7 +92,7 @@ export function readWording(text: string, earlier: readonly string[] = []): Word
   return typedLevels(blocks).map((level, index) => {
     const block = blocks[index]!;
     if (level === null || level === ParagraphLevel.UNNUMBERED) return { text: typedText(block), level: null };
-    return { text: block.text || typedText(block), level };
+    return { text: block.text.trimStart() || typedText(block), level };
   });
 }
 
@@ -134,28 +138,36 @@ function inheritedBy(
   );
   return blocks.map(({ number, isStored }, index) => {
     const one = earlier[pairs[index] ?? -1];
-    if (!one) return null;
-    const isOrdinary = one.kind === OPERATIVE && one.level === ParagraphLevel.PARAGRAPH;
-    if (number) return isStored && !isOrdinary ? one : null;
-    return isStored || !hasNumbers || !isOrdinary ? one : null;
+    return one && !number && (isStored || !hasNumbers || !isOrdinary(one)) ? one : null;
   });
 }
 
 /** A number with nothing after it is no number. Only an annex can lack a title. */
 function withText(block: Block): Block {
   const { number, text } = block;
-  return text === "" && number?.ordinals.ANNEX === undefined ? { ...block, number: null, text: number!.typed } : block;
+  if (!number || text !== "" || number.ordinals.ANNEX !== undefined) return block;
+  return { ...block, number: null, text: number.prefix };
 }
 
-function typedText({ number, text }: Block): string {
-  return number ? `${number.typed} ${text}`.trim() : text;
+/**
+ * In a stored paragraph that comes back unchanged, what looks like a number is part of the words. Only the number of an ordinary
+ * paragraph is not, because texts were once stored with theirs.
+ */
+function asStored(block: Block, stored: ReadonlyMap<string, Structured>): Block {
+  const row = block.isStored && block.number && stored.get(visibleText(typedText(block)));
+  if (!row || (isOrdinary(row) && block.number!.ordinals.PARAGRAPH !== undefined)) return block;
+  return { ...block, number: null, text: typedText(block) };
 }
+
+const isOrdinary = ({ kind, level }: Structured): boolean => kind === OPERATIVE && level === ParagraphLevel.PARAGRAPH;
 
 /** A typed number stays in the text if the server prints none in its place. */
 function textOf(block: Block, { ordinal, level }: Count): string {
   if (ordinal === null || block.text === "") return typedText(block);
   // A text that was printed with two numbers comes back with both.
-  return block.number && block.text.startsWith(block.number.typed) ? withoutTypedNumber(block.text, level) : block.text;
+  return block.number && block.text.startsWith(block.number.typed)
+    ? withoutTypedNumber(block.text, level)
+    : block.text.trimStart();
 }
 
 function notesOn(block: Block, { ordinal, level }: Count, label: string | null): Note[] {

@@ -10,6 +10,8 @@ export type Ordinals = Readonly<Partial<Record<ParagraphLevel, number>>>;
 /** What looks like a number at the start of a line. */
 export interface TypedNumber {
   readonly typed: string;
+  /** With the white space and the marks of direction around it. */
+  readonly prefix: string;
   /** The text after it. */
   readonly rest: string;
   readonly ordinals: Ordinals;
@@ -102,9 +104,9 @@ function atStart(pattern: string): RegExp {
   return new RegExp(`^${DIRECTION}${pattern}`, "u");
 }
 
-function split(line: string, [found]: RegExpExecArray): Pick<TypedNumber, "typed" | "rest"> {
+function split(line: string, [found]: RegExpExecArray): Pick<TypedNumber, "typed" | "prefix" | "rest"> {
   const rest = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
-  return { typed: withoutDirection(found).trim(), rest };
+  return { typed: withoutDirection(found).trim(), prefix: line.slice(0, line.length - rest.length), rest };
 }
 
 /** The three sets of digits begin at multiples of 16. */
