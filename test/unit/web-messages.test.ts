@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { setupI18n } from "@lingui/core";
 import { type CompiledMessage, compileMessageOrThrow } from "@lingui/message-utils/compileMessage";
-import { type GraphQLEnumType, isEnumType } from "graphql";
+import { type GraphQLEnumType, isEnumType, isInputObjectType } from "graphql";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { compiled, messagesOf, PARTS, sourceOf } from "../support/web-catalogues.js";
 import { builtSchema } from "../support/built-schema.js";
@@ -105,8 +105,12 @@ describe("the messages of the web app", () => {
         const value = key.slice(start.length, key.length - end.length);
         return key.startsWith(start) && key.endsWith(end) && values.has(value);
       });
+    // A refusal names the field of an input.
+    const fields = Object.values(builtSchema.getTypeMap())
+      .filter(isInputObjectType)
+      .flatMap((type) => Object.keys(type.getFields()).map((name) => `field.${name}`));
     const keys = PARTS.flatMap((part) => Object.keys(messagesOf(part, "en")));
-    expect(keys.filter((key) => !quoted.includes(key) && !isBuilt(key))).toEqual([]);
+    expect(keys.filter((key) => !quoted.includes(key) && !isBuilt(key) && !fields.includes(key))).toEqual([]);
   });
 
   it.each(everything)("$part in $language has each key once", ({ part, language }) => {
@@ -183,13 +187,13 @@ describe("messages for values of the API", () => {
     const known = { ...english, ...messagesOf("refusals", "en") };
     const reasons = (builtSchema.getType("ErrorReason") as GraphQLEnumType).getValues().map(({ name }) => name);
     expect(reasons.filter((reason) => !(`refusal.${reason}` in known))).toEqual([]);
-    const refusals = Object.keys(messagesOf("refusals", "en")).map((key) => key.replace("refusal.", ""));
+    const refusals = Object.keys(messagesOf("refusals", "en")).flatMap((key) => /^refusal\.(.*)/.exec(key)?.[1] ?? []);
     expect(refusals.filter((reason) => !reasons.includes(reason))).toEqual([]);
   });
 
   it("do not exist for values that the API no longer has", () => {
     const known = new Set(readFileSync(join(packageRoot(), "docs", "errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g));
-    const ours = ["UNANSWERED", "UNKNOWN"];
+    const ours = ["TOO_LARGE", "UNANSWERED", "UNKNOWN"];
     const codes = Object.keys(english).flatMap((key) => /^refusal\.([A-Z_]+)$/.exec(key)?.[1] ?? []);
     expect(codes.filter((code) => !known.has(code) && !ours.includes(code))).toEqual([]);
     for (const [kind, type] of Object.entries(KINDS)) {

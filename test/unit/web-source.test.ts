@@ -112,6 +112,10 @@ describe("the components of the web app", () => {
 
   it("is found", () => expect(parts.length).toBeGreaterThan(10));
 
+  it("have no field that cuts what is pasted", () => {
+    expect(parts.filter(({ text }) => text.includes("maxLength=")).map(({ file }) => file)).toEqual([]);
+  });
+
   it.each(parts)("$file has its texts in clients/web/messages/", ({ text }) => {
     expect(textInMarkup(text)).toEqual([]);
   });

@@ -43,7 +43,7 @@ describeInBrowser("texts on the delegate page", () => {
       await zambia.keyboard.insertText(TEXT);
       await expectAccessible(zambia, "the form");
       await expectNoSidewaysScroll(zambia, "the form");
-      await expectTexts(zambia.locator(".paragraphs .number"), ["1.", "2."]);
+      await expectTexts(zambia.locator(".read-row b"), ["1.", "2."]);
     });
 
     await step("a draft survives a closed tab", async () => {

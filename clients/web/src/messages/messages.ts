@@ -15,6 +15,7 @@ import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type priorities from "../../messages/priorities/en.json";
 import type programme from "../../messages/programme/en.json";
+import type reading from "../../messages/reading/en.json";
 import type refusals from "../../messages/refusals/en.json";
 import type search from "../../messages/search/en.json";
 import type secretariat from "../../messages/secretariat/en.json";
@@ -53,6 +54,7 @@ export type Part =
   | "presentation"
   | "priorities"
   | "programme"
+  | "reading"
   | "refusals";
 /** The key of a message. The texts are in clients/web/messages/PART/LANGUAGE.json. */
 export type Key = keyof (typeof shell &
@@ -78,6 +80,7 @@ export type Key = keyof (typeof shell &
   typeof presentation &
   typeof priorities &
   typeof programme &
+  typeof reading &
   typeof refusals);
 export type Language = "ar" | "en" | "fr" | "es";
 export type Values = Readonly<Record<string, string | number>>;

@@ -4,6 +4,7 @@ import { isKey, type Key, loadRefusals, t, type Values } from "../messages/messa
 import { type ConferenceTimes, list } from "../messages/formats.js";
 import { idempotencyKey } from "../api/idempotency-key.js";
 import { useApp, useTimes } from "./app-context.js";
+import { codeOf } from "./failure.js";
 
 /** The result of a mutation. */
 export type Outcome<Success> =
@@ -44,7 +45,7 @@ export function useAction<Data, Variables extends AnyVariables>(
     setProblem(null);
     try {
       const { data, error } = await api.urql.mutation(document, variables).toPromise();
-      const errorCode = error?.graphQLErrors[0]?.extensions?.["code"] as string | undefined;
+      const errorCode = codeOf(error);
       let outcome = outcomeOf<Data>(data, errorCode, times);
       if (outcome.kind === "refused") {
         await loadRefusals();
@@ -87,9 +88,21 @@ type ErrorDetails = Readonly<Record<string, unknown>>;
  */
 export function errorMessage(code: string, details: ErrorDetails, times: ConferenceTimes, message?: string): string {
   const key = [details["reason"], code].map((name) => `refusal.${String(name)}`).find(isKey);
-  const text = key ? t(key, valuesOf(details, times)) : (message ?? t("refusal.UNKNOWN"));
+  const values = valuesOf(details, times);
+  let text = key ? t(key, values) : (message ?? t("refusal.UNKNOWN"));
+  if (code === "INVALID_INPUT" && values["field"] && isKey("input.inField")) text = inputMessage(text, values);
   const names = ((details["objects"] ?? []) as readonly Record<string, unknown>[]).flatMap(labelOf);
   return names.length === 0 ? text : t("refusal.objects", { message: text, objects: list(names) });
+}
+
+/** Names the field and the limit or the character. If the reason is too general to show the cause, the server's words do. */
+function inputMessage(general: string, values: Values): string {
+  const detail = (["character", "characterLimit", "paragraphLimit"] as const).find((name) => name in values);
+  const { field, reason, message: cause = "" } = values;
+  if (!detail && !String(reason).startsWith("VALUE")) return general;
+  const name = enumLabel("field", String(field).replace(/.*\./, ""));
+  const message = t("input.inField", { message: detail ? t(`input.${detail}`, values) : general, field: name });
+  return detail ? message : t("input.withCause", { message, cause });
 }
 
 function labelOf({ symbol, title, question }: Record<string, unknown>): string[] {

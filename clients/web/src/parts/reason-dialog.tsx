@@ -1,6 +1,7 @@
 import { Problem } from "./problem.js";
 import { type FormEvent, useId } from "react";
 import { t } from "../messages/messages.js";
+import { LimitedTextarea } from "./limited-field.js";
 import { Dialog } from "./dialog.js";
 import { useDraft } from "./use-draft.js";
 
@@ -55,11 +56,11 @@ export function ReasonDialog({
         <p>{explanation}</p>
         <label>
           {t("form.reason")}
-          <textarea
+          <LimitedTextarea
             name={draft}
             rows={3}
             dir="auto"
-            maxLength={1000}
+            limit={1000}
             value={reason}
             onChange={({ target }) => write(target.value)}
           />

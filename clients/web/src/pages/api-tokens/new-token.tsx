@@ -3,6 +3,7 @@ import { SecretariatCreateApiTokenDocument } from "../../api/generated/api-token
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { CopyButton } from "../../parts/copy-button.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 
 const SCOPES = ["COMMENTS", "IDEAS", "TRANSLATIONS", "PROGRAMME", "DELEGATES", "ANNOUNCEMENTS"] as const;
@@ -36,7 +37,7 @@ export function NewToken({ conferenceId, onSent }: NewTokenProps) {
     >
       <label className="search">
         {t("token.name")}
-        <input type="text" name="name" required maxLength={100} dir="auto" autoComplete="off" />
+        <LimitedInput type="text" name="name" required limit={100} dir="auto" autoComplete="off" />
       </label>
       <label className="search">
         {t("token.days")}

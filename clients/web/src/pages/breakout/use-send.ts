@@ -3,6 +3,7 @@ import type { AnyVariables, TypedDocumentNode } from "urql";
 import { loadRefusals } from "../../messages/messages.js";
 import { type Outcome, outcomeOf, type SuccessOf } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
+import { codeOf } from "../../parts/failure.js";
 
 export type Send = <Data, Variables extends AnyVariables>(
   document: TypedDocumentNode<Data, Variables>,
@@ -16,7 +17,7 @@ export function useSend(): Send {
   return useCallback<Send>(
     async (document, variables) => {
       const { data, error } = await urql.mutation(document, variables).toPromise();
-      const code = error?.graphQLErrors[0]?.extensions["code"] as string | undefined;
+      const code = codeOf(error);
       if (outcomeOf(data, code, times).kind === "refused") await loadRefusals();
       return outcomeOf(data, code, times);
     },

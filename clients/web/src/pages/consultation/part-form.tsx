@@ -2,6 +2,7 @@ import { type FormEvent, useEffect } from "react";
 import { DelegateSaveAnswerPartDocument } from "../../api/generated/consultation.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { Difference, showRevision } from "../delegate/revised-meanwhile.js";
@@ -52,12 +53,12 @@ export function PartForm({ consultationId, question, part, reload }: PartFormPro
     <form className="consultation" onSubmit={submit}>
       {isRevised && <ChangedByColleague question={question} field={field} />}
       {isText ? (
-        <textarea
+        <LimitedTextarea
           name={field.name}
           aria-label={question.text}
           dir="auto"
           rows={5}
-          maxLength={5_000}
+          limit={5_000}
           value={field.text}
           onChange={({ target }) => field.write(target.value)}
         />

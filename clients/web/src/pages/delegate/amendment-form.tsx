@@ -4,6 +4,7 @@ import type { AmendmentKind } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { Difference, RevisedMeanwhile, showRevision } from "./revised-meanwhile.js";
@@ -73,11 +74,11 @@ export default function AmendmentForm({ text, paragraphId, onClose }: AmendmentF
       {kind !== "DELETE" && (
         <>
           <label htmlFor={field}>{t("delegate.propose.wording")}</label>
-          <textarea
+          <LimitedTextarea
             id={field}
             name={draft.name}
             rows={5}
-            maxLength={20_000}
+            limit={300_000}
             dir="auto"
             lang={lang}
             value={wording}

@@ -1,6 +1,7 @@
 import { useId, useState } from "react";
 import { DelegateObjectToConsensusDocument } from "../../api/generated/delegate.js";
 import { useAction } from "../../parts/action.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
 import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "./viewer.js";
@@ -49,11 +50,11 @@ export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonl
           }}
         >
           <label htmlFor={field}>{t("delegate.consensus.reason")}</label>
-          <textarea
+          <LimitedTextarea
             id={field}
             name={name}
             rows={3}
-            maxLength={2000}
+            limit={2000}
             dir="auto"
             value={reason}
             onChange={({ target }) => write(target.value)}

@@ -1,5 +1,5 @@
-import { diffWordsWithSpace } from "diff";
 import { t } from "../../messages/messages.js";
+import { compare } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import type { DraftField } from "../../parts/use-draft.js";
 
@@ -41,15 +41,10 @@ interface DifferenceProps {
 
 /** A text with its changes marked, word by word. */
 export function Difference({ before, after, isShort = false }: DifferenceProps) {
-  const changes = diffWordsWithSpace(before, after);
+  const changes = compare(before, after);
   const shorten = (text: string): string =>
     text.length <= 2 * CONTEXT ? text : `${text.slice(0, CONTEXT)} … ${text.slice(-CONTEXT)}`;
   return (
-    <Pieces
-      pieces={changes.map(({ added, removed, value }) => ({
-        op: added ? "INSERT" : removed ? "DELETE" : "EQUAL",
-        text: isShort && !added && !removed ? shorten(value) : value,
-      }))}
-    />
+    <Pieces pieces={changes.map(({ op, text }) => ({ op, text: isShort && op === "EQUAL" ? shorten(text) : text }))} />
   );
 }

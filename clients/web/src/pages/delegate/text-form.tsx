@@ -1,18 +1,24 @@
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, Suspense, useId, useState } from "react";
 import {
   DelegateDraftTextDocument,
   DelegateProposeTextDocument,
   DelegateReviseTextDocument,
 } from "../../api/generated/delegate.js";
-import { locale, t } from "../../messages/messages.js";
+import type { Locale } from "../../api/generated/types.js";
+import { locale, t, withMessages } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
+import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
+import { lazy } from "../../parts/lazy.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft, useIsWriting } from "../../parts/use-draft.js";
+import { type CorrectedText, useCorrectedText } from "../reading/use-corrected-text.js";
 import { RevisedMeanwhile, showRevision } from "./revised-meanwhile.js";
 import type { Text } from "./types.js";
 import type { Item, RoundTable } from "./viewer.js";
-import { paragraphsIn, type WrittenParagraph } from "./written-text.js";
+
+const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
 
 interface SourceTopic {
   readonly id: string;
@@ -37,11 +43,16 @@ export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextPro
   /** Does not change while the form is open, so that nobody proposes a text who wants to save it, or the other way round. */
   const [isOpen] = useState(roundTable.state === "OPEN");
   const action = isOpen ? propose : draft;
-  const paragraphs = paragraphsIn(text.text);
   const send = async (): Promise<void> => {
     // The end of an id is random. The whole id would make the key too long.
     const idempotencyKey = `${title.key} ${text.key}${source?.id.slice(-12) ?? ""}`;
-    const input = { agendaItemId: item.id, title: title.text.trim(), locale: locale(), paragraphs, idempotencyKey };
+    const input = {
+      agendaItemId: item.id,
+      title: title.text.trim(),
+      locale: locale(),
+      ...inputOf(text),
+      idempotencyKey,
+    };
     const outcome = await action.run({ input: { ...input, ...(source && { topicId: source.id }) } });
     if (outcome?.kind !== "done") return;
     remove();
@@ -54,8 +65,8 @@ export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextPro
       onClose={onClose}
       title={title}
       text={text}
-      paragraphs={paragraphs}
-      lang={locale().toLowerCase()}
+      locale={locale()}
+      recommendationId={null}
       action={action}
       label={t(isOpen ? "delegate.write.propose" : "delegate.write.draft")}
       onSend={send}
@@ -71,16 +82,16 @@ export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextPro
  * that it was written for, unless the user opens it from another one.
  */
 function useNewText(item: Item, topic: SourceTopic | undefined) {
-  const text = useDraft(`text ${item.id}`);
+  const text = useCorrectedText(useDraft(`text ${item.id}`));
   const stored = useDraft(`topic of text ${item.id}`);
   const isBegun = useIsWriting()(`title ${item.id}`) || text.key !== "";
   const [source] = useState(() => topic ?? (isBegun && stored.text ? (JSON.parse(stored.text) as SourceTopic) : null));
   const title = useDraft(`title ${item.id}`, source?.title);
-  const withTopic = (field: DraftField): DraftField => ({
+  const withTopic = <Field extends DraftField>(field: Field): Field => ({
     ...field,
     // The title of another topic is no revision.
     before: field.present,
-    write: (next) => {
+    write: (next: string) => {
       field.write(next);
       const json = source ? JSON.stringify(source) : "";
       if (json !== stored.text) stored.write(json);
@@ -98,18 +109,17 @@ interface RevisedTextProps {
 /** Writes another version of a text of the delegation, in its original language. */
 export function RevisedText({ text, onClose }: RevisedTextProps) {
   const version = text.currentVersion;
-  const kinds = new Map(version.paragraphs.map(({ paragraphId, kind }) => [paragraphId, kind]));
-  const known = version.original.map((one) => ({
-    kind: kinds.get(one.paragraphId) ?? "OPERATIVE",
-    text: one.text ?? "",
-  }));
   const title = useDraft(`title ${text.id}`, version.title);
-  const wording = useDraft(`text ${text.id}`, known.map((one) => one.text).join("\n\n"));
+  const wording = useCorrectedText(useDraft(`text ${text.id}`, version.original.map((one) => one.text).join("\n\n")));
   const revise = useAction(DelegateReviseTextDocument);
-  const paragraphs = paragraphsIn(wording.text, known);
   const send = async (): Promise<void> => {
     // If the page does not show the newest version yet, the server refuses this one.
-    const input = { recommendationId: text.id, expectedVersion: version.number, title: title.text.trim(), paragraphs };
+    const input = {
+      recommendationId: text.id,
+      expectedVersion: version.number,
+      title: title.text.trim(),
+      ...inputOf(wording),
+    };
     const outcome = await revise.run({ input });
     if (outcome?.kind !== "done") return;
     title.remove();
@@ -123,8 +133,8 @@ export function RevisedText({ text, onClose }: RevisedTextProps) {
       onClose={onClose}
       title={title}
       text={wording}
-      paragraphs={paragraphs}
-      lang={version.originalLocale.toLowerCase()}
+      locale={version.originalLocale}
+      recommendationId={text.id}
       action={revise}
       label={t("delegate.write.save")}
       onSend={send}
@@ -132,21 +142,26 @@ export function RevisedText({ text, onClose }: RevisedTextProps) {
   );
 }
 
+const inputOf = ({ text, corrections }: CorrectedText) => ({ text, corrections: [...corrections] });
+
 interface TextFormProps {
   readonly heading: string;
   readonly back: string;
   readonly onClose: () => void;
   readonly title: DraftField;
-  readonly text: DraftField;
-  readonly paragraphs: readonly WrittenParagraph[];
-  readonly lang: string;
+  readonly text: CorrectedText;
+  readonly locale: Locale;
+  /** The text that is revised. */
+  readonly recommendationId: string | null;
   readonly action: { readonly problem: string | null; readonly isBusy: boolean };
   readonly label: string;
   readonly onSend: () => Promise<void>;
   readonly children?: React.ReactNode;
 }
 
-function TextForm({ heading, back, onClose, title, text, paragraphs, lang, ...rest }: TextFormProps) {
+function TextForm({ heading, back, onClose, title, text, ...rest }: TextFormProps) {
+  const lang = rest.locale.toLowerCase();
+  const isEmpty = text.text.trim() === "";
   const [titleField, textField] = [useId(), useId()];
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
@@ -162,10 +177,10 @@ function TextForm({ heading, back, onClose, title, text, paragraphs, lang, ...re
       <RevisedMeanwhile field={title} lang={lang} />
       <RevisedMeanwhile field={text} lang={lang} />
       <label htmlFor={titleField}>{t("delegate.write.title")}</label>
-      <input
+      <LimitedInput
         id={titleField}
         name={title.name}
-        maxLength={300}
+        limit={300}
         dir="auto"
         lang={lang}
         autoComplete="off"
@@ -174,11 +189,11 @@ function TextForm({ heading, back, onClose, title, text, paragraphs, lang, ...re
         onChange={({ target }) => title.write(target.value)}
       />
       <label htmlFor={textField}>{t("delegate.write.text")}</label>
-      <textarea
+      <LimitedTextarea
         id={textField}
         name={text.name}
         rows={9}
-        maxLength={20_000}
+        limit={300_000}
         dir="auto"
         lang={lang}
         aria-describedby={`${textField}-hint`}
@@ -188,37 +203,24 @@ function TextForm({ heading, back, onClose, title, text, paragraphs, lang, ...re
       <p className="small quiet" id={`${textField}-hint`}>
         {t("delegate.write.hint")}
       </p>
-      {paragraphs.length > 0 && <Preview paragraphs={paragraphs} lang={lang} />}
+      {!isEmpty && (
+        <ErrorBoundary>
+          <Suspense fallback={null}>
+            <TextReading field={text} locale={rest.locale} recommendationId={rest.recommendationId} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
       <div className="slip">
         <p className="small quiet">{t("delegate.propose.private")}</p>
         <Problem message={rest.action.problem} />
         <button
           type="submit"
           className="button is-main is-wide is-tall"
-          disabled={rest.action.isBusy || title.text.trim() === "" || paragraphs.length === 0}
+          disabled={rest.action.isBusy || title.text.trim() === "" || isEmpty}
         >
           {rest.label}
         </button>
       </div>
     </form>
-  );
-}
-
-/** The text as it will be printed. Only operative paragraphs have numbers. */
-function Preview({ paragraphs, lang }: { readonly paragraphs: readonly WrittenParagraph[]; readonly lang: string }) {
-  const preamble = paragraphs.filter(({ kind }) => kind === "PREAMBULAR").length;
-  return (
-    <section className="stack">
-      <h3>{t("delegate.propose.preview")}</h3>
-      <div className="paragraphs" lang={lang}>
-        {paragraphs.map(({ kind, text }, index) => (
-          <div key={index} data-kind={kind}>
-            <p dir="auto">
-              {kind === "OPERATIVE" && <bdi className="number">{index - preamble + 1}.</bdi>} {text}
-            </p>
-          </div>
-        ))}
-      </div>
-    </section>
   );
 }

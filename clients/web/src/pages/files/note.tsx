@@ -3,6 +3,7 @@ import { RecordSaveNoteDocument } from "../../api/generated/files.js";
 import type { RecordFieldsFragment } from "../../api/generated/types.js";
 import { language, LANGUAGE_NAMES, locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 
@@ -102,11 +103,11 @@ function NoteForm(props: NoteEditorProps & { readonly field: DraftField; readonl
       )}
       <label>
         <span>{t("record.text", { language: LANGUAGE_NAMES[language()] })}</span>
-        <textarea
+        <LimitedTextarea
           name={field.name}
           dir="auto"
           rows={6}
-          maxLength={10_000}
+          limit={10_000}
           value={field.text}
           onChange={({ target }) => field.write(target.value)}
         />

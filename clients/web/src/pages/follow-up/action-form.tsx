@@ -2,6 +2,7 @@ import { type FormEvent, useEffect } from "react";
 import { DelegateChangeActionDocument, DelegatePlanActionDocument } from "../../api/generated/follow-up.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { Difference, showRevision } from "../delegate/revised-meanwhile.js";
@@ -68,11 +69,11 @@ export function ActionForm({ name, conclusionId, action, onClose, reload }: Acti
       {isRevised && <ChangedByColleague field={field} />}
       <label>
         <span>{t("followUp.text")}</span>
-        <textarea
+        <LimitedTextarea
           name={name}
           dir="auto"
           rows={3}
-          maxLength={2_000}
+          limit={2_000}
           required
           value={values.text}
           onChange={({ target }) => write({ text: target.value })}
@@ -81,9 +82,9 @@ export function ActionForm({ name, conclusionId, action, onClose, reload }: Acti
       <div className="follow-up-fields">
         <label>
           <span>{t("followUp.agency")}</span>
-          <input
+          <LimitedInput
             dir="auto"
-            maxLength={300}
+            limit={300}
             value={values.agency}
             onChange={({ target }) => write({ agency: target.value })}
           />

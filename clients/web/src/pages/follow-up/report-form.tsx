@@ -3,6 +3,7 @@ import { DelegateReportProgressDocument } from "../../api/generated/follow-up.js
 import type { ReportAudience, ReportedStatus } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import type { Action } from "./types.js";
@@ -72,11 +73,11 @@ export function ReportForm({ name, action, onClose, reload }: ReportFormProps) {
       </fieldset>
       <label>
         <span>{t("followUp.reportText")}</span>
-        <textarea
+        <LimitedTextarea
           name={name}
           dir="auto"
           rows={3}
-          maxLength={5_000}
+          limit={5_000}
           value={text}
           onChange={({ target }) => write(status, audience, target.value)}
         />

@@ -8,6 +8,7 @@ import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
 import { searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
@@ -90,12 +91,12 @@ export default function IdentityLinks({ id }: { readonly id: string }) {
             {person.identityLink ? (
               <SavedLink person={person} onUnlinked={reload} />
             ) : (
-              <input
+              <LimitedInput
                 aria-label={`${t(`sso.${kind}`)}: ${person.displayName}`}
                 value={entries[person.id] ?? ""}
                 onChange={({ target }) => enter({ [person.id]: target.value })}
                 readOnly={link.isBusy}
-                maxLength={255}
+                limit={255}
                 dir="ltr"
                 autoComplete="off"
                 autoCapitalize="none"

@@ -6,6 +6,7 @@ import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { addDays, daysBetween, localTime, withOffset } from "../../parts/dates.js";
 import { Dialog } from "../../parts/dialog.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import type { Sitting } from "../programme/programme.js";
 import type { Change, Plan, SittingValues } from "./programme-changes.js";
@@ -225,10 +226,10 @@ function Room({ sittings, id, values, set, swapWith, onSwap }: RoomProps) {
     <div className="plan-row">
       <label>
         <span>{t("plan.room")}</span>
-        <input
+        <LimitedInput
           dir="auto"
           list={list}
-          maxLength={100}
+          limit={100}
           value={values.room}
           onChange={({ target }) => set({ room: target.value })}
         />

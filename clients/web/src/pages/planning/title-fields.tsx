@@ -1,6 +1,7 @@
 import type { Locale } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { titleIn, type Titles } from "./titles.js";
 
 interface TitleFieldsProps {
@@ -38,13 +39,13 @@ export function TextFields({ texts, languages, labelOf, rows, onChange }: TextFi
           <label key={one}>
             <span>{labelOf(enumLabel("language", one))}</span>
             {rows === undefined ? (
-              <input {...field} dir="auto" maxLength={300} onChange={({ target }) => write(one, target.value)} />
+              <LimitedInput {...field} dir="auto" limit={300} onChange={({ target }) => write(one, target.value)} />
             ) : (
-              <textarea
+              <LimitedTextarea
                 {...field}
                 dir="auto"
                 rows={rows}
-                maxLength={1_000}
+                limit={1_000}
                 onChange={({ target }) => write(one, target.value)}
               />
             )}

@@ -1,6 +1,7 @@
 import { type FormEvent, useId, useState } from "react";
 import { DelegateAnswerPollDocument } from "../../api/generated/presentations.js";
 import { useAction } from "../../parts/action.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { type Change, ownAnswer } from "./presentation-changes.js";
@@ -131,10 +132,10 @@ function Words({ poll, send, isBusy }: FormProps) {
   return (
     <form className="stack" onSubmit={submit}>
       {Array.from({ length: MAXIMUM_WORDS }, (_, index) => (
-        <input
+        <LimitedInput
           key={index}
           dir="auto"
-          maxLength={30}
+          limit={30}
           aria-label={t("presentation.poll.word", { number: index + 1 })}
           placeholder={t("presentation.poll.word", { number: index + 1 })}
           value={words[index]}

@@ -9,6 +9,7 @@ import {
 import type { PollKind } from "../../api/generated/types.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
@@ -152,9 +153,9 @@ function PrepareForm({ presentationId, onClose }: { readonly presentationId: str
     <form className="stack" onSubmit={(event) => void submit(event)}>
       <label>
         {t("presentation.polls.question")}
-        <input
+        <LimitedInput
           dir="auto"
-          maxLength={300}
+          limit={300}
           value={question}
           onChange={({ target }) => change({ question: target.value })}
         />

@@ -13,6 +13,7 @@ import type {
 import { t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
@@ -166,10 +167,10 @@ function Form({ agendaItemId, presentation, languages, problem, save, onUploaded
       <SpeakersField speakers={speakers} onChange={(next) => change({ speakers: next })} />
       <label>
         {t("presentation.edit.abstract")}
-        <textarea
+        <LimitedTextarea
           dir="auto"
           rows={4}
-          maxLength={5000}
+          limit={5000}
           value={abstract}
           onChange={({ target }) => change({ abstract: target.value })}
         />
@@ -199,18 +200,18 @@ function SpeakersField({ speakers, onChange }: SpeakersFieldProps) {
       <legend>{t("presentation.speakers")}</legend>
       {rows.map(({ participationId, name, office }, index) => (
         <div key={index} className="speaker-fields">
-          <input
+          <LimitedInput
             dir="auto"
-            maxLength={200}
+            limit={200}
             aria-label={t("presentation.edit.name", { number: index + 1 })}
             placeholder={t("presentation.edit.name", { number: index + 1 })}
             readOnly={participationId !== null}
             value={name}
             onChange={({ target }) => change(index, { name: target.value })}
           />
-          <input
+          <LimitedInput
             dir="auto"
-            maxLength={200}
+            limit={200}
             aria-label={t("presentation.edit.office", { number: index + 1 })}
             placeholder={t("presentation.edit.office", { number: index + 1 })}
             value={office}

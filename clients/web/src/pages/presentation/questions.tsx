@@ -6,6 +6,7 @@ import {
   DelegateWithdrawQuestionSupportDocument,
 } from "../../api/generated/presentations.js";
 import { enumLabel, useAction } from "../../parts/action.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { number } from "../../messages/formats.js";
@@ -90,11 +91,11 @@ function AskForm({ presentationId, onAsked }: { readonly presentationId: string;
   return (
     <form className="stack" onSubmit={(event) => void submit(event)}>
       <label htmlFor={field}>{t("presentation.ask.label")}</label>
-      <textarea
+      <LimitedTextarea
         id={field}
         name={draft.name}
         rows={2}
-        maxLength={500}
+        limit={500}
         dir="auto"
         value={text}
         onChange={({ target }) => change({ text: target.value })}

@@ -9,6 +9,7 @@ import type { CredentialsRuling, DelegateFunction } from "../../api/generated/ty
 import { useTimes } from "../../parts/app-context.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { nameOf } from "../../parts/names.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { list } from "../../messages/formats.js";
@@ -81,7 +82,13 @@ function Ruling({ delegation }: { readonly delegation: Delegation }) {
     <div className="desk-form">
       <label>
         {t("people.reason")}
-        <textarea rows={2} maxLength={1000} dir="auto" value={reason} onChange={({ target }) => write(target.value)} />
+        <LimitedTextarea
+          rows={2}
+          limit={1000}
+          dir="auto"
+          value={reason}
+          onChange={({ target }) => write(target.value)}
+        />
       </label>
       <p className="desk-buttons">
         {RULINGS.map((one) => (
@@ -130,7 +137,7 @@ function VotingRight({ delegation, mayCast }: VotingRightProps) {
       <div className="desk-form">
         <label>
           {t("people.reason")}
-          <input value={reason} maxLength={1000} dir="auto" onChange={({ target }) => write(target.value)} />
+          <LimitedInput value={reason} limit={1000} dir="auto" onChange={({ target }) => write(target.value)} />
         </label>
         <button
           type="button"

@@ -7,6 +7,7 @@ import {
 } from "../../api/generated/secretariat.js";
 import type { DelegateFunction } from "../../api/generated/types.js";
 import { enumLabel, useAction } from "../../parts/action.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Select } from "../../parts/select.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
@@ -116,7 +117,7 @@ function AddMember({ delegation, hasHead, onChanged }: AddProps) {
     <form className="desk-form is-row" onSubmit={(event) => void submit(event)}>
       <label>
         {t("people.newName")}
-        <input value={name} maxLength={200} dir="auto" onChange={({ target }) => write(target.value)} />
+        <LimitedInput value={name} limit={200} dir="auto" onChange={({ target }) => write(target.value)} />
       </label>
       <label>
         {t("people.function")}

@@ -6,7 +6,7 @@ import {
 import type { SecretariatPreviewConferenceImportMutation } from "../../api/generated/types.js";
 import { errorMessage, useAction } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
-import { t } from "../../messages/messages.js";
+import { codeOf } from "../../parts/failure.js";
 import type { Badge } from "./badge-sheet.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
@@ -29,9 +29,9 @@ export function useConferenceImport() {
   /** Tries the import of a file. Nothing is imported. */
   const check = async (file: string): Promise<Checked> => {
     action.reset();
-    const { data } = await api.urql.mutation(SecretariatPreviewConferenceImportDocument, { file }).toPromise();
+    const { data, error } = await api.urql.mutation(SecretariatPreviewConferenceImportDocument, { file }).toPromise();
     const result = data?.importConference;
-    if (!result) return { kind: "unchecked", message: t("refusal.UNANSWERED") };
+    if (!result) return { kind: "unchecked", message: errorMessage(codeOf(error) ?? "UNANSWERED", {}, times) };
     if (result.__typename === "ImportConferenceSuccess") return { kind: "valid", preview: result.preview! };
     if (result.__typename === "ConferenceFileRejected") return { kind: "invalid", problems: result.problems };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };

@@ -3,8 +3,9 @@ import {
   SecretariatReadDelegateListDocument,
 } from "../../api/generated/secretariat.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
+import { codeOf } from "../../parts/failure.js";
 import { errorMessage } from "../../parts/action.js";
-import { locale, t } from "../../messages/messages.js";
+import { locale } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { type Question, questionsAbout, valueOf } from "./list-answers.js";
 import type { DelegateList, Line, ListAnswers } from "./types.js";
@@ -32,11 +33,11 @@ export function useDelegateList(id: string) {
       name,
       function: place,
     }));
-    const { data } = await api.urql
+    const { data, error } = await api.urql
       .mutation(SecretariatEnrolDelegatesDocument, { input: { conferenceId: id, dryRun, rows } })
       .toPromise();
     const result = data?.enrolDelegates;
-    if (!result) return t("refusal.UNANSWERED");
+    if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
     if (!("rows" in result) || (!dryRun && result.__typename === "EnrolmentHasProblems"))
       return errorMessage(result.code, {}, times, result.message);
     const results = new Map(result.rows.map((row) => [row.number, row]));
@@ -45,11 +46,11 @@ export function useDelegateList(id: string) {
 
   const read = async (file: string, answers: ListAnswers): Promise<Reading | string> => {
     const variables = { id, locale: locale(), input: { conferenceId: id, file, ...answers } };
-    const { data } = await api.urql
+    const { data, error } = await api.urql
       .query(SecretariatReadDelegateListDocument, variables, { requestPolicy: "network-only" })
       .toPromise();
     const result = data?.readDelegateList;
-    if (!result) return t("refusal.UNANSWERED");
+    if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
     // The reason is about the file, so it is more useful than the general message for INVALID_INPUT.
     if (result.__typename !== "ReadDelegateListSuccess") return result.message;
     const { list } = result;

@@ -5,6 +5,7 @@ import type { Locale, TextsAmendmentsQuery } from "../../api/generated/types.js"
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
@@ -87,7 +88,6 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
   };
   return (
     <li className="both">
-      <span />
       <div>
         <p className="small quiet">
           <bdi>{name}</bdi> {change}
@@ -97,10 +97,10 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
         </p>
       </div>
       <form onSubmit={(event) => void submit(event)}>
-        <textarea
+        <LimitedTextarea
           name={draft.name}
           rows={3}
-          maxLength={20_000}
+          limit={300_000}
           lang={to.toLowerCase()}
           dir={directionOf(to)}
           aria-label={t("amendments.field", { language: enumLabel("language", to), name, change })}

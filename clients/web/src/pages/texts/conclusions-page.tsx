@@ -8,6 +8,7 @@ import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
 import { move, MoveButtons } from "../../parts/move-buttons.js";
 import { Problem } from "../../parts/problem.js";
@@ -235,9 +236,9 @@ function Preamble({ language, text, onType }: PreambleProps) {
   return (
     <label>
       {enumLabel("language", language)}
-      <textarea
+      <LimitedTextarea
         rows={4}
-        maxLength={20_000}
+        limit={20_000}
         lang={language.toLowerCase()}
         dir={directionOf(language)}
         value={text}

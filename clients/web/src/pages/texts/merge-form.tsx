@@ -7,6 +7,7 @@ import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { ItemChoice } from "../../parts/item-choice.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
 import type { Conference } from "../secretariat/types.js";
@@ -100,10 +101,10 @@ export function MergeForm({ conference, sources, choices, onChoose, ...props }: 
         <h2>{t("merge.result")}</h2>
         <label>
           {t("translate.title")}
-          <input
+          <LimitedInput
             name={title.name}
             required
-            maxLength={300}
+            limit={300}
             autoComplete="off"
             {...attributes}
             value={title.text}

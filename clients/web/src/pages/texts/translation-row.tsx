@@ -3,6 +3,7 @@ import type { Locale } from "../../api/generated/types.js";
 import { language, t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { OtherTranslation } from "./other-translation.js";
 import { directionOf, type Row, TITLE } from "./translation.js";
@@ -28,9 +29,14 @@ interface TranslationRowProps {
 export function TranslationRow({ row, from, original, to, isOpen, onOpen, ...field }: TranslationRowProps) {
   const shown = row.changes ? original : from;
   return (
-    <li className="both" data-title={row.key === TITLE || undefined} data-open={isOpen || undefined}>
-      <span className="number">{row.number}</span>
+    <li
+      className="both"
+      data-title={row.key === TITLE || undefined}
+      data-level={row.level ?? undefined}
+      data-open={isOpen || undefined}
+    >
       <p lang={shown.toLowerCase()} dir={directionOf(shown)}>
+        <Label text={row.sourceLabel} />
         {row.changes ? <Pieces pieces={row.changes} /> : row.source}
       </p>
       {isOpen ? <Field row={row} to={to} {...field} /> : <Translated row={row} to={to} onOpen={onOpen} />}
@@ -49,12 +55,17 @@ function Field({ row, to, takesFocus, onType, onNext, onChoose }: FieldProps) {
   }, [takesFocus]);
   return (
     <div>
-      <textarea
-        ref={field}
+      {row.label && (
+        <p lang={to.toLowerCase()} dir={directionOf(to)}>
+          <Label text={row.label} />
+        </p>
+      )}
+      <LimitedTextarea
+        fieldRef={field}
         lang={to.toLowerCase()}
         dir={directionOf(to)}
-        rows={row.key === TITLE ? 1 : Math.max(2, Math.ceil(row.source.length / 50))}
-        maxLength={row.key === TITLE ? 300 : 20_000}
+        rows={row.key === TITLE ? 1 : Math.min(30, Math.max(2, Math.ceil(row.source.length / 50)))}
+        limit={row.key === TITLE ? 300 : 300_000}
         aria-label={t("translate.field", { paragraph: labelOf(row), language: enumLabel("language", to) })}
         aria-describedby={row.changes ? hint : undefined}
         value={row.translation}
@@ -83,7 +94,10 @@ function Field({ row, to, takesFocus, onType, onNext, onChoose }: FieldProps) {
 
 function Translated({ row, to, onOpen }: Pick<TranslationRowProps, "row" | "to" | "onOpen">) {
   const text = row.translation ? (
-    row.translation
+    <>
+      <Label text={row.label} />
+      {row.translation}
+    </>
   ) : (
     <span className="quiet" lang={language()} dir="auto">
       {t("translate.none")}
@@ -98,8 +112,15 @@ function Translated({ row, to, onOpen }: Pick<TranslationRowProps, "row" | "to" 
   );
 }
 
+function Label({ text }: { readonly text: string | null }) {
+  return text && <b className="both-label">{text} </b>;
+}
+
 /** Names a row, such as "paragraph 2". */
-export function labelOf({ key, number }: Row): string {
+export function labelOf({ key, number, level, isPreambular, sourceLabel }: Row): string {
   if (number) return t("translate.paragraph", { number });
-  return t(key === TITLE ? "translate.title" : "translate.preamble");
+  if (key === TITLE) return t("translate.title");
+  if (level === "ANNEX") return sourceLabel!;
+  if (level === "HEADING") return t("translate.heading", { number: sourceLabel! });
+  return t(isPreambular ? "translate.preamble" : "translate.unnumbered");
 }

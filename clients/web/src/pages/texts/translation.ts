@@ -1,8 +1,8 @@
-import { diffWordsWithSpace } from "diff";
-import type { Locale, TextsTranslationQuery } from "../../api/generated/types.js";
+import type { Locale, ParagraphLevel, TextsTranslationQuery } from "../../api/generated/types.js";
+import { compare } from "../../parts/text/compare.js";
 
 export type Text = NonNullable<TextsTranslationQuery["recommendation"]>;
-type Pieces = Text["currentVersion"]["languages"][number]["outdated"][number]["pieces"];
+type Pieces = Readonly<ReturnType<typeof compare>>;
 
 /** What somebody has typed for one paragraph or for the title. */
 export interface Typed {
@@ -23,6 +23,12 @@ export interface Row {
   readonly key: string;
   /** The number of an operative paragraph; null for the others. */
   readonly number: string | null;
+  /** Null for the title. */
+  readonly level: ParagraphLevel | null;
+  readonly isPreambular: boolean;
+  /** What is printed before the paragraph in the language from which somebody translates, and in that of the translation. */
+  readonly sourceLabel: string | null;
+  readonly label: string | null;
   readonly original: string;
   /** The text in the language from which somebody translates; the original if there is none. */
   readonly source: string;
@@ -39,6 +45,8 @@ export interface Row {
   /** What has changed in the original since it was translated; null if nothing has. */
   readonly changes: Pieces | null;
 }
+
+type Place = Pick<Row, "number" | "level" | "isPreambular" | "sourceLabel" | "label">;
 
 export const TITLE = "title";
 
@@ -69,10 +77,10 @@ export function rowsOf(
   const outdated = new Map(
     languages.find(({ locale }) => locale === to)?.outdated.map((one) => [one.paragraphId, one]) ?? [],
   );
-  const rowOf = (key: string, number: string | null, original: string, source: string, filed: string): Row => {
+  const rowOf = (key: string, place: Place, original: string, source: string, filed: string): Row => {
     const earlier = outdated.get(key);
     const mine = isEditable(key) ? typed[key] : undefined;
-    const base = { key, number, original, source, filed, seen: mine?.seen ?? filed, other: null };
+    const base = { key, ...place, original, source, filed, seen: mine?.seen ?? filed, other: null };
     if (mine) {
       const changes = mine.original === original ? null : compare(mine.original, original);
       const other = [mine.seen, mine.text.trim(), ""].includes(filed) ? null : filed;
@@ -86,11 +94,24 @@ export function rowsOf(
     return { ...base, translation, translatedFrom, isDone: false, changes };
   };
   return [
-    rowOf(TITLE, null, title, titleIn(text, from), filedTitle),
-    ...paragraphs.map(({ paragraphId, number, texts }) => {
+    rowOf(
+      TITLE,
+      { number: null, level: null, isPreambular: false, sourceLabel: null, label: null },
+      title,
+      titleIn(text, from),
+      filedTitle,
+    ),
+    ...paragraphs.map(({ paragraphId, kind, level, number, texts, ...labels }) => {
+      const place = {
+        number,
+        level,
+        isPreambular: kind === "PREAMBULAR",
+        sourceLabel: labels[from],
+        label: labels[to],
+      };
       const textIn = (locale: Locale): string => texts.find((one) => one.locale === locale)?.text ?? "";
       const original = textIn(originalLocale);
-      return rowOf(paragraphId, number, original, textIn(from) || original, textIn(to));
+      return rowOf(paragraphId, place, original, textIn(from) || original, textIn(to));
     }),
   ];
 }
@@ -115,12 +136,5 @@ export function readTyped(draft: string): TypedTranslation {
 
 /** Returns the text of one paragraph. A blank line would begin another one. */
 export const withoutBlankLines = (text: string): string => text.trim().replaceAll(/\n\s*\n/g, "\n");
-
-const compare = (before: string, after: string): Pieces =>
-  diffWordsWithSpace(before, after).map(({ added, removed, value }) => ({
-    __typename: "TextPiece",
-    op: added ? "INSERT" : removed ? "DELETE" : "EQUAL",
-    text: value,
-  }));
 
 export const directionOf = (one: Locale): "rtl" | "ltr" => (one === "AR" ? "rtl" : "ltr");
