@@ -19,6 +19,7 @@ import { rawResponse } from "../support/raw-responses.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
+import { openMotion } from "../support/motions.js";
 
 /** Part of every text of the African round table, so that the tests find a leak anywhere. */
 const CANARY = "zanzibar-7f3a";
@@ -92,6 +93,8 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   search: "conferenceId",
 };
 
+const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("MotionEvent") as GraphQLInterfaceType);
+
 const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(({ kind }) => kind === wanted);
 const takesId = ({ field }: RootField): boolean => field.args.some((one) => String(one.type) === "ID!");
 /** nodes.test.ts shows that these return only what the other queries return. */
@@ -144,9 +147,14 @@ describe("a round table that does not admit the viewer", () => {
         "{ agendaItems { breakout { ranking { breakout { id } ourPriorities { id } result { count rank topic { id } } } } } }",
       ],
       ["roundTable", "{ agendaItems { breakout { ideas(first: 3) { nodes { answerPart { ideas { id } } } } } } }"],
+      ["recommendation", "{ division(paragraphIds: []) { remaining { text } } }"],
+      [
+        "roundTableEvents",
+        `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
+      ],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
-      const { query: document } = minimalOperation(queries.find(({ name }) => name === query)!);
+      const { query: document } = minimalOperation([...queries, ...subscriptions].find(({ name }) => name === query)!);
       documents.set(query, [...documents.get(query)!, document.replace("{ __typename }", selection)]);
     }
     for (const person of outsiders) await subscribeToAllTables(person);
@@ -241,6 +249,8 @@ describe("a round table that does not admit the viewer", () => {
     await expectSuccess(delegate.mutate("reviseRecommendation", revision));
     const cancelled = await openBallot({ ...roundTable, recommendationId }, { question: `${CANARY}?` });
     await expectSuccess(facilitator.mutate("cancelBallot", { ballotId: cancelled, reason: `${CANARY} reason` }));
+    const { ballotId: onMotion } = await openMotion(roundTable, recommendationId);
+    await expectSuccess(facilitator.mutate("cancelBallot", { ballotId: onMotion, reason: `${CANARY} reason` }));
     const motion = { recommendationId, expectedVersion: 2, kind: "ADD", text: `${CANARY} amendment` };
     const { amendment } = await expectSuccess(delegate.mutate("proposeAmendment", motion, "amendment { id }"));
     const ruling = { amendmentId: amendment.id, isInOrder: true, reason: `${CANARY} ruling` };
