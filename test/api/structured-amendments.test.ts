@@ -236,11 +236,19 @@ describe("references", () => {
       shiftedReferences: [],
       editorialChanges: [{ cited: "2", corrected: "1" }],
     });
+    const query = "query ($id: ID!) { roundTable(id: $id) { summaryRecord { sections { sentences { text } } } } }";
+    const record = JSON.stringify(await chair.send(query, { id: roundTable.id }));
+    expect(record).toContain("the chair corrected a reference from 2 to 1.");
     // The other amendment was written when the panel had the number 2.
     const later = [{ cited: "2 (b)", corrected: "1 (b)" }];
     expect((await amendments(FIELDS))[1].shiftedReferences).toMatchObject(later);
     await vote(other);
     expect((await version(FIELDS)).shiftedReferences).toMatchObject(later);
+  });
+
+  it("that a separate vote would shift are shown before it", async () => {
+    const { division } = await read(`division(paragraphIds: ["${ids[0]}"]) { ${FIELDS} }`);
+    expect(division.shiftedReferences).toMatchObject([{ paragraphNumber: "3", cited: "2", corrected: "1" }]);
   });
 
   it.each(["redirected", "kept"])("that are broken can be %s", async (how) => {
@@ -341,4 +349,24 @@ it("agrees with the recount and the audit trail, which notice a change that was 
   expect(JSON.stringify(await recountAfter(server, conference.id, [forged]))).toContain(
     "changes that the next version lacks",
   );
+});
+
+// The last test, because the copied rows are not in the audit trail.
+it("takes 200 amendments that each change one word of a long paragraph", async () => {
+  const words = Array.from({ length: 1_000 }, (_, index) => `word${index}`).join(" ");
+  const input = { agendaItemId: roundTable.agendaItemId, title: "Long", text: words };
+  const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
+  const { recommendation } = await zambia.mutate("proposeRecommendation", input, fields);
+  id = recommendation.id;
+  const change = { kind: "REPLACE", paragraphId: recommendation.currentVersion.paragraphs[0].paragraphId };
+  const first = await propose({ ...change, text: words.replace("word1 ", "other ") });
+  const proposer = "(SELECT proposed_by_id FROM recommendation WHERE id = a.recommendation_id)";
+  await server.sql(
+    `INSERT INTO amendment (id, recommendation_id, round_table_id, number, base_version, kind, paragraph_id, text, edits, state, proposed_by_id)
+     SELECT gen_random_uuid(), recommendation_id, round_table_id, n, 1, kind, paragraph_id, text, edits, state, CASE WHEN n < 100 THEN proposed_by_id ELSE ${proposer} END
+     FROM amendment a, generate_series(2, 199) n WHERE a.id = $1`,
+    [first],
+  );
+  await propose({ ...change, text: words.replace("word2 ", "other ") });
+  expect(await tryToPropose({ ...change, text: "More." })).toMatchObject({ reason: "TOO_MANY_AMENDMENTS" });
 });

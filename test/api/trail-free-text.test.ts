@@ -204,6 +204,10 @@ describe("free text and the audit trail", () => {
     const amendmentId = await send(kenya!, "proposeAmendment", change, "amendment");
     await send(secretariat!, "fileAmendmentTranslation", { amendmentId, locale: "FR", text: TEXT });
     await send(chair, "ruleOnAmendment", { amendmentId, isInOrder: false, reason: TEXT });
+    const changes = { recommendationId, expectedVersion: 2, title: TEXT, changes: [{ kind: "ADD", text: TEXT }] };
+    await send(kenya!, "withdrawAmendment", {
+      amendmentId: await send(kenya!, "proposeAmendment", changes, "amendment"),
+    });
 
     const open = (terms: object) => send(chair, "openBallot", { recommendationId, ...terms }, "ballot");
     const cancelled = await open({ question: TEXT, questionTranslations: TRANSLATIONS });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { findReferences } from "../../src/domain/recommendation/find-references.rules.js";
+import { mergedReferences } from "../../src/domain/recommendation/forwarding/merged-references.rules.js";
 import {
   bindingsOf,
   carryReferences,
@@ -90,4 +91,26 @@ describe("a change of the text", () => {
     const result = afterChange("EN", "paragraph 3", "p1 p2 p3 pZ", "p2 p3 pZ", "paragraph 1, and paragraph 3");
     expect(result).toEqual(["paragraph 1, and paragraph 2"]);
   });
+});
+
+it("keeps what references meant in the texts that are merged", () => {
+  const sourceOf = (versionId, words) => {
+    const paragraphs = textOf("p1 p2 pZ", words).map((one) => ({ ...one, texts: new Map([["EN", one.text]]) }));
+    return { versionId, locale: "EN", meantTargets: [], paragraphs };
+  };
+  const [first, second] = [sourceOf("A", "paragraph 2"), sourceOf("B", "paragraphs 1 and 2")];
+  const paragraphs = [first, second]
+    .flatMap((source) =>
+      source.paragraphs.map((one) => ({
+        ...one,
+        id: source.versionId + one.id,
+        origins: [{ source, paragraph: one }],
+      })),
+    )
+    .filter(({ id }) => id !== "Bp1");
+  const shifted = shiftedReferences({ paragraphs, locale: "EN", meant: mergedReferences(paragraphs, "EN") });
+  expect(shifted.map(({ paragraphId, ordinals }) => [paragraphId, ordinals])).toEqual([
+    ["BpZ", null],
+    ["BpZ", [4]],
+  ]);
 });

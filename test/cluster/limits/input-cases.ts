@@ -113,6 +113,7 @@ const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "proposeRecommendation.title": { paragraphs: PARAGRAPHS },
   "draftRecommendation.title": { paragraphs: PARAGRAPHS },
   "fileTranslation.title": { text: "A" },
+  "proposeAmendment.title": { text: "More." },
   "prepareConsultation.questions.text": { kind: "TEXT" },
   "prepareConsultation.questions.options": { kind: "CHOICE" },
   "prepareConsultation.questions.options.text": { kind: "CHOICE" },

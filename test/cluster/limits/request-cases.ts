@@ -121,10 +121,10 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
     attempt: ({ head, roundTable: { agendaItemId } }, size) =>
       mutate(head, "proposeRecommendation", { agendaItemId, title: "A", paragraphs: paragraphsOf([1, size - 3]) }),
   },
-  "a text with all its open amendments": {
+  "a text with what its open amendments add": {
     attempt: async (scene, size) => {
       const { id: recommendationId } = await propose(scene, [1]);
-      const lengths = [...times(Math.floor((size - 2) / 20_000), () => 20_000), ((size - 2) % 20_000) + 1];
+      const lengths = [...times(Math.floor((size - 2) / 100_000), () => 100_000), ((size - 2) % 100_000) + 1];
       const amendment = { recommendationId, expectedVersion: 1, kind: "ADD" };
       let refusal = ACCEPTED;
       for (const [index, length] of lengths.entries())

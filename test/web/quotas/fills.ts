@@ -160,7 +160,8 @@ export const FILLS: Readonly<Record<string, Fill>> = {
         if (result.amendment) await head("gh").mutate("withdrawAmendment", { amendmentId: result.amendment.id });
         return result;
       };
-      for (let left = limit - 1; left > 0; left -= 20_000) await expectSuccess(addAndWithdraw(Math.min(left, 20_000)));
+      for (let left = limit - 1; left > 0; left -= 250_000)
+        await expectSuccess(addAndWithdraw(Math.min(left, 250_000)));
       return () => addAndWithdraw(1);
     },
   },

@@ -2,13 +2,13 @@ import { type EntityManager, In } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import { refuseState } from "../../refusals.js";
 import type { Paragraph } from "../paragraphs.rules.js";
-import { Recommendation } from "../recommendation.entity.js";
+import type { Recommendation } from "../recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../recommendation.events.js";
 import { type MergedTranslation, readCurrentText, replaceText } from "../text-versions.js";
 import { requireNoAmendmentUnderVote } from "./amendment-checks.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import { Amendment, type BeforeAdoption } from "./amendment.entity.js";
-import { AmendmentState } from "./amendment.enums.js";
+import { AmendmentKind, AmendmentState } from "./amendment.enums.js";
 import { AmendmentReopenedEvent, idsOf } from "./amendment.events.js";
 import { amendmentSymbol, isInText, isUnsettled } from "./amendment.rules.js";
 import { allChangesOf, changesOf } from "./change.rules.js";
@@ -56,7 +56,7 @@ async function readBeforeAdoption(
   if (beforeAdoption) return beforeAdoption;
   const wasOpen = ({ id, proposedAt, settledAt }: Amendment): boolean =>
     id !== adopted.id && proposedAt <= adopted.settledAt! && (settledAt === null || settledAt >= adopted.settledAt!);
-  if (all.some(wasOpen) || (adopted.kind === "REPLACE" && adopted.edits === null))
+  if (all.some(wasOpen) || (adopted.kind === AmendmentKind.REPLACE && adopted.edits === null))
     refuseState(
       "LATER_DECISIONS",
       adopted,
