@@ -21,6 +21,7 @@ import type search from "../../messages/search/en.json";
 import type secretariat from "../../messages/secretariat/en.json";
 import type shell from "../../messages/shell/en.json";
 import type motions from "../../messages/motions/en.json";
+import type references from "../../messages/references/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
 import type texts from "../../messages/texts/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
@@ -40,6 +41,7 @@ export type Part =
   | "search"
   | "secretariat"
   | "motions"
+  | "references"
   | "strawPoll"
   | "texts"
   | "tokens"
@@ -66,6 +68,7 @@ export type Key = keyof (typeof shell &
   typeof search &
   typeof secretariat &
   typeof motions &
+  typeof references &
   typeof strawPoll &
   typeof texts &
   typeof tokens &

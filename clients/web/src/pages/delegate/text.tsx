@@ -94,7 +94,7 @@ export default function TextPanel({
           {t("delegate.text.version", { number: text.currentVersion.number })} ·{" "}
           {t("delegate.text.by", { name: nameOf(text.proposedBy) })}
         </p>
-        <Paragraphs version={text.currentVersion} amend={mayPropose ? amend : null} />
+        <Paragraphs textId={id} version={text.currentVersion} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />
         <p className="row-of-buttons">
           {lastBallot && (
@@ -117,11 +117,13 @@ export default function TextPanel({
  * Missing translations are replaced by the original, with a note.
  */
 function Paragraphs({
+  textId,
   version,
   amend,
 }: {
+  readonly textId: string;
   readonly version: Version;
-  /** Begins an amendment to a paragraph. Null if the user cannot propose one. */
+  /** Begins an amendment to a paragraph, or with `textId` to the title. Null if the user cannot propose one. */
   readonly amend: ((paragraphId: string) => void) | null;
 }) {
   const [isChoosing, setChoosing] = useState(false);
@@ -151,6 +153,7 @@ function Paragraphs({
       {!own?.conformity && (
         <p className="notice is-warning">{t(isAbsent ? "delegate.text.absent" : "delegate.text.incomplete")}</p>
       )}
+      {amend && isChoosing && <Choose label={t("delegate.propose.title")} onClick={() => amend(textId)} />}
       <Commented className="paragraphs">
         {(isBeside) =>
           version.paragraphs.map(({ paragraphId, kind, level, label, number, text }) => {
@@ -170,9 +173,7 @@ function Paragraphs({
                     )}
                   </ParagraphLine>
                   {amend && isChoosing && (
-                    <button type="button" className="button is-small" onClick={() => amend(paragraphId)}>
-                      {t("delegate.propose.choose")}
-                    </button>
+                    <Choose label={t("delegate.propose.choose")} onClick={() => amend(paragraphId)} />
                   )}
                   {former && (
                     <p className="quiet">
@@ -200,6 +201,14 @@ function Paragraphs({
         </button>
       )}
     </>
+  );
+}
+
+function Choose({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
+  return (
+    <button type="button" className="button is-small" onClick={onClick}>
+      {label}
+    </button>
   );
 }
 

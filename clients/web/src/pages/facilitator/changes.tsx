@@ -10,6 +10,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { VoteDialog } from "./decide-dialog.js";
+import { References } from "./lazy-references.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, isOpen, numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
@@ -63,6 +64,7 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
       )}
       <Contradictions text={text} amendment={amendment} />
       {isInView && isOpen(amendment) && <OtherAmendments text={text} amendment={amendment} />}
+      {isInView && isOpen(amendment) && <References text={text} amendmentId={amendment.id} />}
       <div className="change-foot">
         <span>{reason || enumLabel("amendmentState", amendment.state)}</span>
         <ChangeActions text={text} amendment={amendment} />

@@ -16,7 +16,9 @@ export const CloseSittingDialog = lazy(async () => ({ default: (await loadSittin
 export const CancelBallotDialog = lazy(async () => ({ default: (await loadSittingDialogs()).CancelBallotDialog }));
 export const HallScreenDialog = lazy(async () => ({ default: (await loadHallDialog()).HallScreenDialog }));
 export const AllPresentDialog = lazy(async () => ({ default: (await loadPresenceDialog()).AllPresentDialog }));
-export const MotionDialog = lazy(() => withMessages("motions", import("./motion-dialog.js")));
+export const MotionDialog = lazy(() =>
+  withMessages("references", withMessages("motions", import("./motion-dialog.js"))),
+);
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */

@@ -14,6 +14,7 @@ import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
+import { Shifts } from "./references.js";
 import { useRoundTable } from "./round-table-context.js";
 import { changesText } from "./text-query.js";
 import type { TextDetails } from "./types.js";
@@ -174,6 +175,7 @@ function ParagraphChoice({ textId: id, chosen, onChoose }: ParagraphChoiceProps)
           );
         })}
       </fieldset>
+      <Shifts title={t("references.ifRemoved")} references={division?.shiftedReferences ?? []} />
       {division?.hasOperativeParagraph === false && (
         <p className="notice is-warning" role="status">
           {t("motions.nothingRemains")}

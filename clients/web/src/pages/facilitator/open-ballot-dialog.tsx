@@ -5,9 +5,10 @@ import { idempotencyKey, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
+import { References } from "./lazy-references.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, numberOf } from "./text-query.js";
-import type { TextDetails } from "./types.js";
+import type { Amendment, TextDetails } from "./types.js";
 import { Problem } from "../../parts/problem.js";
 import {
   ApplicableRules,
@@ -67,13 +68,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   };
   return (
     <Dialog
-      title={
-        mode === "CONSENSUS"
-          ? t("opening.consensusTitle")
-          : amendment
-            ? t("opening.amendmentTitle", { number: numberOf(amendment) })
-            : t("opening.textTitle")
-      }
+      title={titleOf(mode, amendment)}
       onClose={onClose}
       actions={
         <>
@@ -95,6 +90,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
         <div className="passage">
           {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
         </div>
+        <References text={text} amendmentId={amendmentId} />
         {previous && <p className="notice">{t("opening.round", { round: previous.round + 1 })}</p>}
         {isChanging && (
           <Terms
@@ -162,4 +158,9 @@ function OwnQuestion(props: {
       </p>
     </>
   );
+}
+
+function titleOf(mode: BallotMode, amendment: Amendment | undefined): string {
+  if (mode === "CONSENSUS") return t("opening.consensusTitle");
+  return amendment ? t("opening.amendmentTitle", { number: numberOf(amendment) }) : t("opening.textTitle");
 }

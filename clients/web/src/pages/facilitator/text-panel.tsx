@@ -1,4 +1,4 @@
-import { Fragment } from "react";
+import { Fragment, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../parts/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
@@ -14,9 +14,10 @@ import { Loading } from "../../parts/loading.js";
 import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
+import { References } from "./lazy-references.js";
 import { RemoveText } from "./remove-text.js";
 import { useRoundTable } from "./round-table-context.js";
-import { isOpen, openAmendments, useText } from "./text-query.js";
+import { isOpen, numberOf, openAmendments, useText } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
 import { Versions } from "./versions.js";
 
@@ -53,6 +54,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       </h1>
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />
+        <References text={text} />
         <Resolution text={text} />
         <TextComments className="stack" />
       </Discussion>
@@ -67,7 +69,10 @@ export default function TextPanel({ id }: { readonly id: string }) {
           <details>
             <summary>{t("amendments.settled", { count: settled.length })}</summary>
             {settled.map((amendment) => (
-              <Change key={amendment.id} text={text} amendment={amendment} />
+              <Fragment key={amendment.id}>
+                <Change text={text} amendment={amendment} />
+                <EarlierVote text={text} amendment={amendment} lastId={lastBallot?.id} />
+              </Fragment>
             ))}
           </details>
         )}
@@ -79,6 +84,26 @@ export default function TextPanel({ id }: { readonly id: string }) {
         <Versions text={text} />
       </div>
     </section>
+  );
+}
+
+interface EarlierVoteProps {
+  readonly text: TextDetails;
+  readonly amendment: Amendment;
+  /** The last ballot on the text, which the page shows anyway. */
+  readonly lastId: string | undefined;
+}
+
+/** The ballot that decided an amendment, where the chair can annul it. */
+function EarlierVote({ text, amendment, lastId }: EarlierVoteProps) {
+  const [isShown, show] = useState(false);
+  const ballot = text.ballots.findLast((one) => one.amendment?.id === amendment.id && one.state === "DECLARED");
+  if (!ballot || ballot.id === lastId) return null;
+  return (
+    <details onToggle={({ currentTarget }) => show(currentTarget.open)}>
+      <summary>{t("text.itsVote", { symbol: numberOf(amendment) })}</summary>
+      {isShown && <BallotPanel id={ballot.id} />}
+    </details>
   );
 }
 

@@ -13,6 +13,7 @@ export function useQuestion({ question, localQuestion, amendment, motion, recomm
   if (!isDefaultQuestion(question, amendment?.symbol ?? recommendation.symbol)) return localQuestion;
   if (!amendment) return t("question.text", { title: recommendation.title });
   const details = text?.amendments.find(({ id }) => id === amendment.id);
+  if (details && details.changes.length > 1) return t("question.changes");
   const number = details && !details.parent ? paragraphNumberOf(details) : null;
   return number ? t(`question.${amendment.kind}`, { number }) : t("question.change");
 }

@@ -39,6 +39,8 @@ export function Changes({ changes }: { readonly changes: readonly Change[] }) {
 /** A changed text, word by word. Spaces around changed words are not marked. The index can serve as the key because the pieces are always replaced together. */
 export function Pieces({ pieces }: { readonly pieces: readonly Pick<Change["pieces"][number], "op" | "text">[] }) {
   const marked = pieces.map(({ op, text }, place) => {
+    // A split would otherwise have no mark.
+    if (op === "INSERT" && /^ *\n\n/.test(text)) return <ins key={place}>¶{text}</ins>;
     if (op === "EQUAL" || !text.trim()) return <span key={place}>{text}</span>;
     const Mark = op === "INSERT" ? "ins" : "del";
     const words = text.trim();

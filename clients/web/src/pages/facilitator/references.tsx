@@ -1,0 +1,132 @@
+import "./references.css";
+import { useState } from "react";
+import {
+  AmendmentReferencesDocument,
+  FacilitatorCorrectReferencesDocument,
+  TextReferencesDocument,
+} from "../../api/generated/references.js";
+import type { ReferenceCorrectionInput, ShiftedReferenceFieldsFragment } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { Loading } from "../../parts/loading.js";
+import { Problem } from "../../parts/problem.js";
+import { Select } from "../../parts/select.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useRoundTable } from "./round-table-context.js";
+import { changesText } from "./text-query.js";
+import type { TextDetails } from "./types.js";
+
+type Reference = ShiftedReferenceFieldsFragment;
+
+export interface ReferencesProps {
+  readonly text: TextDetails;
+  /** Shows what the adoption of this amendment would shift. Without it, shows what the chair has yet to correct. */
+  readonly amendmentId?: string | null;
+}
+
+export default function References({ text, amendmentId }: ReferencesProps) {
+  return amendmentId ? <ShiftsOfAmendment text={text} id={amendmentId} /> : <OpenReferences text={text} />;
+}
+
+function ShiftsOfAmendment({ text, id }: { readonly text: TextDetails; readonly id: string }) {
+  const options = { changedBy: changesText(text.id) };
+  const { data, error, refetch } = useRoundTableQuery(AmendmentReferencesDocument, { id }, options);
+  if (error) return <Loading error={error} retry={refetch} />;
+  return <Shifts title={t("references.ifAdopted")} references={data?.amendment?.shiftedReferences ?? []} />;
+}
+
+/** The references that a decision would shift or break. */
+export function Shifts({ title, references }: { readonly title: string; readonly references: readonly Reference[] }) {
+  if (references.length === 0) return null;
+  return (
+    <div className="notice is-warning references">
+      <p>{title}</p>
+      <ul>
+        {references.map((one) => (
+          <li key={one.referenceId}>
+            <Shift reference={one} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Shift({ reference: { paragraphNumber, phrase, cited, corrected } }: { readonly reference: Reference }) {
+  return (
+    <p>
+      {paragraphNumber && <b>{t("references.in", { number: paragraphNumber })} </b>}
+      <q dir="auto">{phrase}</q>{" "}
+      <strong>
+        {corrected === null ? t("references.broken", { cited }) : t("references.shifted", { cited, corrected })}
+      </strong>
+    </p>
+  );
+}
+
+const KEEP = "keep";
+
+/** Lets the chair correct the numbers that decisions have shifted. A broken reference waits for a choice. */
+function OpenReferences({ text }: { readonly text: TextDetails }) {
+  const { mayPreside, isVoting } = useRoundTable();
+  const options = { changedBy: changesText(text.id) };
+  const { data, error, refetch } = useRoundTableQuery(TextReferencesDocument, { id: text.id }, options);
+  const correct = useAction(FacilitatorCorrectReferencesDocument);
+  const [choices, setChoices] = useState<Readonly<Record<string, string>>>({});
+  const version = data?.recommendation?.currentVersion;
+  if (!version) return <Loading error={error} retry={refetch} />;
+  const references = version.shiftedReferences;
+  if (references.length === 0) return null;
+  const keyOf = (referenceId: string): string => `${version.number} ${referenceId}`;
+  const corrections = references.flatMap(({ referenceId, corrected }): ReferenceCorrectionInput[] => {
+    const choice = choices[keyOf(referenceId)];
+    if (choice) return [{ referenceId, ...(choice === KEEP ? { isKept: true } : { targetParagraphId: choice }) }];
+    return corrected === null ? [] : [{ referenceId }];
+  });
+  const input = { recommendationId: text.id, expectedVersion: version.number, corrections };
+  const mayCorrect = mayPreside && !isVoting && (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION");
+  return (
+    <div className="notice is-warning references">
+      <p>{t("references.open")}</p>
+      <ul>
+        {references.map((one) => (
+          <li key={one.referenceId}>
+            <Shift reference={one} />
+            {mayCorrect && (
+              <label>
+                {t("references.choice")}{" "}
+                <Select
+                  value={choices[keyOf(one.referenceId)] ?? ""}
+                  options={optionsFor(text, one)}
+                  onChoose={(value) => setChoices({ ...choices, [keyOf(one.referenceId)]: value })}
+                />
+              </label>
+            )}
+          </li>
+        ))}
+      </ul>
+      {mayCorrect && (
+        <button
+          type="button"
+          className="button is-small"
+          disabled={correct.isBusy || corrections.length === 0}
+          onClick={() => void correct.run({ input })}
+        >
+          {t("references.correct")}
+        </button>
+      )}
+      <Problem message={correct.problem} />
+    </div>
+  );
+}
+
+/** Other paragraphs are offered only for a broken reference. The server knows the right one for all others. */
+function optionsFor({ currentVersion }: TextDetails, { cited, corrected }: Reference) {
+  const first = corrected === null ? t("references.undecided") : t("references.to", { number: corrected });
+  const targets = (corrected === null ? currentVersion.original : []).flatMap(({ paragraphId, label }, index) => {
+    const { number, level } = currentVersion.paragraphs[index]!;
+    const name = level === "HEADING" || level === "ANNEX" ? label : number;
+    return name ? { value: paragraphId, label: t("references.to", { number: name }) } : [];
+  });
+  return [{ value: "", label: first }, { value: KEEP, label: t("references.keep", { cited }) }, ...targets];
+}

@@ -1,0 +1,89 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { buildConference } from "../support/conference.js";
+import { openRoundTable } from "../support/open-round-table.js";
+import { expectSuccess } from "../support/presentation.js";
+import { step } from "../support/step.js";
+import { paragraphTextsOf, recommendationOf } from "../support/texts.js";
+import { describeInBrowser, expectAccessible, expectCount, expectText, openEnvironment } from "./environment.js";
+
+const TEXT = [
+  "Creates a working group;",
+  "Creates a panel; asks it to meet every year;",
+  "Funds the panel in paragraph 2 above and the group in paragraph 1.",
+];
+
+describeInBrowser("an amendment with several changes", () => {
+  let environment;
+  beforeAll(async () => void (environment = await openEnvironment()));
+  afterAll(() => environment?.close());
+
+  it("is written on a phone, shows the chair its references, and can be annulled", async () => {
+    const conference = await buildConference(environment.server, { africanDelegations: 3 });
+    const roundTable = await openRoundTable(conference);
+    const input = { agendaItemId: roundTable.agendaItemId, title: "Two bodies", text: TEXT.join("\n\n") };
+    const kenya = roundTable.heads.get("head-ke");
+    const { id } = (await kenya.mutate("proposeRecommendation", input, "recommendation { id }")).recommendation;
+    const visit = async (ref, width) =>
+      (await environment.visit(conference.codes.get(ref), `/table/${roundTable.id}/text/${id}`, { width })).page;
+    const [phone, chair] = [await visit("head-zm", 360), await visit("facilitator-africa", 1366)];
+    const click = (page, name) => page.getByRole("button", { name, exact: true }).click();
+    const dialog = chair.getByRole("dialog");
+    let ballotId;
+
+    await step("a delegate deletes one paragraph, splits another and changes the title", async () => {
+      await click(phone, "Propose a change");
+      await phone.getByRole("button", { name: "Change this paragraph" }).first().click();
+      await click(phone, "Delete the paragraph");
+      await phone.getByText("Change more in the same vote").click();
+      await click(phone, "Include it");
+      await phone.getByRole("region", { name: "Change the title" }).getByLabel("Your wording").fill("One body");
+      await click(phone, "Include it");
+      const split = "Creates a panel;\n\nAsks it to meet every year;";
+      await phone.getByRole("region", { name: "Change paragraph 2" }).getByLabel("Your wording").fill(split);
+      await expectAccessible(phone);
+      await phone.reload();
+      await click(phone, "Propose a change");
+      await phone.getByRole("button", { name: "Change this paragraph" }).first().click();
+      await expectCount(phone.locator(".amendment-part"), 3);
+      await click(phone, "Propose the change");
+      await expectText(phone.locator(".amendment"), "changes the title, deletes paragraph 1");
+      await expectText(phone.locator(".amendment"), "splits paragraph 2");
+    });
+
+    await step("the chair sees before the vote which references it shifts and breaks", async () => {
+      await expectText(chair.locator(".change .references"), "2 should read 1.");
+      await expectText(chair.locator(".change .references"), "The part cited as 1 is no longer there.");
+      await expectAccessible(chair);
+      await click(chair, "Vote on amendment A.1");
+      await expectText(dialog, "2 should read 1.");
+      await click(dialog, "Open the vote");
+      await expectText(chair.locator("body"), "Shall all these changes be made?");
+      for (const words of ["One body", "Creates a working group;", "Asks"])
+        await expectText(phone.locator("body"), words);
+      ballotId = (await recommendationOf(kenya, id, "ballots { id }")).ballots[0].id;
+      await expectSuccess(kenya.mutate("castVote", { ballotId, choice: "FOR" }));
+      await expectSuccess(roundTable.chair.mutate("closeBallot", { ballotId }));
+      await click(chair, "Announce the result");
+    });
+
+    await step("the annulment brings the text back", async () => {
+      await expectText(chair.locator("#text-title"), "One body");
+      const secretariat = await conference.as("secretariat");
+      await expectSuccess(roundTable.chair.mutate("proposeAnnulment", { ballotId, reason: "Wrong text." }));
+      await expectSuccess(secretariat.mutate("confirmAnnulment", { ballotId }));
+      await expectText(chair.locator("#text-title"), "Two bodies");
+      await expectText(chair.locator(".change[data-next]"), "splits paragraph 2");
+      expect(await paragraphTextsOf(kenya, id)).toEqual(TEXT);
+    });
+
+    await step("after another adoption, the chair corrects the numbers", async () => {
+      const [amendment] = (await recommendationOf(kenya, id, "amendments { id }")).amendments;
+      await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
+      await chair.getByLabel("Correction").last().selectOption({ label: "Write 2" });
+      await expectAccessible(chair);
+      await click(chair, "Correct the numbers");
+      await expectText(chair.locator(".resolution"), "the panel in paragraph 1 above and the group in paragraph 2.");
+      await expectCount(chair.locator(".references"), 0);
+    });
+  });
+});
