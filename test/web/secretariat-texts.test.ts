@@ -224,6 +224,7 @@ describeInBrowser("texts on the secretariat page", () => {
     await page.getByRole("checkbox", { name: symbol }).uncheck();
     await eventually("it is no longer there", async () => (await columns.count()) === 2);
     await page.getByRole("button", { name: "Merge these texts …" }).click();
+    await dialog().getByRole("radio").first().check(); // The two texts stand under different items.
     await dialog().getByRole("button", { name: "Merge them" }).click();
     await page
       .getByRole("listitem")

@@ -30,6 +30,8 @@ import { type DiffPiece, diffWords } from "./word-diff.rules.js";
 
 /** A comparison counts as this many rows, in addition to the paragraphs that it returns. */
 const COMPARISON_ROWS = 50;
+/** The comparison of one paragraph counts by its length, so that a long text can be outdated in all its paragraphs. */
+const CHARACTERS_IN_ROW = 300;
 
 @Resolver(() => Paragraph)
 export class ParagraphResolver {
@@ -178,19 +180,28 @@ export class OutdatedTranslationResolver {
   @shareable
   @FieldResolver(() => [TextPiece], {
     description:
-      "What has changed in the original since, in pieces. Each comparison counts as 50 rows towards the limit of the operation.",
+      "What has changed in the original since, in pieces. Every 300 compared characters count as a row towards the limit of the operation, up to 50 rows for a paragraph.",
   })
   async pieces(
     @Root() outdated: OutdatedTranslation,
     @Ctx() context: Context,
     @Info() info: GraphQLResolveInfo,
   ): Promise<TextPiece[]> {
-    context.rows.charge(COMPARISON_ROWS, info);
     const paragraphs = await context.load(paragraphsOf, outdated.versionId);
-    const { texts } = paragraphs.find(({ paragraphId }) => paragraphId === outdated.paragraphId)!;
-    return toPieces(diffWords(outdated.original, texts.find(({ locale }) => locale === outdated.originalLocale)!.text));
+    const { texts } = paragraphs[outdated.index]!;
+    const known = comparisons.get(texts) ?? new Map<string, TextPiece[]>();
+    if (!known.has(outdated.original)) {
+      const { text } = texts.find(({ locale }) => locale === outdated.originalLocale)!;
+      const rows = Math.ceil((text.length + outdated.original.length) / CHARACTERS_IN_ROW);
+      context.rows.charge(Math.min(rows, COMPARISON_ROWS), info);
+      comparisons.set(texts, known.set(outdated.original, toPieces(diffWords(outdated.original, text))));
+    }
+    return known.get(outdated.original)!;
   }
 }
+
+/** By the loaded paragraph and its earlier wording. Its translations usually share one comparison. */
+const comparisons = new WeakMap<object, Map<string, TextPiece[]>>();
 
 @Resolver(() => Sponsorship)
 export class SponsorshipResolver {

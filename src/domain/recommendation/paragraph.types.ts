@@ -61,6 +61,7 @@ export class TextPiece {
 
 @ObjectType({ description: "The translation of a paragraph whose original has changed since." })
 @guard(inherited)
+@smallRows
 @shareable
 export class OutdatedTranslation {
   @Field(() => ID, { description: "The paragraph: `Paragraph.paragraphId`." })
@@ -72,8 +73,9 @@ export class OutdatedTranslation {
   /** The paragraph in that version, in the original language. */
   original!: string;
   originalLocale!: Locale;
-  /** The version that lacks a newer translation. */
+  /** The version that lacks a newer translation, and the index of the paragraph in it. */
   versionId!: string;
+  index!: number;
 }
 
 @ObjectType({ description: "The state of the translation of one version into one working language." })

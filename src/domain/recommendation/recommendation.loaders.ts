@@ -71,8 +71,10 @@ export async function outdatedTextsOf(
   const rows = await reader.read<(OutdatedTranslation & { readonly locale: Locale })[]>((tx) =>
     tx.query(
       `SELECT v.id AS "versionId", p.paragraph_id AS "paragraphId", e.locale, e.text, e.version, e.original,
-              v.original_locale AS "originalLocale"
-       FROM recommendation_version v JOIN recommendation_paragraph p ON p.version_id = v.id
+              v.original_locale AS "originalLocale", p.index
+       FROM recommendation_version v
+       CROSS JOIN LATERAL (SELECT paragraph_id, position, row_number() OVER (ORDER BY position)::int - 1 AS index
+                FROM recommendation_paragraph WHERE version_id = v.id) p
        JOIN LATERAL (
          SELECT DISTINCT ON (t.locale) t.locale, t.text, w.number AS version, o.text AS original
          FROM recommendation_version w JOIN paragraph_text t ON t.version_id = w.id AND t.paragraph_id = p.paragraph_id

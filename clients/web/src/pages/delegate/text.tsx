@@ -165,11 +165,14 @@ function Paragraphs({
               <Fragment key={paragraphId}>
                 <div data-kind={kind}>
                   <ParagraphLine level={level} label={shown === null ? (original?.label ?? null) : label} lang={lang}>
-                    <Words paragraphId={paragraphId} text={shown ?? original?.text ?? ""} />{" "}
+                    <Words paragraphId={paragraphId} text={shown ?? original?.text ?? ""} />
                     {(former || (shown === null && !wantsOriginal && !isAbsent)) && (
-                      <span className="state-mark" lang={language()}>
-                        {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
-                      </span>
+                      <>
+                        {" "}
+                        <span className="state-mark" lang={language()}>
+                          {former ? t("delegate.text.outdated") : enumLabel("language", version.originalLocale)}
+                        </span>
+                      </>
                     )}
                   </ParagraphLine>
                   {amend && isChoosing && (

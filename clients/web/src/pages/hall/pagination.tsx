@@ -15,9 +15,14 @@ interface Pagination {
 
 /**
  * Splits content that does not fit into pages and shows them in turn. With `sizes` (fractions of the screen height),
- * the text is first made smaller until it fits; pages are used only if the smallest size does not fit.
+ * the text is first made smaller until it fits; pages are used only if the smallest size does not fit. With `onEnd`, it is
+ * called after the last page instead of a new start.
  */
-export function usePagination(of: string, sizes?: { readonly largest: number; readonly smallest: number }): Pagination {
+export function usePagination(
+  of: string,
+  sizes?: { readonly largest: number; readonly smallest: number },
+  onEnd?: () => void,
+): Pagination {
   const box = useRef<HTMLDivElement>(null);
   const [pages, setPages] = useState(1);
   const [page, setPage] = useState(0);
@@ -35,10 +40,15 @@ export function usePagination(of: string, sizes?: { readonly largest: number; re
     return () => watcher.disconnect();
   }, [of, sizes]);
   useEffect(() => {
-    if (pages < 2) return;
+    if (pages < 2 || onEnd) return;
     const timer = setInterval(() => setPage((now) => (now + 1) % pages), PAGE_DURATION);
     return () => clearInterval(timer);
-  }, [pages]);
+  }, [pages, onEnd]);
+  useEffect(() => {
+    if (!onEnd) return;
+    const timer = setTimeout(() => (page + 1 < pages ? setPage(page + 1) : onEnd()), PAGE_DURATION);
+    return () => clearTimeout(timer);
+  }, [of, page, pages, onEnd]);
   useLayoutEffect(() => {
     const element = box.current;
     if (!element) return;
@@ -60,8 +70,20 @@ function fitLetters(element: HTMLElement, { largest, smallest }: { largest: numb
 }
 
 /** The page number. Its line is always there, so the layout does not change when there is only one page. */
-export function PageNumber({ page, pages }: { readonly page: number; readonly pages: number }) {
+export function PageNumber({
+  page,
+  pages,
+  part,
+}: {
+  readonly page: number;
+  readonly pages: number;
+  readonly part?: string | false;
+}) {
   return (
-    <p className="hall-page number">{pages > 1 && t("hall.page", { page: number(page + 1), pages: number(pages) })}</p>
+    <p className="hall-page number">
+      {[part, pages > 1 && t("hall.page", { page: number(page + 1), pages: number(pages) })]
+        .filter(Boolean)
+        .join(" · ")}
+    </p>
   );
 }

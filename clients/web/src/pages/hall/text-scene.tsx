@@ -1,5 +1,6 @@
+import { useCallback, useState } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
-import { language } from "../../messages/messages.js";
+import { language, t } from "../../messages/messages.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { PageNumber, usePagination } from "./pagination.js";
 
@@ -8,13 +9,21 @@ type Text = NonNullable<HallTextQuery["recommendation"]>;
 /** Largest and smallest text size, as fractions of the screen height. */
 const SIZES = { largest: 1 / 22, smallest: 1 / 34 };
 
+/** A long text is laid out in parts of so many paragraphs, because the time for hundreds of pages grows with their square. */
+const PART = 40;
+
 /** A recommendation, in the largest text size that fits. */
 export function TextScene({ text }: { readonly text: Text }) {
   const { currentVersion: version } = text;
   const paragraphs = version.paragraphs;
   const isTranslated = paragraphs.every((paragraph) => paragraph.text !== null);
   const lang = isTranslated ? language() : version.originalLocale.toLowerCase();
-  const { box, page, pages } = usePagination(`${version.id} ${lang}`, SIZES);
+  const parts = Math.ceil(paragraphs.length / PART);
+  const [turns, setTurns] = useState(0);
+  const turn = useCallback(() => setTurns((before) => before + 1), []);
+  const part = turns % parts;
+  const { box, page, pages } = usePagination(`${version.id} ${lang} ${part}`, SIZES, parts > 1 ? turn : undefined);
+  const original = version.original.slice(part * PART);
   return (
     <>
       <p className="hall-headline" dir="auto">
@@ -22,20 +31,20 @@ export function TextScene({ text }: { readonly text: Text }) {
       </p>
       <div className="hall-paged" lang={lang} dir={lang === "ar" ? "rtl" : "ltr"}>
         <div ref={box} className="hall-text-columns">
-          {paragraphs.map((paragraph, index) => (
+          {paragraphs.slice(part * PART, (part + 1) * PART).map((paragraph, index) => (
             <ParagraphLine
               key={paragraph.paragraphId}
               level={paragraph.level}
-              label={(isTranslated ? paragraph : version.original[index]!).label}
+              label={(isTranslated ? paragraph : original[index]!).label}
               lang={lang}
               headingLevel={2}
             >
-              {paragraph.text ?? version.original[index]!.text}
+              {paragraph.text ?? original[index]!.text}
             </ParagraphLine>
           ))}
         </div>
       </div>
-      <PageNumber page={page} pages={pages} />
+      <PageNumber page={page} pages={pages} part={parts > 1 && t("hall.part", { part: part + 1, parts })} />
     </>
   );
 }

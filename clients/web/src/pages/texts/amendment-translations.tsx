@@ -11,6 +11,7 @@ import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
+import { numberOf } from "../../parts/text/voting-order.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { OtherTranslation } from "./other-translation.js";
@@ -90,7 +91,7 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
     <li className="both">
       <div>
         <p className="small quiet">
-          <bdi>{name}</bdi> {change}
+          <bdi>{numberOf(amendment)}</bdi> · <bdi>{name}</bdi> {change}
         </p>
         <p className="both-pieces" dir="auto">
           <Pieces pieces={amendment.pieces} />
