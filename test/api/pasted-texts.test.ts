@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { LargeRequests } from "../../src/platform/http/large-requests.js";
 import { RESOLUTIONS, typed, wrap } from "../unit/resolutions.example.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -120,6 +121,7 @@ describe("pasted texts", () => {
     ["a\u202eb", { character: "U+202E", line: 1, column: 2 }],
     ["x".repeat(300_001), { characterLimit: 300_000 }],
     ["x\n\n".repeat(1_001), { reason: "VALUE_TOO_LONG", paragraphLimit: 1_000 }],
+    ["x\n".repeat(20_001), { reason: "VALUE_TOO_LONG" }],
     ["\u200f\u00ad", { reason: "VALUE_MISSING" }],
   ])("names the cause of a refusal: %#", async (text, problem) => {
     expect((await read({ text })).problem).toMatchObject({ field: "text", ...problem });
@@ -147,6 +149,14 @@ describe("pasted texts", () => {
       "LIMIT_EXCEEDED",
     ]);
     await socket.close();
+  });
+
+  it("lets a person have only a few large requests at once", () => {
+    const large = new LargeRequests();
+    const ends = Array.from({ length: 8 }, () => large.admit("one")!);
+    expect([large.admit("one"), large.admit("other")]).toEqual([null, expect.any(Function)]);
+    ends[0]!();
+    expect(large.admit("one")).not.toBeNull();
   });
 
   it("answers a large request also if it is too large, or if its session has ended", async () => {

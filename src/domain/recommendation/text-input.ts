@@ -13,6 +13,9 @@ export const MAX_TEXT_LENGTH = 300_000;
 /** Maximum length of a stored text in any language, in characters. */
 export const MAX_STORED_TEXT_LENGTH = 1_000_000;
 
+/** Reading takes time for each line. The longest text has 12,000 lines in the narrowest column of a PDF. */
+const MAX_LINES = 20_000;
+
 /** A submitted text: either as one string or as a list of paragraphs. */
 export interface TextInput {
   readonly text?: string | null;
@@ -41,12 +44,19 @@ export function requireParagraphs(
 
 /** Reads the field `text`. Throws `InvalidInput` if it is not valid. */
 export function requireReading(text: string, options: ReadingOptions): Reading {
-  requireText("text", text, MAX_TEXT_LENGTH);
+  requirePastedText(text);
   if ((options.corrections?.length ?? 0) > MAX_PARAGRAPHS)
     refuseInput("VALUE_OUT_OF_RANGE", "corrections", `Send at most ${MAX_PARAGRAPHS} corrections.`);
   const reading = readText(text, options);
   requireWithinLimits("text", reading.paragraphs);
   return reading;
+}
+
+/** Throws `InvalidInput` if the field `text` cannot be read, because of its size or of a character. */
+export function requirePastedText(text: string): void {
+  const lines = requireText("text", text, MAX_TEXT_LENGTH).split("\n");
+  if (lines.filter((line) => line.trim() !== "").length > MAX_LINES)
+    refuseInput("VALUE_TOO_LONG", "text", `The text has more than ${MAX_LINES} lines.`);
 }
 
 /** Returns the text of one paragraph, ready to be stored. Throws `InvalidInput` if the text is not valid. */

@@ -1,10 +1,10 @@
-import { requireId, requireOneOf, requireText } from "../../platform/graphql/input.js";
+import { requireId, requireOneOf } from "../../platform/graphql/input.js";
 import { visibleText } from "../../platform/kernel/text.js";
 import { refuseInput } from "../refusals.js";
 import { joinText } from "./paragraphs.rules.js";
 import { readTranslation, withoutTypedNumbers } from "./reading/read-paragraphs.rules.js";
 import type { Structured } from "./structure.rules.js";
-import { MAX_TEXT_LENGTH, requireParagraphText } from "./text-input.js";
+import { requireParagraphText, requirePastedText } from "./text-input.js";
 import type { FileTranslationInput } from "./translation.mutations.js";
 
 /** A paragraph and its stored translation; null if it has none yet. */
@@ -21,7 +21,7 @@ export type SubmittedText = { readonly texts: readonly string[] } | { readonly b
 export function requireTypedText({ text, paragraphs }: FileTranslationInput): TypedText {
   requireOneOf({ text, paragraphs });
   if (text != null) {
-    requireText("text", text, MAX_TEXT_LENGTH);
+    requirePastedText(text);
     return { text };
   }
   const byId = paragraphs!.map(

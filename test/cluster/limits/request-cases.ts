@@ -117,6 +117,10 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
     return listed.length < size ? "the others are left out" : ACCEPTED;
   }, 80_000),
 
+  "lines of a submitted text, without blank ones": {
+    attempt: ({ head, roundTable: { agendaItemId } }, size) =>
+      mutate(head, "proposeRecommendation", { agendaItemId, title: "A", text: "x\n".repeat(size) }),
+  },
   "all paragraphs of a submitted text together": {
     attempt: ({ head, roundTable: { agendaItemId } }, size) =>
       mutate(head, "proposeRecommendation", { agendaItemId, title: "A", paragraphs: paragraphsOf([1, size - 3]) }),
