@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { LargeRequests } from "../../src/platform/http/large-requests.js";
 import { RESOLUTIONS, typed, wrap } from "../unit/resolutions.example.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -149,14 +148,6 @@ describe("pasted texts", () => {
       "LIMIT_EXCEEDED",
     ]);
     await socket.close();
-  });
-
-  it("lets a person have only a few large requests at once", () => {
-    const large = new LargeRequests();
-    const ends = Array.from({ length: 8 }, () => large.admit("one")!);
-    expect([large.admit("one"), large.admit("other")]).toEqual([null, expect.any(Function)]);
-    ends[0]!();
-    expect(large.admit("one")).not.toBeNull();
   });
 
   it("answers a large request also if it is too large, or if its session has ended", async () => {

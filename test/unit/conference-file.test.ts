@@ -1,5 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { GENERIC_RULE_SET, seatedDelegations } from "../../src/domain/conference-import/conference-file.rules.js";
+import { readFileText } from "../../src/domain/conference-import/read-file-text.rules.js";
+import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import { type Change, EXAMPLE, exampleWith, fileOf, pointersOf, problemsOf } from "./conference-file.example.js";
 
 const table = (ref: string, code: string, more: object) => ({ ref, code, title: ref, seats: [], agenda: [], ...more });
@@ -220,6 +222,28 @@ describe("a conference file", () => {
     const longer: Change = [`${GAUGES}/texts/fr`, "La Réunion,\n\nRecommande ceci.\n\nRecommande cela."];
     expect(pointersOf(longer)).toEqual([`${GAUGES}/preambular`]);
     expect(pointersOf(longer, [`${GAUGES}/preambular`, undefined])).toEqual([]);
+  });
+
+  it("has texts whose structure comes from typed numbers or from levels, and warns of numbers that change", () => {
+    const texts = {
+      en: "The Meeting,\n1.\tUrges:\n(a)\tcare;\n3.\tEnds.",
+      fr: "La Réunion,\n1. Prie :\na) ceci ;\n2. Finit.",
+    };
+    const { rows, languages, notes } = readFileText({ texts });
+    expect(rows.map(({ kind, level }) => `${kind[0]} ${level}`)).toEqual([
+      "P PARAGRAPH",
+      "O PARAGRAPH",
+      "O SUBPARAGRAPH",
+      "O PARAGRAPH",
+    ]);
+    expect(languages[1]!.parts).toEqual(["La Réunion,", "Prie :", "ceci ;", "Finit."]);
+    expect(notes.map(({ typed }) => typed)).toEqual(["3."]);
+    const levels = [ParagraphLevel.HEADING, ParagraphLevel.UNNUMBERED];
+    const given = readFileText({ texts: { en: "Money\n\nPays:\n(a) water." }, levels });
+    expect([given.rows.map(({ level }) => level), given.languages[0]!.parts]).toEqual([
+      levels,
+      ["Money", "Pays:\n(a) water."],
+    ]);
   });
 
   it("does not allow observers or delegations without a seat as sponsors", () => {

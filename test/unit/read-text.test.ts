@@ -130,6 +130,15 @@ describe("reading a text", () => {
     expect(notes(text)).toEqual(["HYPHEN_REMOVED 1 secre-tariat"]);
   });
 
+  it("joins the second verb of an Arabic paragraph to the first", () => {
+    const lines = [
+      "1 - يرحب بالتقرير الذي قدمته الأمانة عن",
+      "مقاييس البحيرات في جميع الدول الأعضاء،",
+      "ويطلب إليها نشره.",
+    ];
+    expect(shown(lines.join("\n"))).toBe(`1.|${lines.join(" ").slice(4)}`);
+  });
+
   it("says where its numbers differ from the typed ones, and which annex has no title", () => {
     expect(notes("Noting it,\n5. Urges:\n(a) x;\n(c) y;\n6. Ends.")).toEqual([
       "RENUMBERED 2 5.",

@@ -7,6 +7,8 @@ import { comparePlaces, type Place } from "./place.rules.js";
 import type { Structured } from "./structure.rules.js";
 
 export const MAX_PARAGRAPHS = 1_000;
+/** Maximum length of a submitted text, in characters. Adopted amendments may make it longer. */
+export const MAX_TEXT_LENGTH = 300_000;
 
 /** The content of a paragraph in the original language. */
 export interface ParagraphContent extends Structured {

@@ -132,10 +132,7 @@ export class ProposalService {
         ...(topicId && { topicId }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
-      const resultOf = async (id: string): Promise<SubmittedText> => {
-        return { recommendation: (await tx.findOneBy(Recommendation, { id })) ?? refuse(new NotFound()), notes };
-      };
-      if (earlierId) return resultOf(earlierId); // may have been removed since
+      if (earlierId) return { recommendation: await requireNotRemoved(tx, earlierId), notes };
       if (!maySpeakForDelegation(admission))
         refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose recommendations.");
       if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
@@ -167,7 +164,7 @@ export class ProposalService {
       tx.publish(isDraft ? RecommendationDraftedEvent : RecommendationProposedEvent, roundTable.id, {
         recommendationId: id,
       });
-      return resultOf(id);
+      return { recommendation: await tx.findOneByOrFail(Recommendation, { id }), notes };
     });
   }
 
@@ -205,4 +202,8 @@ export async function reserveSymbol(
 
 async function requireItemOpen(tx: EntityManager, agendaItemId: string): Promise<void> {
   requireItemNotOver(await tx.findOneByOrFail(AgendaItem, { id: agendaItemId }));
+}
+
+async function requireNotRemoved(tx: EntityManager, id: string): Promise<Recommendation> {
+  return (await tx.findOneBy(Recommendation, { id })) ?? refuse(new NotFound());
 }

@@ -2,14 +2,19 @@ import { InvalidInput } from "../../platform/graphql/domain-errors.js";
 import { requireOneOf, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { refuseInput } from "../refusals.js";
-import { isPreambleFirst, joinText, MAX_PARAGRAPHS, type ParagraphContent, splitText } from "./paragraphs.rules.js";
+import {
+  isPreambleFirst,
+  joinText,
+  MAX_PARAGRAPHS,
+  MAX_TEXT_LENGTH,
+  type ParagraphContent,
+  splitText,
+} from "./paragraphs.rules.js";
 import { type GivenParagraph, readParagraphs } from "./reading/read-paragraphs.rules.js";
 import { type Correction, type Note, type Reading, type ReadingOptions, readText } from "./reading/read-text.rules.js";
 import { structureProblem } from "./structure.rules.js";
 
 export const MAX_TITLE_LENGTH = 300;
-/** Maximum length of a submitted text, in characters. Adopted amendments may make it longer. */
-export const MAX_TEXT_LENGTH = 300_000;
 /** Maximum length of a stored text in any language, in characters. */
 export const MAX_STORED_TEXT_LENGTH = 1_000_000;
 

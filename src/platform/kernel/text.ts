@@ -27,7 +27,6 @@ const BULLET = /\uf0b7|(?<=^[ \t]{0,20})[\uf021-\uf0ff](?=[ \t])/gmu;
 const GLYPH = /[\ufb00-\ufb06\ufb50-\ufbb1\ufe80-\ufefc]/gu;
 const PLAIN_WORD = /^[!-~\u00c0-\u017f\u0621-\u064a]*$/;
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\u0080-\u009f]/gu;
-// eslint-disable-next-line no-control-regex
 const LINE_END = /\r\n?|[\n\v\f\u0085\u2028\u2029]/u;
 
 /** Returns why a text is not allowed, as a sentence for the sender; null if it is allowed. */

@@ -2,8 +2,8 @@ import { requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Json } from "../../../platform/kernel/json.js";
 import { refuseInput } from "../../refusals.js";
 import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
-import { MAX_PARAGRAPHS } from "../paragraphs.rules.js";
-import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from "../text-input.js";
+import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
+import { MAX_TITLE_LENGTH } from "../text-input.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import type { AmendmentChangeInput, ProposeAmendmentInput } from "./propose-amendment.mutations.js";
 

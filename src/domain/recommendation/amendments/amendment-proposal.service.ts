@@ -17,7 +17,7 @@ import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { citedBy } from "../references.rules.js";
-import { MAX_TEXT_LENGTH } from "../text-input.js";
+import { MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { readCurrentText } from "../text-versions.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { idempotentInput, type RequestedAmendment, requireAmendment } from "./amendment-input.js";

@@ -4,7 +4,14 @@ import type { Block } from "./block.js";
 import { dividedWord, spellingsOf } from "./hyphens.rules.js";
 import { typedLevels } from "./levels.rules.js";
 import { hasBullet, isRow, type Line, pageMarksOf, widthOf } from "./lines.rules.js";
-import { announcesReference, endingOf, isTitle, opensParagraph, startsInLowerCase } from "./phrases.rules.js";
+import {
+  announcesReference,
+  endingOf,
+  isTitle,
+  opensOperative,
+  opensParagraph,
+  startsInLowerCase,
+} from "./phrases.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 
 /** The paragraph that the next line may continue, and its last line so far. */
@@ -139,6 +146,8 @@ class BlockFinder {
     if (isRow(last) && !hasBullet(last.text)) return startsInLowerCase(line.text) ? "line" : "start";
     if (startsInLowerCase(line.text))
       return isFull || (ending === null && /\p{L}[-‐]$/u.test(last.text.slice(-3))) ? "join" : "line";
+    // Arabic has no capitals to tell the second verb of a numbered paragraph from the first of the next one.
+    if (isFull && ending === "," && block.number && opensOperative(line.text)) return "join";
     if (opensParagraph(line.text) && (ending !== null || !isFull || isHeading(block, last))) return "start";
     if (isFull) return ending === ";" && /^\p{Lu}/u.test(line.text) && this.hasSingleBreaks ? "start" : "join";
     // Without capitals, a short line that ends with no sign may be a heading or the first half of a sentence.
