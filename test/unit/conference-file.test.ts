@@ -173,7 +173,7 @@ const INVALID_CHANGES: [string, Change, string?][] = [
   ["has amendments by existing delegations", [`${GAUGES}/amendments`, [amendment({ proposedBy: "fr" })]], `${GAUGES}/amendments/0/proposedBy`],
   ["has amendments that change more than an apostrophe", [GAUGES, amended("It’s open.", { paragraph: 1, text: "It's open." })], `${GAUGES}/amendments/0/text`],
   ["has no amendments to a text with too many paragraphs", [GAUGES, amended("One.\n\n".repeat(1_001), { paragraph: 200 })], `${GAUGES}/amendments/0`],
-  ["has amendments of limited length", [`${GAUGES}/amendments`, Array.from({ length: 6 }, () => amendment({ text: "Word ".repeat(3_900) }))], `${GAUGES}/amendments`],
+  ["has amendments of limited length", [`${GAUGES}/amendments`, Array.from({ length: 6 }, () => amendment({ text: "Word ".repeat(21_000) }))], `${GAUGES}/amendments`],
   ["has no amendments by observers", [`${GAUGES}/amendments`, [amendment({ proposedBy: "anglers" })]], `${GAUGES}/amendments/0/proposedBy`],
   ["uses valid states of recommendations", [`${GAUGES}/state`, "LOST"]],
   ["has an existing delegation as proposer", [`${GAUGES}/proposedBy`, "fr"]],
