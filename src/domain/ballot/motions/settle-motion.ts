@@ -32,8 +32,23 @@ export async function settleMotion(tx: Transaction, ballot: Ballot, outcome: Out
   if (effect.remaining) await revise(tx, text, effect.votedOn, effect.votedOn.paragraphs, effect.remaining, []);
 }
 
+/** Undoes the result of a motion whose ballot is being annulled. Throws like `requireMotionReopenable()`. */
+export async function reopenMotion(tx: Transaction, ballot: Ballot): Promise<void> {
+  await requireMotionReopenable(tx, ballot);
+  const effect = await appliedEffectOf(tx, ballot);
+  if (!effect) return;
+  const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
+  await changeState(tx, text, UNDER_CONSIDERATION);
+  if (effect.remaining) {
+    const current = await readCurrentText(tx, text);
+    const { votedOn } = effect;
+    await revise(tx, text, votedOn, current.paragraphs, votedOn.paragraphs, await filedSince(tx, votedOn, current));
+  }
+  await returnToAgenda(tx, text.agendaItemId);
+}
+
 /** Throws a `Refusal` if later steps rest on the result of a motion, so that its ballot cannot be annulled. */
-export async function requireMotionReopenable(tx: EntityManager, ballot: Ballot): Promise<void> {
+async function requireMotionReopenable(tx: EntityManager, ballot: Ballot): Promise<void> {
   const effect = await appliedEffectOf(tx, ballot);
   if (!effect) return;
   const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
@@ -59,21 +74,6 @@ export async function requireMotionReopenable(tx: EntityManager, ballot: Ballot)
       text,
       "The text has changed since this separate vote. Propose an amendment to bring the paragraphs back.",
     );
-}
-
-/** Undoes the result of a motion whose ballot is being annulled. Throws like `requireMotionReopenable()`. */
-export async function reopenMotion(tx: Transaction, ballot: Ballot): Promise<void> {
-  await requireMotionReopenable(tx, ballot);
-  const effect = await appliedEffectOf(tx, ballot);
-  if (!effect) return;
-  const text = await tx.findOneByOrFail(Recommendation, { id: ballot.recommendationId });
-  await changeState(tx, text, UNDER_CONSIDERATION);
-  if (effect.remaining) {
-    const current = await readCurrentText(tx, text);
-    const { votedOn } = effect;
-    await revise(tx, text, votedOn, current.paragraphs, votedOn.paragraphs, await filedSince(tx, votedOn, current));
-  }
-  await returnToAgenda(tx, text.agendaItemId);
 }
 
 /** Sets the state of a text for a motion, and publishes it if it is new. */
