@@ -98,7 +98,11 @@ describe("a motion to take no action", () => {
   it("can be decided by a secret ballot", async () => {
     const { id } = await propose();
     const { ballotId } = await openMotion(roundTable, id, null, { mode: "SECRET" });
-    await castSecretVotes(roundTable, ballotId, ["FOR", "FOR", "FOR", "AGAINST"]);
+    const cast = () => castSecretVotes(roundTable, ballotId, ["FOR", "FOR", "FOR", "AGAINST"]);
+    const selection = "... on MotionEvent { actor { id } ballotEvent { __typename } }";
+    expect(await eventsDuring(roundTable, cast, selection)).toEqual([
+      { __typename: "MotionTurnoutChangedEvent", actor: null, ballotEvent: { __typename: "TurnoutChangedEvent" } },
+    ]);
     await voteAndDeclare(roundTable, ballotId, []);
     expect(await read(id)).toMatchObject({ state: "DEFERRED", results: ["CARRIED"] });
   });

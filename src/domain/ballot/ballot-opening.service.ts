@@ -38,7 +38,7 @@ import { publishBallotEvent } from "./publish-ballot-event.js";
 import { MotionKind } from "./motions/motion.enums.js";
 import type { OpenMotionInput } from "./motions/motion.mutations.js";
 import { motionAsSubject, type MotionRequest, requireMotion } from "./motions/motion-subject.js";
-import { changeState } from "./motions/settle-motion.js";
+import { changeState } from "./settle-motion.js";
 
 export interface OpenedBallot {
   readonly ballot: Ballot;

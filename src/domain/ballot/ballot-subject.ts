@@ -27,7 +27,7 @@ import { LanguageGateClosed } from "./ballot.errors.js";
 import { BallotMode, Outcome } from "./ballot.enums.js";
 import { Decision } from "./decision.entity.js";
 import { type Question, questionOnAmendment, questionOnText } from "./question.rules.js";
-import { reopenMotion, settleMotion } from "./motions/settle-motion.js";
+import { reopenMotion, settleMotion } from "./settle-motion.js";
 import { hasOperativeParagraph } from "./operative.rules.js";
 import { readCurrentText } from "../recommendation/text-versions.js";
 

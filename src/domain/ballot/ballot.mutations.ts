@@ -13,11 +13,12 @@ import {
 import type { BallotClosingService } from "./ballot-closing.service.js";
 import type { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
-import { BallotMode, Majority, TallyVisibility, VoteChoice } from "./ballot.enums.js";
+import { BallotMode, VoteChoice } from "./ballot.enums.js";
 import * as errors from "./ballot.errors.js";
 import { withVote } from "./ballot.loaders.js";
 import type { VoteReceipt } from "./record-votes.js";
 import type { VotingService } from "./voting.service.js";
+import { BallotTermsInput } from "./ballot-terms.types.js";
 
 @InputType({ description: "The question of a ballot in one language." })
 class TranslatedQuestionInput {
@@ -26,40 +27,6 @@ class TranslatedQuestionInput {
 
   @Field(() => String, { description: "The question, up to 500 characters." })
   text!: string;
-}
-
-@InputType()
-export abstract class BallotTermsInput extends RetryableInput {
-  @Field(() => BallotMode, { nullable: true, description: "How delegations vote." })
-  mode?: BallotMode | null;
-
-  @Field(() => Majority, { nullable: true, description: "The majority that is needed for adoption." })
-  majority?: Majority | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The name of a majority that the rule set allows, for example one that it defines itself (see `RuleSet.majorities`). Use it instead of `majority`.",
-  })
-  majorityName?: string | null;
-
-  @Field(() => TallyVisibility, {
-    nullable: true,
-    description: "What the round table can see of the tally while the ballot is open.",
-  })
-  tallyVisibility?: TallyVisibility | null;
-
-  @Field(() => Date, {
-    nullable: true,
-    description: "When the ballot closes automatically, by the database clock. If omitted, the facilitator closes it.",
-  })
-  closesAt?: Date | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "The delegation that is called first in a roll-call vote. If omitted, it is drawn by lot.",
-  })
-  firstCalledId?: string | null;
 }
 
 @InputType({

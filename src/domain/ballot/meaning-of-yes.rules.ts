@@ -1,4 +1,4 @@
-import { languageTag, type Locale } from "../../platform/graphql/locale.js";
+import type { Locale } from "../../platform/graphql/locale.js";
 import type { Ballot } from "./ballot.entity.js";
 
 type Asked = Pick<Ballot, "question" | "amendmentId" | "motionKind">;
@@ -9,7 +9,9 @@ type Asked = Pick<Ballot, "question" | "amendmentId" | "motionKind">;
  */
 export function meaningOfYes({ question, amendmentId, motionKind }: Asked, locale: Locale): string | null {
   if (motionKind === null && isDefaultQuestion(question)) return null;
-  return SENTENCES[motionKind ?? (amendmentId === null ? "TEXT" : "AMENDMENT")][languageTag(locale)];
+  return SENTENCES[motionKind ?? (amendmentId === null ? "TEXT" : "AMENDMENT")][
+    locale.toLowerCase() as Lowercase<`${Locale}`>
+  ];
 }
 
 /** Recognises what `questionOnText()` and `questionOnAmendment()` write. */

@@ -40,7 +40,7 @@ import { VotingService } from "./voting.service.js";
 import * as ballotEvents from "./ballot.events.js";
 import * as procedureEvents from "./procedure/procedure.events.js";
 import * as secretEvents from "./secret/secret.events.js";
-import * as motionEvents from "./motions/motion.events.js";
+import * as motionEvents from "./motion.events.js";
 import {
   BallotMotionResolver,
   MotionResolver,
@@ -48,6 +48,8 @@ import {
   TextDivisionResolver,
 } from "./motions/motion.fields.js";
 import { MotionMutations } from "./motions/motion.mutations.js";
+
+motionEvents.declareBallotEvents([ballotEvents, procedureEvents, secretEvents]);
 
 export const ballotModule: DomainModule = {
   entities: [

@@ -2,10 +2,7 @@ import { type EventClass, kindOf, type Payload } from "../../event-log/declared-
 import type { EventOptions } from "../../event-log/journal.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Ballot } from "./ballot.entity.js";
-import * as events from "./ballot.events.js";
-import * as motions from "./motions/motion.events.js";
-import { BallotAnnulledEvent } from "./procedure/procedure.events.js";
-import { TurnoutChangedEvent } from "./secret/secret.events.js";
+import * as motions from "./motion.events.js";
 
 /**
  * Publishes an event of a ballot to the subscribers of its round table and to those of the ballot. For the ballot on a
@@ -21,20 +18,19 @@ export function publishBallotEvent<Own extends Payload, Given extends Own>(
   const topicIds = [roundTableId, id];
   if (motionId === null) return tx.publish<Own, Given>(Class, topicIds, payload, options);
   const ballotEventKind = kindOf(Class);
-  const kind = MOTION_KINDS.get(ballotEventKind) ?? kindOf(motions.MotionUpdatedEvent);
-  tx.append(
-    topicIds.map((topicId) => ({ ...options, topicId, kind, payload: { ...payload, motionId, ballotEventKind } })),
-  );
+  const MotionClass = (MOTION_EVENTS[ballotEventKind] ?? motions.MotionUpdatedEvent) as EventClass<Payload>;
+  const extended: Payload = { ...payload, motionId, ballotEventKind };
+  tx.publish(MotionClass, topicIds, extended, options);
 }
 
-/** The audit trail must treat both kinds of a pair alike: sign after them, omit them, hash their free text. */
-const MOTION_KINDS = new Map([
-  [kindOf(events.BallotOpenedEvent), kindOf(motions.MotionOpenedEvent)],
-  [kindOf(events.VoteCastEvent), kindOf(motions.MotionVoteRecordedEvent)],
-  [kindOf(events.VoteChangedEvent), kindOf(motions.MotionVoteRecordedEvent)],
-  [kindOf(TurnoutChangedEvent), kindOf(motions.MotionTurnoutChangedEvent)],
-  [kindOf(events.BallotClosedEvent), kindOf(motions.MotionClosedEvent)],
-  [kindOf(events.BallotCancelledEvent), kindOf(motions.MotionCancelledEvent)],
-  [kindOf(events.DecisionDeclaredEvent), kindOf(motions.MotionDeclaredEvent)],
-  [kindOf(BallotAnnulledEvent), kindOf(motions.MotionAnnulledEvent)],
-]);
+/** By the stored kind. The audit trail must treat both kinds of a pair alike: sign, omit, or hash their free text. */
+const MOTION_EVENTS: Readonly<Record<string, object>> = {
+  BALLOT_OPENED: motions.MotionOpenedEvent,
+  VOTE_CAST: motions.MotionVoteRecordedEvent,
+  VOTE_CHANGED: motions.MotionVoteRecordedEvent,
+  TURNOUT_CHANGED: motions.MotionTurnoutChangedEvent,
+  BALLOT_CLOSED: motions.MotionClosedEvent,
+  BALLOT_CANCELLED: motions.MotionCancelledEvent,
+  DECISION_DECLARED: motions.MotionDeclaredEvent,
+  BALLOT_ANNULLED: motions.MotionAnnulledEvent,
+};

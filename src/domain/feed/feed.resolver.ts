@@ -15,7 +15,7 @@ import { ConferenceFeedService, MAX_CURSORS } from "./conference-feed.service.js
 import { RoundTableEventFilter } from "./event-filter.types.js";
 import { EventFilters } from "./event-filters.service.js";
 import { FeedService } from "./feed.service.js";
-import { MotionEvent } from "../ballot/motions/motion.events.js";
+import { MotionEvent } from "../ballot/motion.events.js";
 
 @ObjectType({ description: "A new state of a ballot." })
 @guard(inherited)

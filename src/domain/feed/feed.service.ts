@@ -17,7 +17,7 @@ import { VoteCastEvent, VoteChangedEvent } from "../ballot/ballot.events.js";
 import { TurnoutChangedEvent } from "../ballot/secret/secret.events.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { type AdmissionRow, admissionsOf, cohortAttributes, toAdmission } from "../round-table/admission.policy.js";
-import { MotionTurnoutChangedEvent, MotionVoteRecordedEvent } from "../ballot/motions/motion.events.js";
+import { MotionTurnoutChangedEvent, MotionVoteRecordedEvent } from "../ballot/motion.events.js";
 
 /** The events of votes. They come in crowds, so they may wait a moment to share a write. */
 export const VOTE_KINDS = new Set([

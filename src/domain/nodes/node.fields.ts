@@ -12,7 +12,7 @@ import { ViewerObject } from "../identity/viewer.types.js";
 import { tableOf } from "./node.loaders.js";
 import { findIn } from "./node.policy.js";
 import { Ballot } from "../ballot/ballot.entity.js";
-import { Motion } from "../ballot/motions/motion.types.js";
+import { Motion } from "../ballot/motion.types.js";
 
 @Resolver()
 export class NodeResolver {

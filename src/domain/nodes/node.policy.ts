@@ -36,7 +36,7 @@ import { agendaItemById, roundTableById, seatById } from "../round-table/round-t
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
 import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
 import { type Mention, mentionsOf, type NodeTable } from "./node.loaders.js";
-import { Motion } from "../ballot/motions/motion.types.js";
+import { Motion } from "../ballot/motion.types.js";
 
 type Find = (context: Context, id: string) => Promise<object | null>;
 

@@ -15,7 +15,7 @@ import { Intervention } from "./intervention.entity.js";
 import * as load from "./speakers-list.loaders.js";
 import type { QueuePosition } from "./speakers-list.rules.js";
 import { SpeakersListObject } from "./speakers-list.types.js";
-import { Motion } from "../ballot/motions/motion.types.js";
+import { Motion } from "../ballot/motion.types.js";
 
 @Resolver(() => Intervention)
 export class InterventionResolver {

@@ -4,7 +4,7 @@ import { Decision } from "../ballot/decision.entity.js";
 import { tallyOf } from "../ballot/proof.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { WebhookEventType } from "./webhook.enums.js";
-import { resultOf } from "../ballot/motions/motion.rules.js";
+import { resultOf } from "../ballot/motion.rules.js";
 
 /** What a payload needs of an event in the event log. */
 export interface SourceEvent {

@@ -18,7 +18,7 @@ import { hashOf } from "../proof.rules.js";
 import { previousRound } from "../rounds.js";
 import { questionOnNoAction, questionOnParagraphs } from "./motion-question.rules.js";
 import { MotionKind } from "./motion.enums.js";
-import { divide, MAX_SEPARATE_PARAGRAPHS } from "./motion.rules.js";
+import { divide, MAX_SEPARATE_PARAGRAPHS } from "../motion.rules.js";
 import { requireNoAmendmentUnderVote } from "../../recommendation/amendments/amendment-checks.js";
 
 /** What the chair asks for. `paragraphIds` is empty unless it is a separate vote. */

@@ -17,8 +17,8 @@ import { maySeeDecision } from "../ballot.policy.js";
 import { meaningOfYes } from "../meaning-of-yes.rules.js";
 import { hasOperativeParagraph } from "../operative.rules.js";
 import { MotionKind, MotionResult } from "./motion.enums.js";
-import { divide, MAX_SEPARATE_PARAGRAPHS, resultOf } from "./motion.rules.js";
-import { Motion, TextDivision } from "./motion.types.js";
+import { divide, MAX_SEPARATE_PARAGRAPHS, resultOf } from "../motion.rules.js";
+import { Motion, TextDivision } from "../motion.types.js";
 
 const LANGUAGE = { nullable: true, description: "The language of the paragraphs; the original language if omitted." };
 

@@ -5,10 +5,10 @@ import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet, RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import type { BallotOpeningService } from "../ballot-opening.service.js";
 import { BallotAlreadyOpen, ModeNotAvailable, RuleSetForbids } from "../ballot.errors.js";
-import { BallotTermsInput } from "../ballot.mutations.js";
+import { BallotTermsInput } from "../ballot-terms.types.js";
 import { MotionKind } from "./motion.enums.js";
-import { MAX_SEPARATE_PARAGRAPHS } from "./motion.rules.js";
-import { Motion } from "./motion.types.js";
+import { MAX_SEPARATE_PARAGRAPHS } from "../motion.rules.js";
+import { Motion } from "../motion.types.js";
 
 @InputType({
   description:

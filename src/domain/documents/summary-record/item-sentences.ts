@@ -24,8 +24,8 @@ import { breakoutSentences } from "./breakout-sentences.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
-import { resultOf } from "../../ballot/motions/motion.rules.js";
-import { Motion } from "../../ballot/motions/motion.types.js";
+import { resultOf } from "../../ballot/motion.rules.js";
+import { Motion } from "../../ballot/motion.types.js";
 
 /** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
 export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {

@@ -66,22 +66,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       t("steps.takeChair"),
       simple.takeChair,
     ],
-    [
-      isFree && text !== null && text.amendments.length > 0,
-      t("other.voteOn"),
-      () => openDialog((close) => <ChooseQuestionDialog text={text!} onClose={close} />),
-    ],
-    [
-      isFree && mayAskForConsensus(roundTable, text),
-      t("other.consensus"),
-      () =>
-        openDialog((close) => <OpenBallotDialog text={text!} amendmentId={null} mode="CONSENSUS" onClose={close} />),
-    ],
-    [
-      isFree && (text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION"),
-      t("other.motion"),
-      () => openDialog((close) => <MotionDialog text={text!} onClose={close} />),
-    ],
+    ...(isFree && text ? stepsOnText(roundTable, text, openDialog) : []),
     [
       isFree && item !== undefined && !item.breakout?.isOpen,
       t("other.askForIdeas"),
@@ -136,6 +121,30 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     ],
   ];
   return <StepsMenu steps={steps} problem={simple.problem} />;
+}
+
+function stepsOnText(
+  roundTable: RoundTable,
+  text: TextDetails,
+  openDialog: ReturnType<typeof useDialogs>,
+): OtherStep[] {
+  return [
+    [
+      text.amendments.length > 0,
+      t("other.voteOn"),
+      () => openDialog((close) => <ChooseQuestionDialog text={text} onClose={close} />),
+    ],
+    [
+      mayAskForConsensus(roundTable, text),
+      t("other.consensus"),
+      () => openDialog((close) => <OpenBallotDialog text={text} amendmentId={null} mode="CONSENSUS" onClose={close} />),
+    ],
+    [
+      text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION",
+      t("other.motion"),
+      () => openDialog((close) => <MotionDialog text={text} onClose={close} />),
+    ],
+  ];
 }
 
 function StepsMenu({ steps, problem }: { readonly steps: readonly OtherStep[]; readonly problem: string | null }) {

@@ -1,23 +1,23 @@
 import type { EntityManager } from "typeorm";
-import type { Transaction } from "../../../event-log/transactions.js";
-import { adaptAmendmentsToRevision } from "../../recommendation/amendments/settle-amendments.js";
-import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
-import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
-import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
+import type { Transaction } from "../../event-log/transactions.js";
+import { adaptAmendmentsToRevision } from "../recommendation/amendments/settle-amendments.js";
+import type { Paragraph } from "../recommendation/paragraphs.rules.js";
+import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { RecommendationRevisedEvent } from "../recommendation/recommendation.events.js";
 import {
   type CurrentText,
   type MergedTranslation,
   readCurrentText,
   replaceText,
-} from "../../recommendation/text-versions.js";
-import { refuseState } from "../../refusals.js";
-import { returnToAgenda } from "../../round-table/agenda.service.js";
-import type { Ballot } from "../ballot.entity.js";
-import type { Outcome } from "../ballot.enums.js";
-import { isLive } from "../ballot.policy.js";
-import { Decision } from "../decision.entity.js";
-import { hasOperativeParagraph } from "../operative.rules.js";
-import { MotionResult } from "./motion.enums.js";
+} from "../recommendation/text-versions.js";
+import { refuseState } from "../refusals.js";
+import { returnToAgenda } from "../round-table/agenda.service.js";
+import type { Ballot } from "./ballot.entity.js";
+import type { Outcome } from "./ballot.enums.js";
+import { isLive } from "./ballot.policy.js";
+import { Decision } from "./decision.entity.js";
+import { hasOperativeParagraph } from "./operative.rules.js";
+import { MotionResult } from "./motions/motion.enums.js";
 import { RecommendationStateChangedEvent } from "./motion.events.js";
 import { divide, resultOf } from "./motion.rules.js";
 

@@ -1,16 +1,19 @@
 import { Ctx, Field } from "type-graphql";
-import { declarationsIn, type NoPayload, type Payload } from "../../../event-log/declared-event.js";
-import type { Context } from "../../../platform/graphql/context.js";
-import { RecommendationEvent } from "../../recommendation/recommendation.events.js";
-import { actorForEveryone, actorForNobody } from "../../round-table/actor.policy.js";
-import { eventInterface, RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
-import * as ballotEvents from "../ballot.events.js";
-import { ballotById } from "../ballot.loaders.js";
-import * as procedureEvents from "../procedure/procedure.events.js";
-import * as secretEvents from "../secret/secret.events.js";
+import { declarationsIn, type EventDeclaration, type NoPayload, type Payload } from "../../event-log/declared-event.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { RecommendationEvent } from "../recommendation/recommendation.events.js";
+import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
+import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
+import { BallotEvent } from "./ballot.events.js";
+import { ballotById } from "./ballot.loaders.js";
 import { Motion } from "./motion.types.js";
 
-const BALLOT_EVENTS = declarationsIn([ballotEvents, procedureEvents, secretEvents]);
+let ballotEvents: ReadonlyMap<string, EventDeclaration> = new Map();
+
+/** Names the files with the events that `MotionEvent.ballotEvent` can return. Only the module knows them all. */
+export function declareBallotEvents(files: readonly object[]): void {
+  ballotEvents = declarationsIn(files);
+}
 
 /** The payload also has all keys of the event of the kind `ballotEventKind`. */
 @eventInterface(
@@ -24,13 +27,13 @@ export abstract class MotionEvent<More extends Payload = NoPayload> extends Roun
     return new Motion(await this.load(context, ballotById, this.payload.ballotId));
   }
 
-  @Field(() => ballotEvents.BallotEvent, {
+  @Field(() => BallotEvent, {
     description:
       "What happened in the ballot on the motion, as the event that another ballot would cause, with the same `seq` and `cursor`.",
   })
   ballotEvent(): object {
     const kind = this.payload.ballotEventKind;
-    return new (BALLOT_EVENTS.get(kind)!.Class)({ ...this.event, kind });
+    return new (ballotEvents.get(kind)!.Class)({ ...this.event, kind });
   }
 }
 

@@ -1,11 +1,11 @@
 import { Field, ID, ObjectType } from "type-graphql";
-import { Node } from "../../../platform/graphql/node.js";
-import { guard, inherited } from "../../../platform/graphql/policy.js";
-import { shareable } from "../../../platform/graphql/sharing.js";
-import { Paragraph } from "../../recommendation/paragraph.types.js";
-import type { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
-import { Ballot } from "../ballot.entity.js";
-import { MotionKind } from "./motion.enums.js";
+import { Node } from "../../platform/graphql/node.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { Paragraph } from "../recommendation/paragraph.types.js";
+import type { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Ballot } from "./ballot.entity.js";
+import { MotionKind } from "./motions/motion.enums.js";
 
 @ObjectType({
   implements: Node,

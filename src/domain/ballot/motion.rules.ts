@@ -1,7 +1,7 @@
-import type { Structured } from "../../recommendation/structure.rules.js";
-import { withDescendants } from "../../recommendation/structure.rules.js";
-import { BallotMode, Outcome } from "../ballot.enums.js";
-import { MotionKind, MotionResult } from "./motion.enums.js";
+import type { Structured } from "../recommendation/structure.rules.js";
+import { withDescendants } from "../recommendation/structure.rules.js";
+import { BallotMode, Outcome } from "./ballot.enums.js";
+import { MotionKind, MotionResult } from "./motions/motion.enums.js";
 
 /** The most paragraphs that the chair can name in one separate vote. Their sub-paragraphs do not count. */
 export const MAX_SEPARATE_PARAGRAPHS = 50;
