@@ -14,6 +14,7 @@ import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
 import { sitting } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
+import { texts } from "./scenarios/texts.js";
 import { trail } from "./scenarios/trail.js";
 import { votes } from "./scenarios/votes.js";
 import type { Settings } from "./settings.js";
@@ -26,6 +27,7 @@ const SCENARIOS: readonly Scenario[] = [
   stalled,
   growth,
   requests,
+  texts,
   arrivals,
   sitting,
   votes,
