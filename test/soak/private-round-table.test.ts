@@ -155,6 +155,7 @@ describe("a round table that does not admit the viewer", () => {
         "roundTableEvents",
         `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
       ],
+      ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
       const { query: document } = minimalOperation([...queries, ...subscriptions].find(({ name }) => name === query)!);
