@@ -49,10 +49,13 @@ const codeSplitting = {
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|separated-lines|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
     },
-    { name: "dialogs", test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/ },
-    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },
+    {
+      name: "dialogs",
+      test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/,
+    },
+    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query|lazy-references)\.tsx?$/ },
   ],
 };
 
