@@ -2,7 +2,6 @@ import { derivedUuid } from "../../../platform/kernel/ids.js";
 import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, splitText } from "../paragraphs.rules.js";
 import type { Place } from "../place.rules.js";
-import type { Amendment } from "./amendment.entity.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import type { Contradiction } from "./rebase-edits.rules.js";
 import type { Edit } from "./word-edits.rules.js";
@@ -37,8 +36,18 @@ export interface AmendmentChange {
 
 export type StoredChange = Omit<AmendmentChange, "number" | "alternatives">;
 
+/** The columns of an amendment that change with the text. */
+export interface ChangeColumns {
+  readonly changes: readonly StoredChange[] | null;
+  readonly amendedText: string | null;
+  readonly edits: readonly Edit[] | null;
+  readonly place: number[] | null;
+}
+
+type AmendmentRow = Omit<AmendmentChange, "levels" | "lost"> & ChangeColumns;
+
 /** Returns the changes of an amendment, with those that are lost. */
-export function allChangesOf(amendment: Amendment): AmendmentChange[] {
+export function allChangesOf(amendment: AmendmentRow): AmendmentChange[] {
   const { id, number, kind, paragraphId, place, paragraphKind, parentId, edits, alternatives, changes } = amendment;
   if (changes) return changes.map((change) => ({ ...change, number, alternatives }));
   const text = amendment.amendedText ?? amendment.text;
@@ -46,7 +55,7 @@ export function allChangesOf(amendment: Amendment): AmendmentChange[] {
 }
 
 /** Returns what the adoption of an amendment changes. */
-export function changesOf(amendment: Amendment): AmendmentChange[] {
+export function changesOf(amendment: AmendmentRow): AmendmentChange[] {
   return allChangesOf(amendment).filter(({ lost }) => !lost);
 }
 
@@ -56,9 +65,9 @@ export function wordingOf(changes: readonly Pick<AmendmentChange, "text" | "lost
   return texts.length > 0 ? joinText(texts) : null;
 }
 
-export type ChangeColumns = Pick<Amendment, "changes" | "amendedText" | "edits" | "place">;
-
-type Proposed = Pick<Amendment, "id" | "recommendationId" | "paragraphId" | "parentId" | "text" | "place">;
+type Proposed = Pick<AmendmentRow, "id" | "paragraphId" | "parentId" | "text" | "place"> & {
+  readonly recommendationId: string;
+};
 
 /** Returns the columns that store the changes of an amendment. One plain change needs no list. */
 export function columnsFor(amendment: Proposed, changes: readonly AmendmentChange[]): ChangeColumns {
