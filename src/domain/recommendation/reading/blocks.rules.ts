@@ -1,6 +1,6 @@
 import { ParagraphLevel } from "../paragraph.enums.js";
 import { depthOf } from "../structure.rules.js";
-import type { Block } from "./block.js";
+import type { Block } from "./block-text.rules.js";
 import { dividedWord, spellingsOf } from "./hyphens.rules.js";
 import { typedLevels } from "./levels.rules.js";
 import { hasBullet, isRow, type Line, pageMarksOf, widthOf } from "./lines.rules.js";

@@ -1,6 +1,6 @@
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { depthOf, type Structured } from "../structure.rules.js";
-import type { Block } from "./block.js";
+import type { Block } from "./block-text.rules.js";
 import { endingOf, isTitle, opensOperative, opensParagraph, opensPreambular } from "./phrases.rules.js";
 import { levelsOf, type TypedNumber } from "./typed-number.rules.js";
 

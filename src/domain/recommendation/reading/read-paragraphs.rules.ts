@@ -3,7 +3,7 @@ import { countParagraphs } from "../numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
-import { typedText } from "./block.js";
+import { typedText } from "./block-text.rules.js";
 import { blocksOf } from "./blocks.rules.js";
 import { fitLevels, typedLevels } from "./levels.rules.js";
 import { groupsOf, linesOf } from "./lines.rules.js";

@@ -5,7 +5,7 @@ import { pairTexts } from "../pair-texts.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { type ParagraphContent, splitText } from "../paragraphs.rules.js";
 import type { Structured } from "../structure.rules.js";
-import { type Block, typedText } from "./block.js";
+import { type Block, typedText } from "./block-text.rules.js";
 import { blocksOf } from "./blocks.rules.js";
 import { fitLevels, isNumbered, preambleLength, typedLevels, untypedLevel } from "./levels.rules.js";
 import { linesOf } from "./lines.rules.js";
