@@ -101,6 +101,7 @@ export const REASONS = {
   CONCLUSIONS_INCOMPLETE: "The conclusions must be arranged, or arranged again.",
   CONCLUSIONS_PUBLISHED: "The conclusions are published and can no longer change.",
   HAS_OTHER_SPONSORS: "Other delegations also sponsor the recommendation.",
+  AMENDMENT_NOT_APPLICABLE: "After other decisions, the amendment would leave an empty text or too long a title.",
   LATER_DECISIONS: "Later decisions rest on the amendment that this ballot adopted.",
   REFERENCE_NEEDS_WORDS: "Another number alone cannot make the reference lead to this paragraph.",
   NO_CHANGE: "The amendment would change nothing.",

@@ -325,11 +325,8 @@ describe("the conclusions of a conference", () => {
     // Other conferences share the table. If TRUNCATE were allowed, the division by zero would roll it back.
     await expect(server.sql("TRUNCATE conclusion_item; SELECT 1 / 0")).rejects.toThrow(/append-only|are published/);
     const [ballot] = await server.sql("SELECT id FROM ballot WHERE recommendation_id = $1", [own]);
-    await plenary.chair.mutate("proposeAnnulment", {
-      ballotId: ballot.id,
-      reason: "The wrong text was on the screen.",
-    });
-    expect(await secretariat.mutate("confirmAnnulment", { ballotId: ballot.id })).toMatchObject({
+    const annulment = { ballotId: ballot.id, reason: "The wrong text was on the screen." };
+    expect(await plenary.chair.mutate("proposeAnnulment", annulment)).toMatchObject({
       __typename: "InvalidState",
       message: expect.stringContaining("published conclusions"),
     });

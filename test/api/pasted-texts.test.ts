@@ -75,6 +75,8 @@ describe("pasted texts", () => {
     };
     expect(await changed(file("amendment-soft-hyphen"))).toEqual(["six", "three"]);
     expect(await changed(before.replace("secretariat", "bureau"))).toEqual(["secretariat", "bureau"]);
+    const { amendments } = await recommendationOf(head, id, "amendments { ifAdopted { effect } }");
+    expect(amendments).toEqual(Array(2).fill({ ifAdopted: [{ effect: "REBASED" }] }));
   });
 
   it("says which numbers change, and follows corrections", async () => {

@@ -177,6 +177,35 @@ describe("an amendment with several changes", () => {
     expect(await printed()).toEqual(["1. Creates a study group;", PRINTED[4].replace("3.", "2.")]);
   });
 
+  it("keeps only its move if another amendment makes its change of words, and moves all parts of a split", async () => {
+    const move = { kind: "MOVE", paragraphId: ids[0], afterParagraphId: ids[4] };
+    const both = await propose({ changes: [move, replace(0, "working", "study")] });
+    await vote(await propose(replace(0, "working", "study")));
+    await vote(both);
+    await vote(
+      await propose({ changes: [{ kind: "MOVE", paragraphId: ids[4] }, replace(4, "; invites", ";\n\nInvites")] }),
+    );
+    const starts = (await printed()).map((line) => line.split(" ", 2).join(" "));
+    expect(starts).toEqual(["1. Funds", "2. Invites", "3. Creates", "(a) meet", "(b) report", "4. Creates"]);
+  });
+
+  it("is not put to the vote if other decisions have left no room for its title", async () => {
+    const longer = await propose({ title: `${"Long ".repeat(40)}A panel on stolen documents` });
+    const rejection = await vote(longer, "AGAINST");
+    await vote(await propose({ title: `A panel on stolen documents${" again".repeat(30)}` }));
+    await annul(rejection);
+    const opened = await chair.mutate("openBallot", { recommendationId: id, amendmentId: longer });
+    expect(opened).toMatchObject({ reason: "AMENDMENT_NOT_APPLICABLE" });
+  });
+
+  it("ends the amendments to it when its paragraph is split", async () => {
+    const text = ROWS[4][1].replace("Funds", "Pays").replace("help", "join");
+    const parentId = await propose({ ...replace(4, "", ""), text });
+    await propose({ kind: "REPLACE", parentId, text: text.replace("donors", "banks") });
+    await vote(await propose(replace(4, "; invites", ";\n\nInvites")));
+    expect((await amendments("state")).map(({ state }) => state)).toEqual(["PROPOSED", "LAPSED", "ADOPTED"]);
+  });
+
   it("can be amended in one of its changes", async () => {
     const parentId = await propose({ changes: [replace(0, "working", "study"), replace(3, "six", "two")] });
     const sub = { kind: "REPLACE", parentId, text: "report within four months;" };
@@ -324,6 +353,32 @@ describe("annulling the ballot that adopted an amendment", () => {
     ]);
   });
 
+  it("goes backwards through adoptions that changed the same amendment", async () => {
+    await propose({ changes: [replace(0, "working", "study"), replace(4, "help", "join")] });
+    const before = await amendments(STATE);
+    const first = await vote(await propose(remove(0)));
+    const second = await vote(await propose(replace(4, "Funds", "Supports")));
+    expect(await proposeAnnulment(first)).toMatchObject({ reason: "LATER_DECISIONS" });
+    for (const ballotId of [second, first]) await annul(ballotId);
+    expect((await amendments(STATE))[0]).toEqual(before[0]);
+  });
+
+  it("shows the references of a restored paragraph that have shifted meanwhile", async () => {
+    const first = await vote(await propose(remove(4)));
+    await vote(await propose(remove(0)));
+    await annul(first);
+    expect((await version("shiftedReferences { cited corrected }")).shiftedReferences).toEqual([
+      { cited: "2", corrected: "1" },
+    ]);
+  });
+
+  it("ends a deletion of the first part of a split paragraph", async () => {
+    const split = await vote(await propose(replace(4, "; invites", ";\n\nInvites")));
+    await propose(remove(4));
+    await annul(split);
+    expect(await amendments("state")).toEqual([{ state: "IN_ORDER" }, { state: "LAPSED" }]);
+  });
+
   it("is refused at the first step after the vote on the text", async () => {
     const ballotId = await vote(await propose(remove(0)));
     await vote(null);
@@ -339,6 +394,27 @@ describe("annulling the ballot that adopted an amendment", () => {
       { state: "IN_ORDER", text: "report within four months;" },
     ]);
   });
+});
+
+it("keeps corrected translations when a separate vote is annulled", async () => {
+  const file = async (paragraphs) => {
+    const expectedVersion = (await version("number")).number;
+    const input = { recommendationId: id, expectedVersion, locale: "FR", paragraphs, isConformed: false };
+    await succeed(secretariat.mutate("fileTranslation", input));
+  };
+  await file(ROWS.map(([, , text], index) => ({ paragraphId: ids[index], text })));
+  const separate = { recommendationId: id, kind: "SEPARATE_VOTE", paragraphIds: [ids[0]], mode: "RECORDED" };
+  const ballotId = (await succeed(chair.mutate("openMotion", separate, "motion { ballot { id } }"))).motion.ballot.id;
+  await kenya.execute("CastVote", { ballotId, choice: "AGAINST" });
+  await chair.execute("CloseBallot", { ballotId });
+  await succeed(chair.mutate("declareDecision", { ballotId }));
+  await file([{ paragraphId: ids[2], text: "siéger chaque année ;" }]);
+  await annul(ballotId);
+  expect((await printed("FR")).slice(0, 3)).toEqual([
+    `1. ${ROWS[0][2]}`,
+    `2. ${ROWS[1][2]}`,
+    "a) siéger chaque année ;",
+  ]);
 });
 
 it("agrees with the recount and the audit trail, which notice a change that was not applied", async () => {

@@ -9,6 +9,7 @@ import {
 } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
 import type { AmendmentChange } from "../../src/domain/recommendation/amendments/change.rules.js";
 import { consequences, consequencesOfRevision } from "../../src/domain/recommendation/amendments/consequences.rules.js";
+import { visibleText } from "../../src/platform/kernel/text.js";
 import { votingOrder } from "../../src/domain/recommendation/amendments/voting-order.rules.js";
 import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
 import { matchParagraphs, type Paragraph, sortParagraphs } from "../../src/domain/recommendation/paragraphs.rules.js";
@@ -293,7 +294,7 @@ describe("places and word comparisons", () => {
             .filter((piece) => piece.op !== op)
             .map((piece) => piece.text)
             .join("");
-        expect(without("INSERT")).toBe(before);
+        expect(visibleText(without("INSERT"))).toBe(visibleText(before));
         expect(without("DELETE")).toBe(after);
       }),
     );

@@ -25,13 +25,14 @@ function source(name: string, paragraphs: [ParagraphKind, Record<string, string>
     paragraphs: paragraphs.map(([kind, texts], index) => ({
       id: `${name}-${index + 1}`,
       kind,
+      level: "PARAGRAPH",
       texts: new Map(Object.entries(texts)),
     })),
   };
 }
 
 const assembled = (sources: Source[], locale = "EN") => {
-  const text = assemble(groupIdentical(allParagraphs(sources), locale), locale);
+  const text = assemble([...groupIdentical(allParagraphs(sources), locale).values()], locale);
   return {
     texts: text.paragraphs.map(({ texts }) => texts.get(locale)),
     origins: text.paragraphs.map(({ origins }) => origins.map(({ paragraph }) => paragraph.id)),
@@ -98,7 +99,7 @@ describe("a text that is assembled from others", () => {
   it("uses the conformed translation of equal paragraphs", () => {
     const draft = source("a", [[OPERATIVE, { EN: "1", FR: "projet" }]], ["FR"]);
     const conformed = source("b", [[OPERATIVE, { EN: "1", FR: "un" }]]);
-    const text = assemble(groupIdentical(allParagraphs([draft, conformed]), "EN"), "EN");
+    const text = assemble([...groupIdentical(allParagraphs([draft, conformed]), "EN").values()], "EN");
     expect(text.paragraphs[0]!.texts.get("FR")).toBe("un");
   });
 

@@ -114,3 +114,9 @@ it("keeps what references meant in the texts that are merged", () => {
     ["BpZ", [4]],
   ]);
 });
+
+it("follows only a few links of a chain of references", () => {
+  const words = `${"paragraph 2 of ".repeat(10_000)}paragraph 2`;
+  const lengthOf = (reference) => (reference ? 1 + lengthOf(reference.context) : 0);
+  expect(Math.max(...findReferences(words, "EN").map(lengthOf))).toBe(4);
+});

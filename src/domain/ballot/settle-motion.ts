@@ -9,6 +9,7 @@ import {
   type MergedTranslation,
   readCurrentText,
   replaceText,
+  type TextChange,
 } from "../recommendation/text-versions.js";
 import { refuseState } from "../refusals.js";
 import { returnToAgenda } from "../round-table/agenda.service.js";
@@ -29,7 +30,7 @@ export async function settleMotion(tx: Transaction, ballot: Ballot, outcome: Out
   const effect = await effectOf(tx, ballot, outcome);
   if (!effect) return;
   await changeState(tx, text, effect.state);
-  if (effect.remaining) await revise(tx, text, effect.votedOn, effect.votedOn.paragraphs, effect.remaining, []);
+  if (effect.remaining) await revise(tx, text, effect.votedOn, { paragraphs: effect.remaining });
 }
 
 /** Undoes the result of a motion whose ballot is being annulled. Throws like `requireMotionReopenable()`. */
@@ -42,7 +43,8 @@ export async function reopenMotion(tx: Transaction, ballot: Ballot): Promise<voi
   if (effect.remaining) {
     const current = await readCurrentText(tx, text);
     const { votedOn } = effect;
-    await revise(tx, text, votedOn, current.paragraphs, votedOn.paragraphs, await filedSince(tx, votedOn, current));
+    const translations = await removedTranslations(tx, votedOn, current);
+    await revise(tx, text, current, { paragraphs: votedOn.paragraphs, translations, restores: votedOn.version.number });
   }
   await returnToAgenda(tx, text.agendaItemId);
 }
@@ -109,26 +111,26 @@ async function appliedEffectOf(tx: EntityManager, ballot: Ballot): Promise<Effec
   return effectOf(tx, ballot, (await tx.findOneByOrFail(Decision, { ballotId: ballot.id })).outcome);
 }
 
-/** Replaces the paragraphs `current` by `paragraphs` in a new version, which takes its translations from `source`. */
 async function revise(
   tx: Transaction,
   text: Recommendation,
-  source: CurrentText,
-  current: readonly Paragraph[],
-  paragraphs: readonly Paragraph[],
-  translations: readonly MergedTranslation[],
+  current: CurrentText,
+  change: Omit<TextChange, "by">,
 ): Promise<void> {
-  const version = await replaceText(tx, text, source, { paragraphs, translations, by: null });
+  const version = await replaceText(tx, text, current, { ...change, by: null });
   tx.publish(RecommendationRevisedEvent, text.roundTableId, { recommendationId: text.id, version });
-  await adaptAmendmentsToRevision(tx, text, current, paragraphs, "KEPT");
+  await adaptAmendmentsToRevision(tx, text, current.paragraphs, change.paragraphs, "KEPT");
 }
 
-/** Returns the translations of paragraphs that the later version has and the earlier one lacks. */
-function filedSince(tx: EntityManager, earlier: CurrentText, later: CurrentText): Promise<MergedTranslation[]> {
+/** Returns the translations of the paragraphs that the earlier version has and the later one lacks. */
+function removedTranslations(
+  tx: EntityManager,
+  earlier: CurrentText,
+  later: CurrentText,
+): Promise<MergedTranslation[]> {
   return tx.query(
-    `SELECT paragraph_id AS id, locale, text FROM paragraph_text t WHERE version_id = $2 AND NOT EXISTS (
-       SELECT FROM paragraph_text e WHERE e.version_id = $1 AND e.paragraph_id = t.paragraph_id AND e.locale = t.locale)`,
-    [earlier.version.id, later.version.id],
+    "SELECT paragraph_id AS id, locale, text FROM paragraph_text WHERE version_id = $1 AND locale <> $2 AND paragraph_id <> ALL($3)",
+    [earlier.version.id, earlier.version.originalLocale, later.paragraphs.map(({ id }) => id)],
   );
 }
 

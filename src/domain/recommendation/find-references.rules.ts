@@ -33,11 +33,12 @@ export function findReferences(text: string, locale: `${Locale}`): Reference[] {
   });
   const found: Reference[][] = [];
   /** The list after this one, which may say to what this one belongs: "(a) of paragraph 2 of annex I". */
-  let next: { readonly at: number; readonly first: Reference | null } | null = null;
+  let next: { readonly at: number; readonly first: Reference | null; readonly links: number } | null = null;
   for (const { at, items } of lists.toReversed()) {
     const end = items.at(-1)!.end;
     const [head, tail] = [text.slice(Math.max(0, at - 60), at), text.slice(end, end + 60)];
-    const isLinked: boolean = next !== null && next.at - end < 20 && language.link.test(text.slice(end, next.at));
+    const isLinked: boolean =
+      next !== null && next.links < MAX_LINKS && next.at - end < 20 && language.link.test(text.slice(end, next.at));
     const part = language.main.test(tail) ? "MAIN" : language.annex.test(tail) ? "ANNEX" : null;
     const isOfOther = (items[0]!.kind === "ANNEX" ? language.annexOf : language.of).test(tail);
     const isForeign: boolean = isLinked ? next!.first === null : part === null && isOfOther;
@@ -47,7 +48,7 @@ export function findReferences(text: string, locale: `${Locale}`): Reference[] {
       references.push({ ...item, context, part });
     }
     found.push(references);
-    next = { at, first: references[0] ?? null };
+    next = { at, first: references[0] ?? null, links: isLinked ? next!.links + 1 : 0 };
   }
   return found.toReversed().flat();
 }
@@ -56,6 +57,8 @@ type Item = Omit<Reference, "context" | "part">;
 
 /** Longer lists are tables, not sentences. */
 const MAX_LIST = 30;
+/** "(i) of subparagraph (a) of paragraph 2 of annex I" has three. */
+const MAX_LINKS = 3;
 
 function readList(text: string, start: number, kind: Reference["kind"], language: Language): Item[] {
   const items: Item[] = [];

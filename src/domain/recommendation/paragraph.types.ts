@@ -119,7 +119,7 @@ export class ParagraphChange {
   formerNumber!: string | null;
   @Field(() => [TextPiece], {
     description:
-      "The text of both versions in pieces. EQUAL and DELETE together give the earlier text, EQUAL and INSERT the later one. If a paragraph is too long (more than 2,000 words, spaces and punctuation marks), has more than 200 changes or would take too long to compare, there is one DELETE piece with the old text and one INSERT piece with the new text.",
+      "The text of both versions in pieces. EQUAL and INSERT together give the later text, and EQUAL and DELETE the earlier one, apart from what a reader cannot see. If a paragraph is too long (more than 2,000 words, spaces and punctuation marks), has more than 200 changes or would take too long to compare, there is one DELETE piece with the old text and one INSERT piece with the new text.",
   })
   pieces!: TextPiece[];
 }

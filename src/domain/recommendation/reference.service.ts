@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId } from "../../platform/graphql/input.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
@@ -26,6 +27,8 @@ import {
 } from "./references.rules.js";
 import { citingText, referenceIdOf } from "./shifted-references.js";
 import { type MergedTranslation, readCurrentText, replaceText } from "./text-versions.js";
+
+const MAX_CORRECTIONS = 500;
 
 interface Correction extends ShiftedReference {
   readonly ordinals: readonly number[];
@@ -79,6 +82,8 @@ export class ReferenceService {
 
 function requireCorrections(text: CitingText, requested: readonly ReferenceCorrectionInput[]): Correction[] {
   if (requested.length === 0) refuseInput("VALUE_MISSING", "corrections", "Name at least one reference.");
+  if (requested.length > MAX_CORRECTIONS)
+    refuseInput("VALUE_OUT_OF_RANGE", "corrections", `At most ${MAX_CORRECTIONS} references can be corrected at once.`);
   const ids = requested.map(({ referenceId }) => referenceId);
   requireDistinct("corrections", ids, "A reference is named twice.");
   const shifted = new Map(shiftedReferences(text).map((one) => [referenceIdOf(one), one]));
@@ -146,12 +151,13 @@ async function correctTranslations(
   return (await readTranslations(tx, recommendation)).flatMap(({ id, locale, text, isOutdated }) => {
     const own = changed.filter(({ paragraphId }) => paragraphId === id);
     if (own.length === 0 || isOutdated) return [];
-    const references = findReferences(text, locale);
-    const pairs = own.flatMap(({ paragraph, reference, ordinals }) => {
-      const [theirs, ours] = [references, referencesIn(paragraph, original.locale)].map((all) =>
-        all.filter((one) => keyOf(one) === keyOf(reference)),
-      );
-      return theirs!.length === ours!.length ? [[theirs![ours!.indexOf(reference)]!, ordinals] as const] : [];
+    const [translated, originals] = [
+      findReferences(text, locale),
+      referencesIn(own[0]!.paragraph, original.locale),
+    ].map((references) => groupBy(references, keyOf));
+    const pairs = own.flatMap(({ reference, ordinals }) => {
+      const [theirs, ours] = [translated!.get(keyOf(reference)) ?? [], originals!.get(keyOf(reference))!];
+      return theirs.length === ours.length ? [[theirs[ours.indexOf(reference)]!, ordinals] as const] : [];
     });
     return pairs.length === own.length ? { id, locale, text: renumber(text, pairs), keepsConformity: true } : [];
   });

@@ -1,4 +1,5 @@
 import type { Locale } from "../../platform/graphql/locale.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { findReferences, type Reference } from "./find-references.rules.js";
 import { countParagraphs } from "./numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
@@ -66,18 +67,18 @@ export function carryReferences(
   cited: CitedTargets = {},
 ): MeantTarget[] {
   const outline = new Outline(paragraphs);
-  let unmatched: BoundReference[] = [];
+  /** The references of the last reworded paragraph that no new one has matched yet, the last one first. */
+  let unmatched = new Map<string, BoundReference[]>();
   return paragraphs.flatMap((paragraph) => {
     const references = referencesIn(paragraph, locale);
     const old = before.get(paragraph.id);
     // Somebody who renumbers "2 and 3" to "1 and 2" does not mean the former 2.
     const isAligned = old?.length === references.length;
-    if (old) unmatched = isAligned ? [] : [...old];
+    if (old) unmatched = groupBy(isAligned ? [] : old.toReversed(), (one) => keyOf(one.reference));
     return references.flatMap((reference, index) => {
-      const isSame = (one: BoundReference): boolean => keyOf(one.reference) === keyOf(reference);
-      const at = unmatched.findIndex(isSame);
-      const kept = isAligned ? [old[index]!].find(isSame) : at === -1 ? undefined : unmatched.splice(at, 1)[0];
-      const targetId = kept ? kept.targetId : cited[keyOf(reference)];
+      const key = keyOf(reference);
+      const kept = isAligned ? [old[index]!].find((one) => keyOf(one.reference) === key) : unmatched.get(key)?.pop();
+      const targetId = kept ? kept.targetId : cited[key];
       if (!targetId || targetId === outline.find(reference, paragraph.id)) return [];
       return { paragraphId: paragraph.id, index, targetId };
     });
@@ -119,7 +120,9 @@ export function renumber(text: string, corrections: readonly (readonly [Referenc
 
 /** Returns how one reference reads with other ordinals. */
 export function rewritten(text: string, reference: Reference, ordinals: readonly number[]): string {
-  return renumber(text.slice(0, reference.end), [[reference, ordinals]]).slice(reference.start);
+  const { start, end } = reference;
+  const numerals = reference.numerals.map((one) => ({ ...one, start: one.start - start, end: one.end - start }));
+  return renumber(text.slice(start, end), [[{ ...reference, numerals }, ordinals]]);
 }
 
 /** Equal for references that cite the same number, in any language. */

@@ -7,6 +7,7 @@ import { auditVersion } from "./recommendation.audit.js";
 import type { Recommendation } from "./recommendation.entity.js";
 import { versionHash } from "./recommendation.rules.js";
 import {
+  type Bindings,
   bindingsOf,
   carryReferences,
   type CitedTargets,
@@ -133,7 +134,7 @@ export interface TextChange extends Pick<NewVersion, "paragraphs" | "by" | "mean
   readonly translations?: readonly MergedTranslation[];
   /** What the references mean that the change adds. */
   readonly cited?: CitedTargets | null;
-  /** The number of an earlier version. If the text is the same again, its conformed translations count as conformed. */
+  /** The number of the version from which paragraphs come back. If the text is the same again, its conformed translations count as conformed. */
   readonly restores?: number;
 }
 
@@ -151,7 +152,7 @@ export async function replaceText(
   const number = recommendation.currentVersion + 1;
   const title = change.title ?? recommendation.title;
   const { id, originalLocale: locale } = before.version;
-  const bindings = bindingsOf({ paragraphs: before.paragraphs, locale, meant: before.version.meantTargets ?? [] });
+  const bindings = await bindingsBefore(tx, before, change);
   const meantTargets = change.meantTargets ?? carryReferences(bindings, paragraphs, locale, change.cited ?? {});
   const next = { recommendationId, number, title, locale, paragraphs, by, meantTargets, corrections };
   const versionId = await writeVersion(tx, next);
@@ -171,6 +172,17 @@ export async function replaceText(
     ],
   );
   return number;
+}
+
+/** Returns what the references meant before a change. Those of a restored paragraph mean what they meant back then. */
+async function bindingsBefore(tx: EntityManager, before: CurrentText, change: TextChange): Promise<Bindings> {
+  const of = ({ version, paragraphs }: CurrentText): Bindings =>
+    bindingsOf({ paragraphs, locale: version.originalLocale, meant: version.meantTargets ?? [] });
+  if (!change.restores) return of(before);
+  const earlier = await readCurrentText(tx, { id: before.version.recommendationId, currentVersion: change.restores });
+  const texts = new Map(before.paragraphs.map(({ id, text }) => [id, text]));
+  const restored = new Set(change.paragraphs.flatMap(({ id, text }) => (texts.get(id) === text ? [] : id)));
+  return new Map([...of(before), ...[...of(earlier)].filter(([id]) => restored.has(id))]);
 }
 
 async function restoreConformity(tx: EntityManager, versionId: string, earlierNumber: number): Promise<void> {

@@ -54,6 +54,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
     return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };
   },
+  correctReferences: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
   createApiToken: async () => ({ scopes: ["COMMENTS"] }),
   createIdeaTopic: inBreakout,
   createPriorityRow: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
@@ -91,6 +92,10 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   }),
   openBallot: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
   openBreakout: atItem,
+  openMotion: async (scene) => ({
+    recommendationId: (await ownText(scene))["recommendationId"],
+    kind: "SEPARATE_VOTE",
+  }),
   openRanking: inBreakout,
   openStrawPoll: async (scene) => ({ ...(await atItem(scene)), question: "When?", options: ["Now", "Later"] }),
   prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
@@ -113,6 +118,7 @@ const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "proposeRecommendation.title": { paragraphs: PARAGRAPHS },
   "draftRecommendation.title": { paragraphs: PARAGRAPHS },
   "fileTranslation.title": { text: "A" },
+  "proposeAmendment.changes": { kind: null },
   "proposeAmendment.title": { text: "More." },
   "prepareConsultation.questions.text": { kind: "TEXT" },
   "prepareConsultation.questions.options": { kind: "CHOICE" },

@@ -11,6 +11,7 @@ import { allChangesOf, type AmendmentChange, changesOf, columnsFor } from "./cha
 import { reasonFor } from "./contradictions.rules.js";
 import { deleteOutdatedTexts } from "./merge-translations.js";
 import { outcomesOfAdoption, outcomesOfRevision } from "./outcomes.rules.js";
+import { requireApplicable } from "./require-applicable.js";
 import {
   incorporate,
   lapseSubAmendments,
@@ -41,6 +42,7 @@ export async function putToVote(tx: Transaction, amendmentId: string): Promise<A
   }
   requireState(amendment, AmendmentState.IN_ORDER, "It must be IN_ORDER to be put to the vote.");
   await requireNoAmendmentUnderVote(tx, recommendation);
+  await requireApplicable(tx, recommendation, amendment);
   const warnings = await warningsFor(tx, recommendation, amendment);
   await tx.update(Amendment, { id: amendmentId }, { state: AmendmentState.PUT_TO_VOTE });
   return { amendment: await tx.findOneByOrFail(Amendment, { id: amendmentId }), warnings };

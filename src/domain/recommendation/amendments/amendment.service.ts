@@ -10,6 +10,7 @@ import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
 import { AmendmentAcceptedEvent, AmendmentRuledEvent, AmendmentWithdrawnEvent, idsOf } from "./amendment.events.js";
 import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.mutations.js";
+import { requireApplicable } from "./require-applicable.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
 import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
@@ -92,6 +93,7 @@ export class AmendmentService {
       requireState(amendment, AmendmentState.IN_ORDER, "Sponsors can accept it only while it is IN_ORDER.");
       await requireAmendable(tx, recommendation);
       await requireNoSubAmendments(tx, amendment);
+      await requireApplicable(tx, recommendation, amendment);
       if ((await readContradictions(tx, amendment)).length > 0)
         refuseState(
           "AMENDMENT_CONTRADICTED",

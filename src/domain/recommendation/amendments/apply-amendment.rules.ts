@@ -5,6 +5,7 @@ import { comparePlaces, type Place, placeBetween, placesBehind } from "../place.
 import { depthOf, withDescendants } from "../structure.rules.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "./change.rules.js";
+import { indexOf } from "./paragraph-index.rules.js";
 import { type Edit, editsBetween, isSameEdit, keepTypography } from "./word-edits.rules.js";
 
 /** Maximum length of a text with everything that its open amendments add, in characters. */
@@ -17,14 +18,14 @@ export function applyChanges(paragraphs: readonly Paragraph[], changes: readonly
 
 /**
  * All changes of an amendment refer to the text before it. So sub-paragraphs must reach their paragraph before another
- * one is put behind it, and before it is moved or deleted.
+ * one is put behind it, and before it is moved or deleted. A paragraph is split where it ends up.
  */
 export function inOrderOfApplication(
   paragraphs: readonly Paragraph[],
   changes: readonly AmendmentChange[],
 ): AmendmentChange[] {
   const rank = (change: AmendmentChange): number => {
-    if (change.place === null) return change.kind === AmendmentKind.DELETE ? 1 : -10;
+    if (change.place === null) return change.kind === AmendmentKind.DELETE ? 2 : 1;
     return -depthOf(levelOf(paragraphs, change));
   };
   const ranked = changes.map((change) => ({ change, rank: rank(change) }));
@@ -33,7 +34,7 @@ export function inOrderOfApplication(
 
 /** Returns the level of the first paragraph that a change adds or moves. */
 function levelOf(paragraphs: readonly Paragraph[], { paragraphId, levels }: AmendmentChange): ParagraphLevel {
-  return paragraphs.find(({ id }) => id === paragraphId)?.level ?? levels?.[0] ?? ParagraphLevel.PARAGRAPH;
+  return indexOf(paragraphs).get(paragraphId)?.level ?? levels?.[0] ?? ParagraphLevel.PARAGRAPH;
 }
 
 /**
@@ -69,7 +70,8 @@ function insert(
   let skipped = 0;
   // Another change of the same amendment may have taken the place.
   const isTaken = later.length > 0 && comparePlaces(later[0]!.place, change.place!) === 0;
-  while (isTaken && later[skipped] && change.place!.every((part, at) => part === later[skipped]!.place[at])) skipped += 1;
+  while (isTaken && later[skipped] && change.place!.every((part, at) => part === later[skipped]!.place[at]))
+    skipped += 1;
   while (skipped < later.length && depthOf(later[skipped]!.level) > depth) skipped += 1;
   const next = later[skipped]?.place ?? null;
   const first = skipped === 0 ? change.place! : placeBetween(later[skipped - 1]!.place, next, change.number);
@@ -79,12 +81,12 @@ function insert(
 
 /** Returns the paragraph or annex to which an added or moved paragraph would belong; null if there is none. */
 export function containerOf(paragraphs: readonly Paragraph[], change: AmendmentChange): Paragraph | null {
-  const own = paragraphs.find(({ id }) => id === change.paragraphId);
-  const kind = change.paragraphKind ?? own?.kind;
+  const index = indexOf(paragraphs);
+  const kind = change.paragraphKind ?? index.get(change.paragraphId)?.kind;
   const depth = depthOf(levelOf(paragraphs, change));
-  const contains = (one: Paragraph): boolean =>
-    depthOf(one.level) < depth && one.kind === kind && comparePlaces(one.place, change.place!) < 0;
-  return paragraphs.findLast(contains) ?? null;
+  let found = kind && index.before(kind, change.place!);
+  while (found && depthOf(found.level) >= depth) found = index.parentOf(found);
+  return found ?? null;
 }
 
 /**
@@ -143,10 +145,7 @@ export function paragraphBefore(
   place: Place,
   ownId: string | null,
 ): string | null {
-  const before = paragraphs.filter(
-    (one) => one.kind === kind && one.id !== ownId && comparePlaces(one.place, place) < 0,
-  );
-  return before.at(-1)?.id ?? null;
+  return indexOf(paragraphs).before(kind, place, ownId)?.id ?? null;
 }
 
 /** Whether the paragraphs of both lists, which have the same ids, are in the same order. */
@@ -167,11 +166,11 @@ export function lapseReasonIn(
     const isThere = paragraphs.some((one) => one.kind === paragraphKind && one.text === text);
     return isThere ? "The text already has a paragraph that reads so." : null;
   }
-  const own = paragraphs.find(({ id }) => id === paragraphId);
+  const own = indexOf(paragraphs).get(paragraphId);
   if (!own) return `${capitalize(paragraphName(before, paragraphId!))} is no longer part of the text.`;
   if (kind === AmendmentKind.REPLACE && own.text === text)
     return `${capitalize(paragraphName(paragraphs, own.id))} already reads so.`;
-  if (kind !== AmendmentKind.DELETE) return null;
+  if (kind !== AmendmentKind.DELETE || own !== paragraphs[0]) return null;
   const size = paragraphs.length - (paragraphs.at(-1)!.isTitle ? 1 : 0);
   return withDescendants(paragraphs, own.id).length === size ? "It would leave no text." : null;
 }

@@ -1,3 +1,4 @@
+import { groupBy } from "../../../platform/kernel/group-by.js";
 import { derivedUuid } from "../../../platform/kernel/ids.js";
 import { type ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText, splitText } from "../paragraphs.rules.js";
@@ -65,7 +66,7 @@ export function wordingOf(changes: readonly Pick<AmendmentChange, "text" | "lost
   return texts.length > 0 ? joinText(texts) : null;
 }
 
-type Proposed = Pick<AmendmentRow, "id" | "paragraphId" | "parentId" | "text" | "place"> & {
+type Proposed = Pick<AmendmentRow, "id" | "kind" | "paragraphId" | "parentId" | "text" | "place"> & {
   readonly recommendationId: string;
 };
 
@@ -73,8 +74,12 @@ type Proposed = Pick<AmendmentRow, "id" | "paragraphId" | "parentId" | "text" | 
 export function columnsFor(amendment: Proposed, changes: readonly AmendmentChange[]): ChangeColumns {
   const wording = wordingOf(changes);
   const amendedText = wording === amendment.text ? null : wording;
-  const { id, paragraphId, parentId, levels, edits, place } = changes[0]!;
-  const isAsProposed = id === amendment.id && paragraphId === amendment.paragraphId && parentId === amendment.parentId;
+  const { id, kind, paragraphId, parentId, levels, edits, place } = changes[0]!;
+  const isAsProposed =
+    id === amendment.id &&
+    kind === amendment.kind &&
+    paragraphId === amendment.paragraphId &&
+    parentId === amendment.parentId;
   if (changes.length === 1 && isAsProposed && !levels && paragraphId !== amendment.recommendationId)
     return { changes: null, amendedText, edits, place: place && [...place] };
   return { changes: changes.map(stored), amendedText, edits: null, place: amendment.place };
@@ -107,7 +112,5 @@ export function paragraphsWrittenBy(
 
 /** Groups changes by the number of their amendment. */
 export function byAmendment(changes: readonly AmendmentChange[]): Map<number, AmendmentChange[]> {
-  const groups = new Map<number, AmendmentChange[]>();
-  for (const change of changes) groups.set(change.number, [...(groups.get(change.number) ?? []), change]);
-  return groups;
+  return groupBy(changes, ({ number }) => number);
 }

@@ -13,6 +13,7 @@ import {
 } from "./apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "./change.rules.js";
 import { followSplit } from "./follow-split.rules.js";
+import { indexOf } from "./paragraph-index.rules.js";
 import { type AdoptedEdits, type Contradiction, rebaseEdits } from "./rebase-edits.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
 import { applyEdits, editsBetween } from "./word-edits.rules.js";
@@ -103,7 +104,7 @@ function consequenceOf(
     if (before.length === after.length) return null;
   }
   // An ADD lapses only if the adopted amendment added the same text, not if such a paragraph existed before.
-  const compared = other.kind === AmendmentKind.ADD ? after.filter(({ id }) => id === adopted.id) : after;
+  const compared = other.kind === AmendmentKind.ADD ? [indexOf(after).get(adopted.id) ?? []].flat() : after;
   const lapse = lapseReasonIn(compared, other, before);
   const isSame = other.kind === adopted.kind && (isSameParagraph || other.kind === AmendmentKind.ADD);
   if (lapse !== null)
@@ -155,6 +156,7 @@ function consequenceForSub(
   const text = consequence.change?.text;
   if (text == null) return ends("LAPSES", "The amendment that it amends lapses.");
   if (text === parent.text) return null;
+  if (consequence.further) return ends("LAPSES", "The paragraph of the amendment that it amends was split.");
   const made =
     adopted?.parentId === parent.id
       ? adoptedEdits(adopted, sub)
@@ -197,7 +199,7 @@ function consequenceForPlace(
   if (other.place === null) return null;
   if (containerOf(before, other)?.id !== containerOf(after, other)?.id)
     return followNeighbour(before, after, other, by, "The paragraph to which it belongs has another place.");
-  const kind = other.paragraphKind ?? before.find(({ id }) => id === other.paragraphId)!.kind;
+  const kind = other.paragraphKind ?? indexOf(before).get(other.paragraphId)!.kind;
   const precedingBefore = paragraphBefore(before, kind, other.place, other.paragraphId);
   const precedingAfter = paragraphBefore(after, kind, other.place, other.paragraphId);
   if (precedingBefore === precedingAfter) return null;

@@ -56,8 +56,7 @@ function withoutLastDeletions(
     const live = changes?.filter(({ lost }) => !lost) ?? [];
     if (live.length < 2 || live.every(({ text }) => text) || withoutTitle(applyChanges(paragraphs, live)).length > 0)
       continue;
-    const reason = "It would leave no text.";
-    outcomes.set(number, { effect: "LAPSES", reason, contradictions: [], phrasesToRead: [], changes: null });
+    outcomes.set(number, lapsed("It would leave no text."));
   }
   return outcomes;
 }
@@ -81,6 +80,10 @@ export function outcomesOf(pending: readonly AmendmentChange[], steps: readonly 
   }
   const remaining = byAmendment(changes);
   return new Map([...found].map(([number, effects]) => [number, outcomeOf(effects, remaining.get(number) ?? [])]));
+}
+
+export function lapsed(reason: string): Outcome {
+  return { effect: "LAPSES", reason, contradictions: [], phrasesToRead: [], changes: null };
 }
 
 function outcomeOf(effects: readonly Consequence[], changes: readonly AmendmentChange[]): Outcome {

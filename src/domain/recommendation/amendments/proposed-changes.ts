@@ -9,7 +9,14 @@ import { readWording } from "../reading/read-text.rules.js";
 import { structureProblem, withDescendants } from "../structure.rules.js";
 import type { RequestedChange } from "./amendment-input.js";
 import { AmendmentKind } from "./amendment.enums.js";
-import { applyChange, applyChanges, isSameOrder, lapseReasonIn, placeAfter, proposedEdits } from "./apply-amendment.rules.js";
+import {
+  applyChange,
+  applyChanges,
+  isSameOrder,
+  lapseReasonIn,
+  placeAfter,
+  proposedEdits,
+} from "./apply-amendment.rules.js";
 import type { AmendmentChange } from "./change.rules.js";
 import { withoutTitle } from "./title.rules.js";
 import { applyEdits } from "./word-edits.rules.js";

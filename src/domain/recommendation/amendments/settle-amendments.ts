@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type EntityManager, IsNull } from "typeorm";
 import type { Transaction } from "../../../event-log/transactions.js";
 import type { Paragraph } from "../paragraphs.rules.js";
@@ -57,7 +58,7 @@ export async function incorporate(
   const changes = changesOf(amendment);
   const outcomes = outcomesOfAdoption(text, others.flatMap(allChangesOf), changes);
   const affected = others.filter(({ number }) => outcomes.has(number));
-  if (adoption === "VOTE") await saveBeforeAdoption(tx, recommendation, amendment, affected);
+  if (adoption === "VOTE") await saveBeforeAdoption(tx, recommendation, amendment, affected, outcomes);
   const translations = await mergeTranslations(tx, recommendation, text, amendment, others);
   await settle(tx, amendment.id, adoption === "VOTE" ? AmendmentState.ADOPTED : AmendmentState.ACCEPTED_BY_SPONSORS);
   if (amendment.parentId === null) {
@@ -79,11 +80,16 @@ async function saveBeforeAdoption(
   { titleTranslations }: Recommendation,
   adopted: Amendment,
   affected: readonly Amendment[],
+  outcomes: Outcomes,
 ): Promise<void> {
-  const amendments = affected.map(({ id, state, reason, changes, amendedText, edits, place }) => {
+  const changed = affected.filter((one) => {
+    const { effect, changes } = outcomes.get(one.number)!;
+    return effect !== "REBASED" || !isDeepStrictEqual(changes, allChangesOf(one));
+  });
+  const amendments = changed.map(({ id, state, reason, changes, amendedText, edits, place }) => {
     return { id, state, reason, changes, amendedText, edits, place };
   });
-  const beforeAdoption = { amendments, texts: await readTexts(tx, affected), titleTranslations };
+  const beforeAdoption = { amendments, texts: await readTexts(tx, changed), titleTranslations };
   await tx.update(Amendment, { id: adopted.id }, { beforeAdoption });
 }
 

@@ -14,7 +14,7 @@ import { amendmentSymbol, isInText, isUnsettled } from "./amendment.rules.js";
 import { allChangesOf, changesOf } from "./change.rules.js";
 import { consequencesOfRuling } from "./consequences.rules.js";
 import { deleteOutdatedTexts, deleteTexts, readTranslations } from "./merge-translations.js";
-import { type Outcomes, outcomesOf, outcomesOfRevision } from "./outcomes.rules.js";
+import { lapsed, type Outcomes, outcomesOf, outcomesOfRevision } from "./outcomes.rules.js";
 import { applyOutcomes, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
 import { titleIn, withoutTitle } from "./title.rules.js";
 import { type TextHistory, undoAdoption, type UndoneAdoption } from "./undo-adoption.rules.js";
@@ -33,12 +33,13 @@ export async function undoAdoptionOf(
   const saved = await readBeforeAdoption(tx, adopted, all);
   const history = await readHistory(tx, recommendation, adopted);
   const undone = undoAdoption(history);
-  requireNoLaterDecision(recommendation, adopted, { all, saved, undone });
+  const overwriting = await laterAdoptionsOver(tx, adopted, saved);
+  requireNoLaterDecision(recommendation, adopted, { all, saved, undone, overwriting });
   await requireNoLaterMotion(tx, adopted, undone);
   const current =
     adopted.parentId === null ? await restoreText(tx, recommendation, adopted, saved, undone) : recommendation;
   const reopened = await restoreAmendments(tx, adopted, all, saved);
-  await adaptAmendments(tx, recommendation.id, { all, reopened, history, paragraphs: undone.paragraphs });
+  await adaptAmendments(tx, recommendation.id, { adopted, all, reopened, history, paragraphs: undone.paragraphs });
   const open = await unsettledAmendments(tx, recommendation.id);
   await deleteOutdatedTexts(tx, current, open);
   for (const one of open) if (reopened.has(one.id)) tx.publish(AmendmentReopenedEvent, one.roundTableId, idsOf(one));
@@ -81,10 +82,25 @@ interface Undoing {
   readonly all: readonly Amendment[];
   readonly saved: BeforeAdoption;
   readonly undone: UndoneAdoption;
+  readonly overwriting: ReadonlySet<string>;
+}
+
+/** Returns the later adoptions that saved one of the same amendments. Annulling them afterwards would bring this one back. */
+async function laterAdoptionsOver(tx: EntityManager, { id }: Amendment, saved: BeforeAdoption): Promise<Set<string>> {
+  const rows: { id: string }[] = await tx.query(
+    `SELECT l.id FROM amendment a JOIN amendment l ON l.recommendation_id = a.recommendation_id AND l.settled_at > a.settled_at
+     WHERE a.id = $1 AND EXISTS (SELECT FROM jsonb_array_elements(l.before_adoption -> 'amendments') s WHERE s ->> 'id' = ANY($2))`,
+    [id, saved.amendments.map((one) => one.id)],
+  );
+  return new Set(rows.map((row) => row.id));
 }
 
 /** A decision rests on the adoption if it is about words that the adoption made, in the text or in another amendment. */
-function requireNoLaterDecision({ symbol }: Recommendation, adopted: Amendment, { all, saved, undone }: Undoing): void {
+function requireNoLaterDecision(
+  { symbol }: Recommendation,
+  adopted: Amendment,
+  { all, saved, undone, overwriting }: Undoing,
+): void {
   const savedIds = new Set(saved.amendments.map(({ id }) => id));
   const restsOnIt = (one: Amendment): boolean =>
     one.parentId === null
@@ -92,7 +108,7 @@ function requireNoLaterDecision({ symbol }: Recommendation, adopted: Amendment, 
       : savedIds.has(one.parentId) && (isInText(one.state) || savedIds.has(one.id));
   const isDecided = ({ state }: Amendment): boolean => isInText(state) || state === AmendmentState.REJECTED;
   const later = all.filter((one) => one.id !== adopted.id && isDecided(one) && one.settledAt! >= adopted.settledAt!);
-  const resting = later.filter(restsOnIt);
+  const resting = later.filter((one) => restsOnIt(one) || overwriting.has(one.id));
   const symbols = resting.map(({ number }) => amendmentSymbol(symbol, number)).join(", ");
   const obstacle = resting.length > 0 ? `The later decision on ${symbols} rests on it.` : undone.obstacle;
   if (obstacle !== null)
@@ -182,6 +198,7 @@ async function restoreAmendments(
 }
 
 interface Restoration {
+  readonly adopted: Amendment;
   /** The amendments before any of them was restored. */
   readonly all: readonly Amendment[];
   readonly reopened: ReadonlySet<string>;
@@ -193,7 +210,7 @@ interface Restoration {
 async function adaptAmendments(
   tx: Transaction,
   recommendationId: string,
-  { all, reopened, history, paragraphs }: Restoration,
+  { adopted, all, reopened, history, paragraphs }: Restoration,
 ): Promise<void> {
   const revision = (from: readonly Paragraph[], amendments: readonly Amendment[]): Outcomes =>
     outcomesOfRevision(from, paragraphs, amendments.flatMap(allChangesOf), "KEPT");
@@ -201,6 +218,11 @@ async function adaptAmendments(
   await applyOutcomes(tx, recommendationId, restored, revision(history.before, restored));
   const others = all.filter(({ id, state }) => isUnsettled(state) && !reopened.has(id));
   const outcomes = revision(history.now, others);
+  // Their delegations meant only the first part of a paragraph that is whole again.
+  const split = new Set(changesOf(adopted).flatMap(({ paragraphId, levels }) => (levels?.length && paragraphId) || []));
+  for (const one of others)
+    if (changesOf(one).some(({ paragraphId, text }) => text === null && split.has(paragraphId!)))
+      outcomes.set(one.number, lapsed("The split of its paragraph was annulled."));
   // Newer amendments to a restored one follow its words.
   const words = (await tx.findBy(Amendment, { id: In([...reopened]) })).flatMap(changesOf);
   const parents = all.filter(({ id }) => reopened.has(id)).flatMap(changesOf);

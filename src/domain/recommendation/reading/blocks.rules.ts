@@ -120,6 +120,8 @@ class BlockFinder {
   }
 
   private isNext(number: TypedNumber): boolean {
+    // Without a paragraph "1." before it, "1.1" is a figure.
+    if (number.style === "1.1" && !this.counters.has(`1.${ParagraphLevel.PARAGRAPH}`)) return false;
     return levelsOf(number).some((level) =>
       [1, (this.counters.get(number.style + level) ?? 0) + 1].includes(number.ordinals[level]!),
     );

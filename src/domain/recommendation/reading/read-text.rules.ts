@@ -84,11 +84,13 @@ export interface WordingParagraph {
 }
 
 /**
- * Finds the paragraphs in a part of a text, such as the wording of an amendment. `earlier`: the texts that it replaces. Their
- * line breaks stay if they come back unchanged.
+ * Finds the paragraphs in a part of a text, such as the wording of an amendment. `earlier`: the texts that it replaces. If
+ * one of them has line breaks or what looks like a number, these are its words, and only blank lines separate paragraphs.
  */
 export function readWording(text: string, earlier: readonly string[] = []): WordingParagraph[] {
-  const blocks = blocksOf(linesOf(text, new Set(earlier.map(visibleText)))).map(withText);
+  const isLiteral = earlier.some((one) => one.includes("\n") || readWording(one)[0]?.level);
+  if (isLiteral) return splitText(text).map((part) => ({ text: part, level: null }));
+  const blocks = blocksOf(linesOf(text, new Set())).map(withText);
   return typedLevels(blocks).map((level, index) => {
     const block = blocks[index]!;
     if (level === null || level === ParagraphLevel.UNNUMBERED) return { text: typedText(block), level: null };

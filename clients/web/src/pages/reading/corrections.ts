@@ -60,6 +60,7 @@ export function followEdit(corrections: readonly Correction[], before: string, a
   // The lines that the user types in. Both halves of a divided line keep its correction.
   const isTyping = old.length - end - start <= 2 && now.length - end - start <= 3;
   const typedIn = isTyping ? [...places].flatMap(([line, left]) => (line.trim() === "" ? [] : left)) : [];
+  typedIn.sort((one, other) => one - other);
   return corrections.flatMap((one) => {
     const index = one.line - 1;
     if (index < start) return [one];

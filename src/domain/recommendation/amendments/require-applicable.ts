@@ -1,0 +1,30 @@
+import type { EntityManager } from "typeorm";
+import { refuseState } from "../../refusals.js";
+import { paragraphName } from "../paragraph-name.rules.js";
+import type { Recommendation } from "../recommendation.entity.js";
+import { MAX_TITLE_LENGTH } from "../text-input.js";
+import type { Amendment } from "./amendment.entity.js";
+import { applyChanges } from "./apply-amendment.rules.js";
+import { changesOf } from "./change.rules.js";
+import { readAmendedText } from "./settle-amendments.js";
+import { titleIn, withoutTitle } from "./title.rules.js";
+
+/**
+ * Throws `InvalidState` if the text with this amendment could not be stored. Other adoptions and annulments can cause that,
+ * and it must show before the vote, because a ballot must always be able to close.
+ */
+export async function requireApplicable(
+  tx: EntityManager,
+  recommendation: Recommendation,
+  amendment: Amendment,
+): Promise<void> {
+  if (amendment.parentId !== null) return;
+  const after = applyChanges(await readAmendedText(tx, recommendation), changesOf(amendment));
+  const refuseBecause = (result: string): never =>
+    refuseState("AMENDMENT_NOT_APPLICABLE", amendment, `With what was decided since its proposal, ${result}.`);
+  const empty = after.find(({ text }) => text.trim() === "");
+  if (empty) refuseBecause(`${paragraphName(after, empty.id)} would be empty`);
+  if (withoutTitle(after).length === 0 || !after.at(-1)!.isTitle) refuseBecause("no text would remain");
+  if ([...titleIn(after)].length > MAX_TITLE_LENGTH)
+    refuseBecause(`the title would have more than ${MAX_TITLE_LENGTH} characters`);
+}
