@@ -58,7 +58,7 @@ describeInBrowser("an amendment with several changes", () => {
       await expectText(dialog, "2 should read 1.");
       await click(dialog, "Open the vote");
       await expectText(chair.locator("body"), "Shall all these changes be made?");
-      for (const words of ["One body", "Creates a working group;", "Asks"])
+      for (const words of ["deletes paragraph 1", "One body", "Creates a working group;", "Asks"])
         await expectText(phone.locator("body"), words);
       ballotId = (await recommendationOf(kenya, id, "ballots { id }")).ballots[0].id;
       await expectSuccess(kenya.mutate("castVote", { ballotId, choice: "FOR" }));
@@ -79,7 +79,7 @@ describeInBrowser("an amendment with several changes", () => {
     await step("after another adoption, the chair corrects the numbers", async () => {
       const [amendment] = (await recommendationOf(kenya, id, "amendments { id }")).amendments;
       await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
-      await chair.getByLabel("Correction").last().selectOption({ label: "Write 2" });
+      await chair.getByLabel("Correction").last().selectOption({ label: "Write 2 · Asks it to meet every year; …" });
       await expectAccessible(chair);
       await click(chair, "Correct the numbers");
       await expectText(chair.locator(".resolution"), "the panel in paragraph 1 above and the group in paragraph 2.");

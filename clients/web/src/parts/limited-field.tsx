@@ -32,7 +32,7 @@ export function LimitedTextarea({ limit, fieldRef, ...props }: Props<"textarea",
 /** `value` is undefined if the field keeps its text itself. */
 function useLimit(limit: number, value: unknown) {
   const [typed, setTyped] = useState("");
-  const text = String(value ?? typed);
+  const text = typeof value === "string" ? value : typed;
   const count = text.length > limit ? [...text.trim()].length : 0;
   const message = count > limit ? t("form.tooLong", { count, limit }) : "";
   const note = useRef<HTMLSpanElement>(null);

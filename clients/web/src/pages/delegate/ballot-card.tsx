@@ -5,6 +5,7 @@ import { enumLabel } from "../../parts/action.js";
 import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
+import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { useBallot, useOwnSecretVote } from "./ballot-query.js";
@@ -54,6 +55,11 @@ export function BallotCard({ id, viewer, read }: CardProps) {
       {!ballot && error && <Loading error={error} retry={refetch} />}
       {ballot && (
         <>
+          {ballot.amendment && ballot.amendment.changes.length > 1 && (
+            <p className="small">
+              {t("delegate.ballot.changes", { changes: changeOf({ changes: ballot.amendment.changes, parent: null }) })}
+            </p>
+          )}
           <p className={ballot.motion ? "passage is-lines" : "passage"} dir="auto">
             {ballot.amendment ? (
               <Pieces pieces={ballot.amendment.pieces} />

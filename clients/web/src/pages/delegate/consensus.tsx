@@ -34,7 +34,7 @@ export function Consensus({ ballot, viewer }: { readonly ballot: Ballot; readonl
     return hasObjected && <p className="notice is-good">{t("delegate.consensus.recorded")}</p>;
   return (
     <div className="stack">
-      <p>{t("delegate.consensus.words")}</p>
+      <p>{t(ballot.motion ? "delegate.consensus.motion" : "delegate.consensus.words")}</p>
       {why && <p className="notice is-warning">{t(why)}</p>}
       {!why && !isConfirming && (
         <button type="button" className="button is-wide is-grave is-tall" onClick={() => setConfirming(true)}>

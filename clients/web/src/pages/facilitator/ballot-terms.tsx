@@ -134,6 +134,8 @@ interface ApplicableRulesProps {
   readonly minutes: string;
   readonly isNewAmendment: boolean;
   readonly hasLanguageGate: boolean;
+  /** The dialog of a motion says itself what a consensus does. */
+  readonly isMotion?: boolean;
 }
 
 /** What will apply, in words: who may vote, the majority, what others see, and what is still missing. */
@@ -151,7 +153,7 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
   const lines = [
     rest.isNewAmendment && t("opening.admissible"),
     t("opening.entitled", { entitled: entitled.length, present }),
-    mode === "CONSENSUS" ? t("opening.consensus") : rule && adoptionSentence(rule, quorum.baseCount),
+    mode === "CONSENSUS" ? !rest.isMotion && t("opening.consensus") : rule && adoptionSentence(rule, quorum.baseCount),
     mode === "SECRET" && t("opening.secret", { papers: ruleSet.disclosure.minimumPapers }),
     (mode === "RECORDED" || mode === "ROLL_CALL") && t(`opening.sees.${visibility}`),
     hasDeadline(mode) &&

@@ -9,7 +9,7 @@ import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
-import { VoteDialog } from "./decide-dialog.js";
+import { VoteDialog } from "./vote-dialog.js";
 import { References } from "./lazy-references.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, isOpen, numberOf } from "./text-query.js";

@@ -7,7 +7,7 @@ import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { ChangeTitle } from "./changes.js";
-import { VoteDialog } from "./decide-dialog.js";
+import { VoteDialog } from "./vote-dialog.js";
 import type { Item, RoundTable } from "./round-table-context.js";
 import { openAmendments, numberOf } from "./text-query.js";
 import type { TextDetails } from "./types.js";

@@ -45,7 +45,7 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
   };
   return (
     <Dialog
-      title={t(isConsensus ? "close.consensusTitle" : "close.title")}
+      title={t(isConsensus && !ballot.motion ? "close.consensusTitle" : "close.title")}
       onClose={onClose}
       actions={
         <>
@@ -58,7 +58,7 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
             disabled={close.isBusy || lock.isBusy || isOver}
             onClick={() => void confirm()}
           >
-            {t(isConsensus ? "close.adopt" : "close.now")}
+            {t(isConsensus ? (ballot.motion ? "close.decide" : "close.adopt") : "close.now")}
           </button>
         </>
       }

@@ -6,24 +6,9 @@ import { Problem } from "../../parts/problem.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions } from "./amendment-effects.js";
-import { OpenBallotDialog } from "./lazy-dialogs.js";
-import { isOpen, numberOf } from "./text-query.js";
+import { OpenBallotDialog } from "./open-ballot-dialog.js";
+import { numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
-
-interface VoteDialogProps {
-  readonly text: TextDetails;
-  /** Null for a vote on the text. */
-  readonly amendmentId: string | null;
-  readonly onClose: () => void;
-}
-
-/** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
-export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {
-  const amendment = text.amendments.find(({ id }) => id === amendmentId);
-  if (amendment && isOpen(amendment) && amendment.contradictions.length > 0)
-    return <DecideDialog text={text} amendment={amendment} onClose={onClose} />;
-  return <OpenBallotDialog text={text} amendmentId={amendmentId} onClose={onClose} />;
-}
 
 interface DecideDialogProps {
   readonly text: TextDetails;
@@ -34,7 +19,7 @@ interface DecideDialogProps {
 type Choice = "LAPSE" | "KEEP_REST" | "VOTE";
 
 /** The dialog in which the chair decides what happens to an amendment that adopted ones contradict. */
-function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
+export function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
   const rule = useAction(FacilitatorRuleOnContradictionDocument);
   const openDialog = useDialogs();
   const [choice, setChoice] = useState<Choice>(amendment.suggestion ?? "VOTE");

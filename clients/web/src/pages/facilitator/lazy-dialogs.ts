@@ -3,12 +3,14 @@ import { withMessages } from "../../messages/messages.js";
 import { lazy } from "../../parts/lazy.js";
 
 const loadBallotDialog = () => import("./open-ballot-dialog.js");
+const loadDecideDialog = () => import("./decide-dialog.js");
 const loadForwardDialog = () => import("../../parts/forward-dialog.js");
 const loadSittingDialogs = () => import("./sitting-dialogs.js");
 const loadHallDialog = () => import("./hall-screen-dialog.js");
 const loadPresenceDialog = () => import("./all-present-dialog.js");
 
 export const OpenBallotDialog = lazy(async () => ({ default: (await loadBallotDialog()).OpenBallotDialog }));
+export const DecideDialog = lazy(async () => ({ default: (await loadDecideDialog()).DecideDialog }));
 export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDialog()).ForwardDialog }));
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
@@ -27,6 +29,7 @@ export function preloadDialogs(): () => void {
     () =>
       void Promise.all([
         loadBallotDialog(),
+        loadDecideDialog(),
         loadForwardDialog(),
         loadSittingDialogs(),
         loadHallDialog(),

@@ -74,8 +74,8 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
     >
       <form id="motion" className="form" onSubmit={(event) => void submit(event)}>
         <Kinds title={text.title} kind={kind} onChoose={setKind} />
-        {kind === "SEPARATE_VOTE" && <ParagraphChoice textId={text.id} chosen={chosen} onChoose={choose} />}
         <p className="notice">{t(mode === "CONSENSUS" ? `motions.consensus.${kind}` : `motions.yes.${kind}`)}</p>
+        {kind === "SEPARATE_VOTE" && <ParagraphChoice textId={text.id} chosen={chosen} onChoose={choose} />}
         {isChanging && (
           <Terms terms={terms} rules={rules} isAnotherRound={false} {...setters}>
             {hasDeadline(mode) && <Deadlines minutes={deadline.minutes} onChoose={deadline.choose} />}
@@ -89,6 +89,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
           minutes={deadline.minutes}
           isNewAmendment={false}
           hasLanguageGate={false}
+          isMotion
         />
         <Problem message={open.problem} />
       </form>

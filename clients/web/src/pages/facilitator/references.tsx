@@ -65,6 +65,8 @@ function Shift({ reference: { paragraphNumber, phrase, cited, corrected } }: { r
 }
 
 const KEEP = "keep";
+/** The most that the server takes at once. The others stay in the list. */
+const MAX_CORRECTIONS = 500;
 
 /** Lets the chair correct the numbers that decisions have shifted. A broken reference waits for a choice. */
 function OpenReferences({ text }: { readonly text: TextDetails }) {
@@ -83,11 +85,17 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
     if (choice) return [{ referenceId, ...(choice === KEEP ? { isKept: true } : { targetParagraphId: choice }) }];
     return corrected === null ? [] : [{ referenceId }];
   });
-  const input = { recommendationId: text.id, expectedVersion: version.number, corrections };
+  const input = {
+    recommendationId: text.id,
+    expectedVersion: version.number,
+    corrections: corrections.slice(0, MAX_CORRECTIONS),
+  };
   const mayCorrect = mayPreside && !isVoting && (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION");
   return (
     <div className="notice is-warning references">
-      <p>{t("references.open")}</p>
+      <p>
+        {t("references.open")} {mayCorrect && t("references.until")}
+      </p>
       <ul>
         {references.map((one) => (
           <li key={one.referenceId}>
@@ -123,10 +131,18 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
 /** Other paragraphs are offered only for a broken reference. The server knows the right one for all others. */
 function optionsFor({ currentVersion }: TextDetails, { cited, corrected }: Reference) {
   const first = corrected === null ? t("references.undecided") : t("references.to", { number: corrected });
-  const targets = (corrected === null ? currentVersion.original : []).flatMap(({ paragraphId, label }, index) => {
+  const targets = (corrected === null ? currentVersion.original : []).flatMap(({ paragraphId, label, text }, index) => {
     const { number, level } = currentVersion.paragraphs[index]!;
     const name = level === "HEADING" || level === "ANNEX" ? label : number;
-    return name ? { value: paragraphId, label: t("references.to", { number: name }) } : [];
+    if (!name || !mayStandFor(cited, number)) return [];
+    return { value: paragraphId, label: `${t("references.to", { number: name })} · ${text?.slice(0, 40)} …` };
   });
   return [{ value: "", label: first }, { value: KEEP, label: t("references.keep", { cited }) }, ...targets];
+}
+
+/** Whether a paragraph is on the level that a reference cites. Headings and annexes have no `number`, and are cited in words. */
+function mayStandFor(cited: string, number: string | null): boolean {
+  const levelOf = (words: string): number => words.split(/[)‘]/).length;
+  if (!/[\p{Nd})]/u.test(cited) || number === null) return number === null && !/[\p{Nd})]/u.test(cited);
+  return /^\p{Nd}/u.test(cited) ? levelOf(number) === levelOf(cited) : levelOf(number) > 1;
 }

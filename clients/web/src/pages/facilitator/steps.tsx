@@ -10,7 +10,7 @@ import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { type OtherStep, OtherSteps } from "./other-steps.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
-import { VoteDialog } from "./decide-dialog.js";
+import { VoteDialog } from "./vote-dialog.js";
 import {
   alternativeStep,
   type BreakoutSituation,
@@ -254,6 +254,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
       const key = amendment.contradictions.length > 0 ? "steps.decideOnAmendment" : "steps.voteOnAmendment";
       return t(key, { number: numberOf(amendment) });
     }
+    if (step === "adoptByConsensus" && ballot?.motion) return t("steps.decideByConsensus");
     if (step === "nextItem" && next) return t("steps.nextItem", { number: next.position });
     if (step === "callNext" && rollCall)
       return rollCall.next

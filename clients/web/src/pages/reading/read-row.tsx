@@ -1,6 +1,7 @@
 import { memo } from "react";
 import type { ParagraphKind, ParagraphLevel } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
+import { tabStops } from "../../parts/text/tab-stops.js";
 import type { Correction } from "./corrections.js";
 import type { Reading } from "./use-reading.js";
 
@@ -56,7 +57,7 @@ export const ReadRow = memo(function ReadRow({
             <bdi dir={lang === "ar" ? "rtl" : "ltr"}>{label}</bdi>{" "}
           </b>
         )}
-        <span>{text}</span>
+        <span style={tabStops(text)}>{text}</span>
       </button>
       {notes?.map(({ kind, typed }, place) => (
         <p key={place} className="small read-note">

@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { UnreadMark } from "../unread/unread-mark.js";
 import { useDraft } from "../use-draft.js";
 import { paragraphDraft, ParagraphForm, quoteDraft } from "./comment-forms.js";
+import { tabStops } from "../text/tab-stops.js";
 import { useDiscussion } from "./discussion.js";
 import { type Quotation, selectedWords, wordsId } from "./selection.js";
 import { Threads } from "./thread.js";
@@ -43,7 +44,7 @@ export function Words({ paragraphId, text }: { readonly paragraphId: string; rea
       (quote !== null && !resolvedAt ? findQuote(text, quote, quoteStart ?? 0) : null) ?? [],
   );
   return (
-    <span id={wordsId(paragraphId)}>
+    <span id={wordsId(paragraphId)} style={tabStops(text)}>
       {cutAt(text, spans).map((piece, index) => (index % 2 === 0 ? piece : <mark key={index}>{piece}</mark>))}
     </span>
   );

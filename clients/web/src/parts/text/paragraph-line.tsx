@@ -1,6 +1,7 @@
 import "./text.css";
 import type { ReactNode } from "react";
 import type { ParagraphLevel } from "../../api/generated/types.js";
+import { tabStops } from "./tab-stops.js";
 
 interface ParagraphLineProps {
   readonly level: ParagraphLevel;
@@ -17,7 +18,14 @@ interface ParagraphLineProps {
 export function ParagraphLine({ level, label, lang, headingLevel = 3, children }: ParagraphLineProps) {
   const heading = (level === "HEADING" || level === "ANNEX") && { role: "heading", "aria-level": headingLevel };
   return (
-    <p className="paragraph-line words" data-level={level} lang={lang} dir={children ? "auto" : undefined} {...(heading as object)}>
+    <p
+      className="paragraph-line words"
+      data-level={level}
+      lang={lang}
+      style={typeof children === "string" ? tabStops(children) : undefined}
+      dir={children ? "auto" : undefined}
+      {...(heading as object)}
+    >
       {label && (
         <b className="number">
           <bdi dir={lang === "ar" ? "rtl" : "ltr"}>{label}</bdi>{" "}

@@ -2,6 +2,7 @@ import "./text.css";
 import type { FacilitatorTextChangesQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../action.js";
+import { tabStops } from "./tab-stops.js";
 
 type Change = NonNullable<FacilitatorTextChangesQuery["recommendation"]>["currentVersion"]["diff"][number];
 
@@ -54,5 +55,9 @@ export function Pieces({ pieces }: { readonly pieces: readonly Pick<Change["piec
       </span>
     );
   });
-  return <span className="words">{marked}</span>;
+  return (
+    <span className="words" style={tabStops(pieces.map(({ text }) => text).join(""))}>
+      {marked}
+    </span>
+  );
 }

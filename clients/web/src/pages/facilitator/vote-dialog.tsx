@@ -1,0 +1,18 @@
+import { DecideDialog, OpenBallotDialog } from "./lazy-dialogs.js";
+import { isOpen } from "./text-query.js";
+import type { TextDetails } from "./types.js";
+
+interface VoteDialogProps {
+  readonly text: TextDetails;
+  /** Null for a vote on the text. */
+  readonly amendmentId: string | null;
+  readonly onClose: () => void;
+}
+
+/** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
+export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {
+  const amendment = text.amendments.find(({ id }) => id === amendmentId);
+  if (amendment && isOpen(amendment) && amendment.contradictions.length > 0)
+    return <DecideDialog text={text} amendment={amendment} onClose={onClose} />;
+  return <OpenBallotDialog text={text} amendmentId={amendmentId} onClose={onClose} />;
+}
