@@ -55,7 +55,7 @@ const codeSplitting = {
       name: "dialogs",
       test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/,
     },
-    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query|lazy-references)\.tsx?$/ },
+    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },
   ],
 };
 

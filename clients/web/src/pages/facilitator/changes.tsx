@@ -2,34 +2,17 @@ import { useState } from "react";
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
-import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
+import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
 import { References } from "./lazy-references.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, isOpen, numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
-
-/** Who changes what, such as "Angola changes paragraph 1". */
-export function ChangeTitle({ amendment }: { readonly amendment: Amendment }) {
-  return (
-    <span>
-      <strong>
-        <bdi>{nameOf(amendment.proposedBy)}</bdi>
-      </strong>{" "}
-      {changeOf(amendment)}
-    </span>
-  );
-}
-
-/** Returns the number of the paragraph that changes, or after which one is added. Paragraphs of the preamble have none. */
-export const paragraphNumberOf = ({ kind, paragraph, afterParagraph }: Amendment) =>
-  (kind === "ADD" ? afterParagraph : paragraph)?.number;
 
 interface ChangeProps {
   readonly text: TextDetails;

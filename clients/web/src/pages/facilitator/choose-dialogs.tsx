@@ -6,7 +6,7 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { ChangeTitle } from "./changes.js";
+import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
 import type { Item, RoundTable } from "./round-table-context.js";
 import { openAmendments, numberOf } from "./text-query.js";

@@ -1,5 +1,5 @@
 import { t } from "../../messages/messages.js";
-import { paragraphNumberOf } from "./changes.js";
+import { paragraphNumberOf } from "./change-title.js";
 import { useText } from "./text-query.js";
 import type { Ballot } from "./types.js";
 
