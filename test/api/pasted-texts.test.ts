@@ -60,6 +60,12 @@ describe("pasted texts", () => {
     expect(shown((await read({ text: file(name) })).paragraphs)).toEqual(expected);
   });
 
+  it("does not read a long text many times in one operation", async () => {
+    const fields = ["a", "b", "c"].map((alias) => `${alias}: readText(text: $text) { __typename }`).join(" ");
+    const { errors } = await head.send(`query ($text: String!) { ${fields} }`, { text: "word ".repeat(50_000) });
+    expect(errors).toMatchObject([{ path: ["c"], extensions: { code: "LIMIT_EXCEEDED" } }]);
+  });
+
   it("sees no change in a soft hyphen", async () => {
     const before = "Urges members to inform the secretariat of all measures within six months;";
     const { id, currentVersion } = (await propose({ text: before })).recommendation;

@@ -1,4 +1,5 @@
-import { Args, ArgsType, Ctx, Field, ID, Query, Resolver } from "type-graphql";
+import type { GraphQLResolveInfo } from "graphql";
+import { Args, ArgsType, Ctx, Field, ID, Info, Query, Resolver } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { Locale } from "../../../platform/graphql/locale.js";
@@ -8,8 +9,12 @@ import { Refusal } from "../../../platform/kernel/refusal.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { shownRecommendationById } from "../recommendation.loaders.js";
 import { requireReading } from "../text-input.js";
+import { MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { type CurrentText, readCurrentText } from "../text-versions.js";
 import { ReadingCorrectionInput, TextReading } from "./reading.types.js";
+
+/** So that aliases cannot make one operation read the longest text more than once. */
+const CHARACTERS_PER_ROW = 60;
 
 @ArgsType()
 class ReadTextArgs {
@@ -39,9 +44,14 @@ export class ReadingResolver {
   @Query(() => TextReading, {
     nullable: true,
     description:
-      "Shows how the mutations that propose, draft and revise a recommendation read their `text`, and stores nothing. Null if `recommendationId` names nothing that the viewer may read.",
+      "Shows how the mutations that propose, draft and revise a recommendation read their `text`, and stores nothing. Null if `recommendationId` names nothing that the viewer may read. Every 60 characters count as one row.",
   })
-  async readText(@Args(() => ReadTextArgs) args: ReadTextArgs, @Ctx() context: Context): Promise<TextReading | null> {
+  async readText(
+    @Args(() => ReadTextArgs) args: ReadTextArgs,
+    @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
+  ): Promise<TextReading | null> {
+    context.rows.charge(Math.ceil(Math.min(args.text.length, MAX_TEXT_LENGTH) / CHARACTERS_PER_ROW), info);
     const earlier = args.recommendationId == null ? undefined : await currentTextOf(context, args.recommendationId);
     if (earlier === null) return null;
     try {
