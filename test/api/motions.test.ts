@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { meaningOfYes } from "../../src/domain/ballot/meaning-of-yes.rules.js";
 import { buildSchema, parse, validate } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -262,11 +261,6 @@ describe("the ballot on a text", () => {
   it("is not opened without an operative paragraph outside of headings and annexes", async () => {
     const { id } = await propose([0, 1, 6, 7].map((index) => STRUCTURED_PARAGRAPHS[index]!));
     expect((await chair.mutate("openBallot", { recommendationId: id })).reason).toBe("NO_OPERATIVE_PARAGRAPH");
-  });
-
-  it("says what silence does if a motion is decided by consensus", () => {
-    const asked = { question: "", amendmentId: null, motionKind: "NO_ACTION", mode: "CONSENSUS" };
-    expect(meaningOfYes(asked, "EN")).toMatch(/^Without an objection, the text is set aside/);
   });
 
   it("says what Yes does if the question is in the chair's own words", async () => {

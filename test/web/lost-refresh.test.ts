@@ -56,6 +56,12 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
     environment.network.restore();
   };
 
+  const tryAgainIfAsked = async (page: Page): Promise<void> => {
+    const tryAgain = page.getByRole("button", { name: "Try again" });
+    await tryAgain.or(page.locator(".choice")).first().waitFor();
+    if (await tryAgain.isVisible()) await tryAgain.click({ timeout: 3_000 }).catch(() => undefined);
+  };
+
   it("stays signed in and can vote", async () => {
     const { page, context } = await visit();
     await choose(page, "FOR");
@@ -70,7 +76,8 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
   it("stays signed in after reloading the page", async () => {
     const { page, context } = await visit();
     await interrupt(context, () => page.reload());
-    await page.getByRole("button", { name: "Try again" }).click();
+    // The page may try again by itself when the network is back.
+    await tryAgainIfAsked(page);
     await choose(page, "ABSTAIN");
     await send(page);
     await waitForRecordedVote(page, "ABSTAIN");
@@ -83,11 +90,7 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
     await second.locator(".choice").first().waitFor();
     await interrupt(context, () => Promise.all([page.reload(), second.reload()]));
     // A tab sends its new tokens to the other one, which may continue with them before anybody presses the button.
-    for (const tab of [page, second]) {
-      const tryAgain = tab.getByRole("button", { name: "Try again" });
-      await tryAgain.or(tab.locator(".choice")).first().waitFor();
-      if (await tryAgain.isVisible()) await tryAgain.click({ timeout: 3_000 }).catch(() => undefined);
-    }
+    for (const tab of [page, second]) await tryAgainIfAsked(tab);
     for (const tab of [page, second]) await tab.locator(".choice").first().waitFor();
     await choose(second, "AGAINST");
     await send(second);

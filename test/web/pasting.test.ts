@@ -206,7 +206,8 @@ describeInBrowser("pasting a text", () => {
     await page.locator(".read-choices select").last().selectOption("SUBPARAGRAPH");
     await page.reload();
     await openForm();
-    await expectText(page.locator(".read-row").last(), /^\(أ\)/);
+    // A row outside of the window has no layout, and so no `innerText`.
+    await expectCount(page.locator(".read-row", { hasText: /^\(أ\) يحث 999 / }), 1);
     const { rows } = await propose();
     expect([rows.length, rows.at(-1)]).toEqual([1_000, `O (أ) ${texts.at(-1)}`]);
   });
