@@ -140,12 +140,13 @@ function lost(text: string, shown: string): string[] {
     for (const [one] of value.matchAll(/[^\s\p{Cf}]/gu)) counts.set(one, (counts.get(one) ?? 0) + by);
   };
   count(text, 1);
-  // From right to left, brackets are mirrored.
-  count(
-    shown
-      .replace(/\p{Cf}/gu, "")
-      .replace(/U\+([\dA-F]{4,5})[[\]]?/g, (_, code: string) => String.fromCodePoint(parseInt(code, 16))),
-    -1,
-  );
-  return [...counts].filter(([, left]) => left > 0).map(([one, left]) => `${left} × ${one}`);
+  count(shown, -1);
+  // A code can be divided between two lines, so its characters are counted too. From right to left, brackets are mirrored.
+  const showsCodes = (character: string, times: number): boolean => {
+    const code = `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0")}`;
+    count(code, times);
+    return [...code].every((one) => counts.get(one)! <= 0);
+  };
+  const missing = [...counts].filter(([, left]) => left > 0);
+  return missing.filter(([one, left]) => !showsCodes(one, left)).map(([one, left]) => `${left} × ${one}`);
 }

@@ -18,6 +18,16 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   startRehearsal: "REHEARSAL_UNAVAILABLE",
   stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
+/** Operations that need no id from a round table. nodes.test.ts tests `nodes`, which returns a list. */
+const WITHOUT_ROUND_TABLE = [
+  "signIn",
+  "refreshSession",
+  "conference",
+  "conferences",
+  "nodes",
+  "paragraphNumbering",
+  "readText",
+];
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 
 /** A round table with a comment, an amendment and an open ballot. */
@@ -146,8 +156,7 @@ describe("invalid input", () => {
       appointmentId: "x",
     };
     for (const root of roots) {
-      // nodes.test.ts tests `nodes`, which returns a list.
-      if (["signIn", "refreshSession", "conference", "conferences", "nodes"].includes(root.name)) continue;
+      if (WITHOUT_ROUND_TABLE.includes(root.name)) continue;
       const payload = operationFor(root, { ...secret, id: scene.ids[root.name] ?? "x" });
       const reply = await (root.kind === "subscription" ? socket.execute(root.name, payload) : execute(payload));
       expect(problemsIn(reply.status ?? null, reply.text, { secrets: [CANARY, "Head of ZM"] })).toEqual([]);

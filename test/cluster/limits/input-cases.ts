@@ -200,7 +200,8 @@ function inList(type: GraphQLInputType, value: unknown): unknown {
 
 function entries(list: GraphQLInputType, values: Values, count: number): unknown[] {
   const type = getNamedType(list);
-  const entry = JSON.stringify(someValue(type, { ...values, ...(type.name.includes("Question") && QUESTION) }));
+  const own = type.name === "AmendmentChangeInput" ? { kind: "DELETE" } : type.name.includes("Question") && QUESTION;
+  const entry = JSON.stringify(someValue(type, { ...values, ...own }));
   return times(count, (index) => {
     if (type.name === "String") return `a${index}`;
     return JSON.parse(entry.replaceAll("something", `a${index}`).replace(/[\da-f-]{36}/g, () => randomUUID()));
