@@ -80,6 +80,7 @@ describeInBrowser("motions", () => {
     await step("a motion to take no action sets the text aside", async () => {
       await chair.getByRole("button", { name: "Motion …" }).click();
       await expectText(dialog, "Yes sets the text aside without a vote on it.");
+      await expectText(dialog, "Yes needs: Simple majority.");
       await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
       for (const page of [chair, phone, hall]) await expectText(page.locator("body"), "Take no action on this text?");
       await voteAndDeclare(roundTable, await lastBallot(), ["FOR", "FOR", "AGAINST"]);

@@ -120,9 +120,11 @@ function Choice({ label, kind, value, of, onChoose }: ChoiceProps) {
   );
 }
 
-function adoptionSentence(majority: MajorityRule, members: number): string {
-  if (!isStandardMajority(majority.name))
-    return t("opening.adopts.OTHER", { majority: majorityLabel(majority.name, majority) });
+function adoptionSentence(majority: MajorityRule, members: number, isMotion = false): string {
+  if (isMotion || !isStandardMajority(majority.name))
+    return t(isMotion ? "opening.yesNeeds" : "opening.adopts.OTHER", {
+      majority: majorityLabel(majority.name, majority),
+    });
   return t(`opening.adopts.${majority.name}` as "opening.adopts.SIMPLE", { members });
 }
 
@@ -134,7 +136,7 @@ interface ApplicableRulesProps {
   readonly minutes: string;
   readonly isNewAmendment: boolean;
   readonly hasLanguageGate: boolean;
-  /** The dialog of a motion says itself what a consensus does. */
+  /** A motion adopts nothing. Its dialog says itself what a consensus does. */
   readonly isMotion?: boolean;
 }
 
@@ -153,7 +155,9 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
   const lines = [
     rest.isNewAmendment && t("opening.admissible"),
     t("opening.entitled", { entitled: entitled.length, present }),
-    mode === "CONSENSUS" ? !rest.isMotion && t("opening.consensus") : rule && adoptionSentence(rule, quorum.baseCount),
+    mode === "CONSENSUS"
+      ? !rest.isMotion && t("opening.consensus")
+      : rule && adoptionSentence(rule, quorum.baseCount, rest.isMotion),
     mode === "SECRET" && t("opening.secret", { papers: ruleSet.disclosure.minimumPapers }),
     (mode === "RECORDED" || mode === "ROLL_CALL") && t(`opening.sees.${visibility}`),
     hasDeadline(mode) &&
