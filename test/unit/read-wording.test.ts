@@ -15,3 +15,10 @@ it("reads new typed numbers as levels", () => {
     { text: "to act;", level: "SUBPARAGRAPH" },
   ]);
 });
+
+it("keeps the hyphen of a divided word if the replaced paragraph spells it so", () => {
+  const wording = "Urges flood-\nproof gauges for the secre-\ntariat;";
+  expect(readWording(wording, ["Asks for flood-proof gauges;"])).toEqual([
+    { text: "Urges flood-proof gauges for the secretariat;", level: null },
+  ]);
+});

@@ -23,9 +23,12 @@ interface OpenBlock {
 /** What a line does to the paragraph before it: it starts the next one, is a line of its own in it, or continues its last line. */
 type Step = "start" | "line" | "join";
 
-/** Finds the paragraphs in the lines of a text. A page mark within a paragraph comes after that paragraph. */
-export function blocksOf(lines: readonly Line[]): Block[] {
-  const found = new BlockFinder(lines).find();
+/**
+ * Finds the paragraphs in the lines of a text. A page mark within a paragraph comes after that paragraph. `earlier`: further
+ * texts that show how words are spelled.
+ */
+export function blocksOf(lines: readonly Line[], earlier: readonly string[] = []): Block[] {
+  const found = new BlockFinder(lines, earlier).find();
   const levels = typedLevels(found);
   const blocks: Block[] = [];
   // Between sub-paragraphs, a page mark would take the later ones from their paragraph.
@@ -51,10 +54,13 @@ class BlockFinder {
   private readonly counters = new Map<string, number>();
   private readonly blocks: Block[] = [];
 
-  constructor(private readonly lines: readonly Line[]) {
+  constructor(
+    private readonly lines: readonly Line[],
+    earlier: readonly string[],
+  ) {
     this.width = widthOf(lines);
     this.pageMarks = pageMarksOf(lines, this.width !== null);
-    this.spellings = spellingsOf(lines.map(({ text }) => text).join("\n"));
+    this.spellings = spellingsOf([...lines.map(({ text }) => text), ...earlier].join("\n"));
     const breaks = lines.filter((line, index) => {
       if (line.after !== "line" || line.isStored || isRow(line) || startsInLowerCase(line.text)) return false;
       return endingOf(lines[index - 1]!.text) !== null;

@@ -90,7 +90,7 @@ export interface WordingParagraph {
 export function readWording(text: string, earlier: readonly string[] = []): WordingParagraph[] {
   const isLiteral = earlier.some((one) => one.includes("\n") || readWording(one)[0]?.level);
   if (isLiteral) return splitText(text).map((part) => ({ text: part, level: null }));
-  const blocks = blocksOf(linesOf(text, new Set())).map(withText);
+  const blocks = blocksOf(linesOf(text, new Set()), earlier).map(withText);
   return typedLevels(blocks).map((level, index) => {
     const block = blocks[index]!;
     if (level === null || level === ParagraphLevel.UNNUMBERED) return { text: typedText(block), level: null };
