@@ -108,6 +108,14 @@ describe("a text that was stored without being cleaned", () => {
     expect(words.map((word) => word.text).slice(0, 4)).toEqual(["é", "[U+50000]", "[U+E000]", "ع"]);
   });
 
+  it("divides no figure of a wide table, and no word between double spaces", () => {
+    const figures = Array.from({ length: 30 }, (_, index) => String(1_250_000 + index * 1_111));
+    const words = Array.from({ length: 30 }, () => "authorities");
+    const texts = [figures.join("\t"), words.join("  ")];
+    const printed = pdfWords(renderPdf(pagesOf(...texts.map((one) => ({ kind: "paragraph", text: one }) as const))));
+    expect(printed.map((word) => word.text).slice(0, 60)).toEqual([...figures, ...words]);
+  });
+
   it("keeps long runs in titles and in the cells of tables", () => {
     const table = { kind: "table", widths: [10, 90], rows: [["W".repeat(30), "!".repeat(300)]] } as const;
     const words = pdfWords(renderPdf(pagesOf({ kind: "title", text: "M".repeat(50) }, table)));
