@@ -3,6 +3,7 @@ import { readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
+import { proposeStructuredText } from "../support/motions.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
@@ -82,6 +83,24 @@ describe("a straw poll", () => {
     expect(summaryRecord.sections[1].sentences).toContainEqual({
       text: "In a straw poll, which is not binding, the chair asked: “Who can live with what was just proposed?” Yes: 1. No: 0. Undecided: 1.",
     });
+  });
+
+  it("is recorded as one on the preamble only if its paragraph is in the preamble", async () => {
+    const { id: recommendationId, paragraphIds } = await proposeStructuredText(africa);
+    for (const paragraphId of paragraphIds.slice(0, 3)) {
+      const strawPollId = await open({ paragraph: { recommendationId, expectedVersion: 1, paragraphId } });
+      await expectSuccess(africa.chair.mutate("closeStrawPoll", { strawPollId }));
+    }
+    const { summaryRecord } = await readNode(
+      africa.chair,
+      africa.id,
+      "RoundTable",
+      "summaryRecord { sections { sentences { text } } }",
+    );
+    const subjects = summaryRecord.sections[1].sentences.flatMap(
+      ({ text }: any) => /\(\S+R\.\d+(.*?)\) Yes/.exec(text)?.[1] ?? [],
+    );
+    expect(subjects.slice(-3)).toEqual([", preamble", "", ", paragraph 1"]);
   });
 
   it("keeps the wording of its paragraph, but not of a text that was removed", async () => {

@@ -105,6 +105,7 @@ export const ar: typeof en = {
   "record.strawPoll": "في استطلاع غير ملزم، سألت الرئاسة: «{question}»",
   "record.onParagraph": "({symbol}، الفقرة {number})",
   "record.onPreamble": "({symbol}، الديباجة)",
+  "record.onText": "({symbol})",
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "صيغ {symbol}، «{title}».",
   "record.text": "عُرض على المائدة المستديرة النص {symbol} المعنون «{title}».",

@@ -104,6 +104,7 @@ export const en = {
   "record.strawPoll": "In a straw poll, which is not binding, the chair asked: “{question}”",
   "record.onParagraph": "({symbol}, paragraph {number})",
   "record.onPreamble": "({symbol}, preamble)",
+  "record.onText": "({symbol})",
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "{symbol}, “{title}”, was drafted.",
   "record.text": "The round table had before it {symbol}, “{title}”.",

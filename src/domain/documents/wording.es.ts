@@ -106,6 +106,7 @@ export const es: typeof en = {
   "record.strawPoll": "En un sondeo, que no es vinculante, la presidencia preguntó: «{question}»",
   "record.onParagraph": "({symbol}, párrafo {number})",
   "record.onPreamble": "({symbol}, preámbulo)",
+  "record.onText": "({symbol})",
   "record.option": "{name}: {count}.",
   "record.withdrawnText": "Se redactó {symbol}, «{title}».",
   "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",

@@ -105,6 +105,7 @@ export const fr: typeof en = {
   "record.strawPoll": "Lors d’un vote indicatif, non contraignant, la présidence a demandé : « {question} »",
   "record.onParagraph": "({symbol}, paragraphe {number})",
   "record.onPreamble": "({symbol}, préambule)",
+  "record.onText": "({symbol})",
   "record.option": "{name} : {count}.",
   "record.withdrawnText": "Le texte {symbol}, « {title} », a été rédigé.",
   "record.text": "La table ronde était saisie du texte {symbol}, « {title} ».",

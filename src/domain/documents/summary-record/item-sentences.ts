@@ -11,6 +11,7 @@ import { presentationOfItem, speakersOf } from "../../presentations/presentation
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
+import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem, versionsOf } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
@@ -87,12 +88,13 @@ class SentenceWriter {
   async strawPoll(source: StrawPoll): Promise<TimedSentence> {
     const { context, wording } = this;
     const [counts, subject] = await Promise.all([loadCounts(context, source), loadSubject(context, source)]);
-    const { number } = subject?.paragraph ?? {};
+    const { number, kind } = subject?.paragraph ?? {};
+    const unnumbered = kind === ParagraphKind.PREAMBULAR ? "record.onPreamble" : "record.onText";
     const parts = [
       wording.text("record.strawPoll", { question: questionOf(source, wording.locale) }),
       ...(subject
         ? [
-            wording.text(number ? "record.onParagraph" : "record.onPreamble", {
+            wording.text(number ? "record.onParagraph" : unnumbered, {
               symbol: subject.text.symbol,
               number: number ?? "",
             }),
