@@ -1,5 +1,10 @@
 import { expect, it } from "@jest/globals";
-import { correctionsIn, draftOf, followEdit } from "../../clients/web/src/pages/reading/corrections.js";
+import {
+  correctionsIn,
+  draftOf,
+  followEdit,
+  withCorrections,
+} from "../../clients/web/src/pages/reading/corrections.js";
 import { compare } from "../../clients/web/src/parts/text/compare.js";
 
 const TEXT = "One\nTwo\nThree";
@@ -16,6 +21,15 @@ it.each([
   expect(followEdit([{ line: 2, level: "HEADING" }], TEXT, after)).toEqual(
     lines.map((line) => ({ line, level: "HEADING" })),
   );
+});
+
+it("does not bring back an overruled kind when a level is corrected", () => {
+  const kinds = [
+    { line: 3, kind: "PREAMBULAR" },
+    { line: 2, kind: "OPERATIVE" },
+  ] as const;
+  expect(withCorrections(kinds, [{ line: 3, level: "SUBPARAGRAPH" }]).at(-1)).toEqual(kinds[1]);
+  expect(withCorrections(kinds, [kinds[0]]).at(-1)).toEqual(kinds[0]);
 });
 
 it("leaves out no words that the author has not chosen", () => {

@@ -32,12 +32,12 @@ export function draftOf(corrections: readonly Correction[], text: string): strin
   return stored.length === 0 ? "" : JSON.stringify(stored);
 }
 
-/** Adds corrections to the earlier ones of their lines. */
+/** Adds corrections to the earlier ones of their lines. Only a new kind moves one to the end, where it overrules the others. */
 export function withCorrections(corrections: readonly Correction[], added: readonly Correction[]): Correction[] {
   const byLine = new Map(corrections.map((one) => [one.line, one]));
   for (const one of added) {
     const earlier = byLine.get(one.line);
-    byLine.delete(one.line);
+    if (one.kind) byLine.delete(one.line);
     byLine.set(one.line, { ...earlier, ...one });
   }
   return [...byLine.values()];
