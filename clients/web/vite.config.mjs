@@ -55,6 +55,7 @@ const codeSplitting = {
       name: "dialogs",
       test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/,
     },
+    { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene)\.tsx$/ },
     { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },
   ],
 };

@@ -7,7 +7,7 @@ export const PAGE_DURATION = 15_000;
 const STEP = 0.92;
 
 interface Pagination {
-  /** An element of a fixed size whose content continues in columns to its side. */
+  /** An element of a fixed size whose content continues in columns to its side, without gaps. */
   readonly box: RefObject<HTMLDivElement | null>;
   readonly page: number;
   readonly pages: number;
@@ -31,13 +31,17 @@ export function usePagination(
     if (!element) return;
     const fit = (): void => {
       if (sizes) fitLetters(element, sizes);
-      setPages(Math.max(1, Math.ceil((element.scrollWidth - 1) / element.clientWidth)));
+      setPages(Math.max(1, Math.round(element.scrollWidth / element.clientWidth)));
       setPage(0);
     };
     fit();
     const watcher = new ResizeObserver(fit);
     watcher.observe(element.parentElement!);
-    return () => watcher.disconnect();
+    document.fonts.addEventListener("loadingdone", fit);
+    return () => {
+      watcher.disconnect();
+      document.fonts.removeEventListener("loadingdone", fit);
+    };
   }, [of, sizes]);
   useEffect(() => {
     if (pages < 2 || onEnd) return;
@@ -52,9 +56,8 @@ export function usePagination(
   useLayoutEffect(() => {
     const element = box.current;
     if (!element) return;
-    const { columnGap, direction } = getComputedStyle(element);
-    const way = direction === "rtl" ? -1 : 1;
-    element.scrollLeft = way * page * (element.clientWidth + (parseFloat(columnGap) || 0));
+    const way = getComputedStyle(element).direction === "rtl" ? -1 : 1;
+    element.scrollLeft = way * page * element.getBoundingClientRect().width;
   }, [page, pages]);
   return { box, page, pages };
 }

@@ -1,6 +1,7 @@
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { delegationNameIn, Multilingual } from "./hall-languages.js";
+import { PageNumber, usePagination } from "./pagination.js";
 import type { HallBallot, HallRoundTable } from "./scene.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
@@ -26,8 +27,8 @@ export function Headline({
   );
 }
 
-/** Largest size of the paragraph, and the size times the root of its length at which it fills its place. */
-const SIZES = { largest: 2.75, area: 33 };
+/** Sizes of the paragraph, and the size times the root of its length at which it fills its place. What does not fit has pages. */
+const SIZES = { largest: 2.75, smallest: 1.6, area: 33 };
 /** Longer paragraphs are shortened between the changes, so that every change is visible. */
 const MAX_LENGTH = 350;
 const KEPT = 60;
@@ -37,14 +38,16 @@ export function Passage({ ballot }: { readonly ballot: HallBallot }) {
   const { amendment, recommendation } = ballot;
   const pieces = amendment ? shortened(amendment.pieces) : [];
   const words = separatedLines(ballot) ?? recommendation.title;
-  const size = Math.min(
-    SIZES.largest,
-    SIZES.area / Math.sqrt(ballot.motion ? Math.min(words.length, 2 * MAX_LENGTH) : lengthOf(pieces)),
-  );
+  const length = ballot.motion ? words.length : lengthOf(pieces);
+  const size = Math.max(SIZES.smallest, Math.min(SIZES.largest, SIZES.area / Math.sqrt(length)));
+  const { box, page, pages } = usePagination(ballot.id + length);
   return (
-    <p className="hall-passage" dir="auto" style={{ fontSize: `${size}rem` }}>
-      {amendment ? <Pieces pieces={pieces} /> : words}
-    </p>
+    <>
+      <div className="hall-passage" dir="auto" style={{ fontSize: `${size}rem` }}>
+        <div ref={box}>{amendment ? <Pieces pieces={pieces} /> : words}</div>
+      </div>
+      {pages > 1 && <PageNumber page={page} pages={pages} />}
+    </>
   );
 }
 
