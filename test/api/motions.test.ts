@@ -127,10 +127,26 @@ describe("a separate vote", () => {
     expect(motions[0].division).toEqual(preview.division);
     expect(motions[0].ballot.question).toMatch(/^Shall preambular paragraph 1 and paragraph 1 of \S+ be retained\?$/);
     const later = await decide(id, [paragraphIds[6]!], TIE);
-    expect(await annul(ballotId)).toMatchObject({ reason: "TEXT_PUT_TO_VOTE", objects: [{ __typename: "Motion" }] });
+    expect(await annul(ballotId)).toMatchObject({ reason: "LATER_DECISIONS", objects: [{ __typename: "Motion" }] });
     await expectSuccess(annul(later));
     await expectSuccess(annul(ballotId));
     expect(await read(id)).toMatchObject({ version: 5, texts: ALL });
+  });
+
+  it("cannot be annulled after the sponsors have accepted an amendment", async () => {
+    const { id, paragraphIds } = await propose();
+    const ballotId = await decide(id, [paragraphIds[2]!], TIE);
+    const change = {
+      recommendationId: id,
+      expectedVersion: 2,
+      kind: "REPLACE",
+      paragraphId: paragraphIds[5],
+      text: "Decides to act.",
+    };
+    const { amendment } = await expectSuccess(kenya.mutate("proposeAmendment", change, "amendment { id }"));
+    await expectSuccess(chair.mutate("ruleOnAmendment", { amendmentId: amendment.id, isInOrder: true }));
+    await expectSuccess(roundTable.heads.get("head-zm")!.mutate("acceptAmendment", { amendmentId: amendment.id }));
+    expect(await annul(ballotId)).toMatchObject({ reason: "LATER_DECISIONS" });
   });
 
   it("changes nothing if the paragraphs are retained, or without a consensus or a quorum", async () => {

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { buildConference } from "../support/conference.js";
-import { proposeStructuredText, voteAndDeclare } from "../support/motions.js";
+import { openMotion, proposeStructuredText, voteAndDeclare } from "../support/motions.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
+import { structured } from "../support/structured-text.js";
 import { recommendationOf } from "../support/texts.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
 import {
@@ -91,4 +92,65 @@ describeInBrowser("motions", () => {
     });
     expect(environment.errors).toEqual([]);
   }, 180_000);
+
+  it("of several separate votes are shown whole, named when they are in the way, and annulled in turn", async () => {
+    const conference = await buildConference(environment.server, { africanDelegations: 3 });
+    const roundTable = await openRoundTable(conference);
+    const measures = [..."123456"].map(
+      (one) => `- To act ${"with the competent regional bodies ".repeat(8)}END${one};`,
+    );
+    const paragraphs = structured("Asks members:", ...measures, "Urges speed;", "Urges care.");
+    const { id, paragraphIds } = await proposeStructuredText(roundTable, paragraphs);
+    const visit = async (ref: string, path = `/table/${roundTable.id}/text/${id}`, width = 1280): Promise<Page> =>
+      (await environment.visit(conference.codes.get(ref)!, path, { width, height: (width * 9) / 16 })).page;
+    const NO = ["AGAINST", "AGAINST", "AGAINST"];
+
+    await step("the hall turns the pages of long paragraphs", async () => {
+      const { ballotId } = await openMotion(roundTable, id, [paragraphIds[0]!]);
+      const hall = await visit("observer-africa", `/hall/${roundTable.id}`, 1920);
+      await hall.clock.install();
+      await hall.reload();
+      await hall.getByText("Page 1 of 3").waitFor();
+      for (const page of [2, 3]) {
+        await hall.clock.fastForward(15_000);
+        await hall.getByText(`Page ${page} of 3`).waitFor();
+      }
+      const hidden = await hall
+        .locator(".hall-passage > div")
+        .evaluate((box) => box.scrollWidth - box.scrollLeft - box.clientWidth);
+      expect(hidden).toBeLessThan(2);
+      await voteAndDeclare(roundTable, ballotId, NO);
+    });
+
+    let second: string;
+    await step("an amendment that is being written says that its paragraph is gone", async () => {
+      const page = await visit("head-ke");
+      await page.getByRole("button", { name: "Propose a change", exact: true }).click();
+      await page.getByRole("button", { name: "Change this paragraph" }).last().click();
+      await page.getByText("Change more in the same vote").click();
+      await page.locator(".further-part select").selectOption(paragraphIds[7]!);
+      await page.getByRole("button", { name: "Include it" }).click();
+      const { ballotId } = await openMotion(roundTable, id, [paragraphIds[7]!]);
+      await voteAndDeclare(roundTable, ballotId, NO);
+      await page.getByText("This paragraph is no longer in the text.").waitFor();
+      second = ballotId;
+    });
+
+    await step("the chair annuls the earlier vote after the later one", async () => {
+      const chair = await visit("facilitator-africa");
+      const earlier = chair.locator("details", { has: chair.locator("summary", { hasText: /^Shall paragraph 1 of/ }) });
+      await earlier.locator("> summary").click();
+      await earlier.getByRole("button", { name: /annul/i }).click();
+      const dialog = chair.getByRole("dialog");
+      await dialog.getByRole("textbox").fill("A delegation was left out.");
+      const send = () => dialog.getByRole("button", { name: "Send the request" }).click();
+      await send();
+      await expectText(dialog, /Later decisions rest on this vote[^]*Shall paragraph 1 of/);
+      await expectSuccess(roundTable.chair.mutate("proposeAnnulment", { ballotId: second, reason: "Likewise" }));
+      await expectSuccess((await conference.as("secretariat")).mutate("confirmAnnulment", { ballotId: second }));
+      await send();
+      await expectText(earlier, "A delegation was left out.");
+    });
+    expect(environment.errors).toEqual([]);
+  }, 120_000);
 });

@@ -68,11 +68,11 @@ async function requireMotionReopenable(tx: EntityManager, ballot: Ballot): Promi
     [text.id, ballot.versionNumber],
   );
   if (later.length > 0)
-    refuseState("TEXT_PUT_TO_VOTE", text.state, "Later ballots rest on this separate vote. Annul them first.", later);
+    refuseState("LATER_DECISIONS", text.state, "Later ballots rest on this separate vote. Annul them first.", later);
   const { paragraphs, version } = await readCurrentText(tx, text);
   if (wordingOf(paragraphs) !== wordingOf(effect.remaining) || version.title !== effect.votedOn.version.title)
     refuseState(
-      "TEXT_CHANGED",
+      "LATER_DECISIONS",
       text,
       "The text has changed since this separate vote. Propose an amendment to bring the paragraphs back.",
     );

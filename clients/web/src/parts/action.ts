@@ -105,7 +105,8 @@ function inputMessage(general: string, values: Values): string {
   return detail ? message : t("input.withCause", { message, cause });
 }
 
-function labelOf({ symbol, title, question }: Record<string, unknown>): string[] {
+function labelOf({ symbol, title, question, ballot }: Record<string, unknown>): string[] {
+  if (ballot) return labelOf(ballot as Record<string, unknown>);
   const label = title ?? question ?? symbol;
   return typeof label === "string" ? [label] : [];
 }

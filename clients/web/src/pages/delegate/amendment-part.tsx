@@ -41,6 +41,11 @@ export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: Amendme
   return (
     <section className="stack amendment-part" aria-labelledby={`${id}-heading`}>
       <h2 id={`${id}-heading`}>{isTitle ? t("delegate.propose.title") : headingOf(kind, paragraph?.number)}</h2>
+      {!isTitle && !paragraph && (
+        <p className="notice is-warning" role="alert">
+          {t("delegate.propose.gone")}
+        </p>
+      )}
       {translation && (
         <p className="small quiet words" dir="auto">
           {translation}

@@ -153,7 +153,7 @@ function Questions({ textId }: { readonly textId: string }) {
         </li>
       ))}
       {open.map(({ id, symbol }, index) => (
-        <li key={id} data-current={index === 0 || undefined}>
+        <li key={id} data-current={(index === 0 && !isDecided(text)) || undefined}>
           {t("agenda.amendment", { number: numberOf({ symbol }) })}
         </li>
       ))}

@@ -34,6 +34,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
     );
   const settled = text.amendments.filter((one) => !isOpen(one));
   const lastBallot = text.ballots.findLast(({ state }) => state === "DECLARED" || state === "ANNULLED");
+  const earlier = text.ballots.filter((one) => one.state === "DECLARED" && one !== lastBallot);
   const own = roundTable.myAdmission.delegation;
   const user = {
     participationId: roundTable.conference.myParticipation?.id,
@@ -65,15 +66,22 @@ export default function TextPanel({ id }: { readonly id: string }) {
             <BallotPanel id={lastBallot.id} />
           </details>
         )}
+        {earlier.map(
+          ({ id: ballotId, motion }) =>
+            motion && <EarlierVote key={ballotId} id={ballotId} name={motion.ballot.localQuestion} />,
+        )}
         {settled.length > 0 && (
           <details>
             <summary>{t("amendments.settled", { count: settled.length })}</summary>
-            {settled.map((amendment) => (
-              <Fragment key={amendment.id}>
-                <Change text={text} amendment={amendment} />
-                <EarlierVote text={text} amendment={amendment} lastId={lastBallot?.id} />
-              </Fragment>
-            ))}
+            {settled.map((amendment) => {
+              const ballot = earlier.findLast((one) => one.amendment?.id === amendment.id);
+              return (
+                <Fragment key={amendment.id}>
+                  <Change text={text} amendment={amendment} />
+                  {ballot && <EarlierVote id={ballot.id} name={t("text.itsVote", { symbol: numberOf(amendment) })} />}
+                </Fragment>
+              );
+            })}
           </details>
         )}
         <Languages text={text} />
@@ -87,22 +95,13 @@ export default function TextPanel({ id }: { readonly id: string }) {
   );
 }
 
-interface EarlierVoteProps {
-  readonly text: TextDetails;
-  readonly amendment: Amendment;
-  /** The last ballot on the text, which the page shows anyway. */
-  readonly lastId: string | undefined;
-}
-
-/** The ballot that decided an amendment, where the chair can annul it. */
-function EarlierVote({ text, amendment, lastId }: EarlierVoteProps) {
+/** The ballot that decided an amendment or a motion, where the chair can annul it. */
+function EarlierVote({ id, name }: { readonly id: string; readonly name: string }) {
   const [isShown, show] = useState(false);
-  const ballot = text.ballots.findLast((one) => one.amendment?.id === amendment.id && one.state === "DECLARED");
-  if (!ballot || ballot.id === lastId) return null;
   return (
     <details onToggle={({ currentTarget }) => show(currentTarget.open)}>
-      <summary>{t("text.itsVote", { symbol: numberOf(amendment) })}</summary>
-      {isShown && <BallotPanel id={ballot.id} />}
+      <summary>{name}</summary>
+      {isShown && <BallotPanel id={id} />}
     </details>
   );
 }
