@@ -111,9 +111,10 @@ describe("a text that was stored without being cleaned", () => {
   it("divides no figure of a wide table, and no word between double spaces", () => {
     const figures = Array.from({ length: 30 }, (_, index) => String(1_250_000 + index * 1_111));
     const words = Array.from({ length: 30 }, () => "authorities");
-    const texts = [figures.join("\t"), words.join("  ")];
+    const signed = ["€", "-"].map((sign) => figures.map((figure) => sign + figure));
+    const texts = [...[figures, ...signed].map((row) => row.join("\t")), words.join("  ")];
     const printed = pdfWords(renderPdf(pagesOf(...texts.map((one) => ({ kind: "paragraph", text: one }) as const))));
-    expect(printed.map((word) => word.text).slice(0, 60)).toEqual([...figures, ...words]);
+    expect(printed.map((word) => word.text).slice(0, 120)).toEqual([...figures, ...signed.flat(), ...words]);
   });
 
   it("keeps long runs in titles and in the cells of tables", () => {
@@ -149,7 +150,7 @@ function lost(text: string, shown: string): string[] {
   };
   count(text, 1);
   count(shown, -1);
-  // A code can be divided between two lines, so its characters are counted too. From right to left, brackets are mirrored.
+  // A missing character counts as shown if the characters of its code are left over. A line break can divide the code.
   const showsCodes = (character: string, times: number): boolean => {
     const code = `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0")}`;
     count(code, times);

@@ -39,7 +39,7 @@ function splitRuns(text: string, width: number): Pieces {
 }
 
 /** Where a line can certainly break. A space is not enough: there is no break in "( ( (" or in "! ! !". */
-const BREAK = /(?<=\n)|(?=\n)|(?<=[^\s\p{Ps}\p{Cf}¿¡][ \u2003]{0,19} )(?=[\p{L}\p{N}])/u;
+const BREAK = /(?<=\n)|(?=\n)|(?<=[^\s\p{Ps}\p{Cf}¿¡][ \u2003]{0,19} )(?=\p{L}|[\p{Sc}+−-]?\p{N})/u;
 
 /** In ems. Letters of alphabets are narrow, but a symbol or an Arabic ligature can be as wide as several words. */
 function greatestWidth(run: string): number {
