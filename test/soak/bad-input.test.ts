@@ -19,15 +19,7 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
 /** Operations that need no id from a round table. nodes.test.ts tests `nodes`, which returns a list. */
-const WITHOUT_ROUND_TABLE = [
-  "signIn",
-  "refreshSession",
-  "conference",
-  "conferences",
-  "nodes",
-  "paragraphNumbering",
-  "readText",
-];
+const WITHOUT_ROUND_TABLE = ["signIn", "refreshSession", "conference", "conferences", "nodes", "paragraphNumbering"];
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 
 /** A round table with a comment, an amendment and an open ballot. */
@@ -157,7 +149,13 @@ describe("invalid input", () => {
     };
     for (const root of roots) {
       if (WITHOUT_ROUND_TABLE.includes(root.name)) continue;
-      const payload = operationFor(root, { ...secret, id: scene.ids[root.name] ?? "x" });
+      // The id of `readText` is optional, so `operationFor()` would leave it out.
+      const payload =
+        root.name === "readText"
+          ? {
+              query: `{ readText(text: "x", recommendationId: "${scene.roundTable.recommendationId}") { __typename } }`,
+            }
+          : operationFor(root, { ...secret, id: scene.ids[root.name] ?? "x" });
       const reply = await (root.kind === "subscription" ? socket.execute(root.name, payload) : execute(payload));
       expect(problemsIn(reply.status ?? null, reply.text, { secrets: [CANARY, "Head of ZM"] })).toEqual([]);
       const code = SERVER_ERRORS[root.name];
