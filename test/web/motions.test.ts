@@ -93,7 +93,7 @@ describeInBrowser("motions", () => {
     expect(environment.errors).toEqual([]);
   }, 180_000);
 
-  it("of several separate votes are shown whole, named when they are in the way, and annulled in turn", async () => {
+  it("can be long, and can follow each other on one text", async () => {
     const conference = await buildConference(environment.server, { africanDelegations: 3 });
     const roundTable = await openRoundTable(conference);
     const measures = [..."123456"].map(
@@ -115,6 +115,9 @@ describeInBrowser("motions", () => {
         await hall.clock.fastForward(15_000);
         await hall.getByText(`Page ${page} of 3`).waitFor();
       }
+      await hall.evaluate('document.fonts.dispatchEvent(new Event("loadingdone"))'); // must not turn back
+      await hall.clock.runFor(100);
+      expect(await hall.locator(".hall-page").innerText()).toBe("Page 3 of 3");
       const hidden = await hall
         .locator(".hall-passage > div")
         .evaluate((box) => box.scrollWidth - box.scrollLeft - box.clientWidth);
@@ -150,6 +153,17 @@ describeInBrowser("motions", () => {
       await expectSuccess((await conference.as("secretariat")).mutate("confirmAnnulment", { ballotId: second }));
       await send();
       await expectText(earlier, "A delegation was left out.");
+    });
+
+    await step("no amendment is the current question after a motion to take no action has carried", async () => {
+      const { currentVersion } = await recommendationOf(roundTable.chair, id, "currentVersion { number }");
+      const change = { recommendationId: id, expectedVersion: currentVersion.number, title: "Ports by day" };
+      await expectSuccess(roundTable.heads.get("head-ke")!.mutate("proposeAmendment", change));
+      const chair = await visit("facilitator-africa");
+      await expectCount(chair.locator(".questions > [data-current]"), 1);
+      await voteAndDeclare(roundTable, (await openMotion(roundTable, id)).ballotId, ["FOR", "FOR", "FOR"]);
+      await expectText(chair.locator(".text-panel"), "No action taken");
+      await expectCount(chair.locator(".questions > [data-current]"), 0);
     });
     expect(environment.errors).toEqual([]);
   }, 120_000);

@@ -31,11 +31,16 @@ export function usePagination(
     if (!element) return;
     const fit = (): void => {
       if (sizes) fitLetters(element, sizes);
-      setPages(Math.max(1, Math.round(element.scrollWidth / element.clientWidth)));
+      const count = Math.max(1, Math.round(element.scrollWidth / element.clientWidth));
+      setPages(count);
+      setPage((now) => Math.min(now, count - 1));
+    };
+    const restart = (): void => {
+      fit();
       setPage(0);
     };
-    fit();
-    const watcher = new ResizeObserver(fit);
+    restart();
+    const watcher = new ResizeObserver(restart);
     watcher.observe(element.parentElement!);
     document.fonts.addEventListener("loadingdone", fit);
     return () => {
