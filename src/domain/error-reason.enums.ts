@@ -102,8 +102,7 @@ export const REASONS = {
   CONCLUSIONS_PUBLISHED: "The conclusions are published and can no longer change.",
   HAS_OTHER_SPONSORS: "Other delegations also sponsor the recommendation.",
   AMENDMENT_NOT_APPLICABLE: "After other decisions, the amendment would leave an empty text or too long a title.",
-  LATER_DECISIONS:
-    "Later decisions rest on the adoption of an amendment, or on a separate vote, that this ballot decided.",
+  LATER_DECISIONS: "The ballot cannot be annulled, because later decisions rest on its result.",
   REFERENCE_NEEDS_WORDS: "Another number alone cannot make the reference lead to this paragraph.",
   NO_CHANGE: "The amendment would change nothing.",
   NO_OPERATIVE_PARAGRAPH: "The text has no operative paragraph, so it cannot be put to the vote.",

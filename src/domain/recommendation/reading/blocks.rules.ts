@@ -24,11 +24,11 @@ interface OpenBlock {
 type Step = "start" | "line" | "join";
 
 /**
- * Finds the paragraphs in the lines of a text. A page mark within a paragraph comes after that paragraph. `earlier`: further
- * texts that show how words are spelled.
+ * Finds the paragraphs in the lines of a text. A page mark within a paragraph comes after that paragraph. `otherTexts`
+ * show how divided words are spelled.
  */
-export function blocksOf(lines: readonly Line[], earlier: readonly string[] = []): Block[] {
-  const found = new BlockFinder(lines, earlier).find();
+export function blocksOf(lines: readonly Line[], otherTexts: readonly string[] = []): Block[] {
+  const found = new BlockFinder(lines, otherTexts).find();
   const levels = typedLevels(found);
   const blocks: Block[] = [];
   // Between sub-paragraphs, a page mark would take the later ones from their paragraph.
@@ -56,11 +56,11 @@ class BlockFinder {
 
   constructor(
     private readonly lines: readonly Line[],
-    earlier: readonly string[],
+    otherTexts: readonly string[],
   ) {
     this.width = widthOf(lines);
     this.pageMarks = pageMarksOf(lines, this.width !== null);
-    this.spellings = spellingsOf([...lines.map(({ text }) => text), ...earlier].join("\n"));
+    this.spellings = spellingsOf([...lines.map(({ text }) => text), ...otherTexts].join("\n"));
     const breaks = lines.filter((line, index) => {
       if (line.after !== "line" || line.isStored || isRow(line) || startsInLowerCase(line.text)) return false;
       return endingOf(lines[index - 1]!.text) !== null;

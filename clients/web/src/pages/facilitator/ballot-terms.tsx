@@ -120,11 +120,10 @@ function Choice({ label, kind, value, of, onChoose }: ChoiceProps) {
   );
 }
 
-function adoptionSentence(majority: MajorityRule, members: number, isMotion = false): string {
-  if (isMotion || !isStandardMajority(majority.name))
-    return t(isMotion ? "opening.yesNeeds" : "opening.adopts.OTHER", {
-      majority: majorityLabel(majority.name, majority),
-    });
+function majoritySentence(majority: MajorityRule, members: number, isMotion = false): string {
+  const values = { majority: majorityLabel(majority.name, majority) };
+  if (isMotion) return t("opening.yesNeeds", values);
+  if (!isStandardMajority(majority.name)) return t("opening.adopts.OTHER", values);
   return t(`opening.adopts.${majority.name}` as "opening.adopts.SIMPLE", { members });
 }
 
@@ -157,7 +156,7 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
     t("opening.entitled", { entitled: entitled.length, present }),
     mode === "CONSENSUS"
       ? !rest.isMotion && t("opening.consensus")
-      : rule && adoptionSentence(rule, quorum.baseCount, rest.isMotion),
+      : rule && majoritySentence(rule, quorum.baseCount, rest.isMotion),
     mode === "SECRET" && t("opening.secret", { papers: ruleSet.disclosure.minimumPapers }),
     (mode === "RECORDED" || mode === "ROLL_CALL") && t(`opening.sees.${visibility}`),
     hasDeadline(mode) &&

@@ -27,7 +27,7 @@ export function Headline({
   );
 }
 
-/** Sizes of the paragraph, and the size times the root of its length at which it fills its place. What does not fit has pages. */
+/** The font size in rem is `area` divided by the square root of the length, within these bounds. What does not fit is shown in pages. */
 const SIZES = { largest: 2.75, smallest: 1.6, area: 33 };
 /** Longer paragraphs are shortened between the changes, so that every change is visible. */
 const MAX_LENGTH = 350;

@@ -32,7 +32,7 @@ export function draftOf(corrections: readonly Correction[], text: string): strin
   return stored.length === 0 ? "" : JSON.stringify(stored);
 }
 
-/** Adds corrections to the earlier ones of their lines. Only a new kind moves one to the end, where it overrules the others. */
+/** Merges corrections by line. A later kind overrules earlier ones, so only a correction of the kind moves to the end. */
 export function withCorrections(corrections: readonly Correction[], added: readonly Correction[]): Correction[] {
   const byLine = new Map(corrections.map((one) => [one.line, one]));
   for (const one of added) {
