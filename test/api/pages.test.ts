@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
+import { waitForCompleteTrail } from "../support/verified-trail.js";
 import { signInViewers, type Viewers } from "../support/viewers.js";
 
 /** A connection in the schema: the fields that lead to it, and the field that identifies a row. */
@@ -44,6 +45,7 @@ describe("connections", () => {
     for (const index of [3, 1]) await roundTable.chair.mutate("closeBallot", { ballotId: ballotIds[index] });
     for (const index of [5, 2])
       await roundTable.chair.mutate("cancelBallot", { ballotId: ballotIds[index], reason: "a test" });
+    await waitForCompleteTrail(server, viewers.conference.id);
   }, 40_000);
 
   async function page({ path, key }: Connection, args: string, client = viewers.as.secretariat): Promise<any> {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import {
   admitted,
@@ -185,6 +186,10 @@ describe("a recorded ballot", () => {
     for (const ballotId of Object.values(cancelled))
       await expectSuccess(roundTable.chair.mutate("cancelBallot", { ballotId, reason: "Put again" }));
     await recordViews("CANCELLED", cancelled);
+    // For half a second after an event was sent, a replay shares that execution.
+    for (const person of admitted)
+      await eventually(() => eventsOf(person).some(({ __typename }) => __typename === "BallotCancelledEvent"));
+    await sleep(600);
   }, 40_000);
 
   /** Opens one ballot for each visibility, each on its own text. */
