@@ -186,10 +186,8 @@ describe("a recorded ballot", () => {
     for (const ballotId of Object.values(cancelled))
       await expectSuccess(roundTable.chair.mutate("cancelBallot", { ballotId, reason: "Put again" }));
     await recordViews("CANCELLED", cancelled);
-    // For half a second after an event was sent, a replay shares that execution.
-    for (const person of admitted)
-      await eventually(() => eventsOf(person).some(({ __typename }) => __typename === "BallotCancelledEvent"));
-    await sleep(600);
+    // A replay shares the rows of a live event for half a second, and its result for another half.
+    await sleep(1_000);
   }, 40_000);
 
   /** Opens one ballot for each visibility, each on its own text. */
