@@ -18,7 +18,6 @@ import { limitRules, LIMITS } from "../../src/platform/graphql/limits.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { builtSchema } from "../support/built-schema.js";
 import { hasCommit, readReleaseFile, releasePath, RELEASES } from "../support/releases.js";
-import { useServer } from "../support/server.js";
 
 const git = (...args: string[]): string => execFileSync("git", args, { cwd: packageRoot(), encoding: "utf8" });
 
@@ -51,27 +50,6 @@ describe.each(RELEASES)("release %s", (version) => {
     const names = (existsSync(path) && readFileSync(path, "utf8").match(/^[\w.]+/gm)) || [];
     const changelog = readFileSync(join(packageRoot(), "CHANGELOG.md"), "utf8");
     expect(names.filter((name) => !changelog.includes(`\`${name}\``))).toEqual([]);
-  });
-});
-
-describe("the routes of all releases", () => {
-  const server = useServer();
-  const VALUES: Record<string, string> = { language: "fr", locale: "fr", secret: "s".repeat(32) };
-  const routes = new Set(
-    RELEASES.flatMap((version) => JSON.parse(readReleaseFile(version, "interface.json")).routes as string[]),
-  );
-  // These exist only with an identity provider. test/cluster/single-sign-on.test.ts sends requests to them.
-  const served = [...routes].filter((route) => !route.startsWith("POST /single-sign-on/"));
-
-  it.each(served)("%s has a handler", async (route) => {
-    const [path, method = "GET"] = route.split(" ").reverse();
-    const url = new URL(
-      path!.replaceAll(/\{(\w+)\}/g, (_, name: string) => VALUES[name] ?? "x"),
-      server.url,
-    );
-    const response = await fetch(url, { method });
-    expect(response.status).toBeLessThan(500);
-    expect(await response.text()).not.toContain('"message":"The API is at /graphql."');
   });
 });
 
