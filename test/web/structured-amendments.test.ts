@@ -4,12 +4,20 @@ import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { paragraphTextsOf, recommendationOf } from "../support/texts.js";
-import { describeInBrowser, expectAccessible, expectCount, expectText, openEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectText,
+  expectValue,
+  openEnvironment,
+} from "./environment.js";
 
 const TEXT = [
   "Creates a working group;",
   "Creates a panel; asks it to meet every year;",
   "Funds the panel in paragraph 2 above and the group in paragraph 1.",
+  "Names a new group.",
 ];
 
 describeInBrowser("an amendment with several changes", () => {
@@ -28,6 +36,20 @@ describeInBrowser("an amendment with several changes", () => {
     const [phone, chair] = [await visit("head-zm", 360), await visit("facilitator-africa", 1366)];
     const click = (page, name) => page.getByRole("button", { name, exact: true }).click();
     const dialog = chair.getByRole("dialog");
+    const choice = chair.getByLabel("Correction").last();
+    const correct = chair.getByRole("button", { name: "Correct the numbers" });
+    const acceptChange = async (index, change) => {
+      const { currentVersion } = await recommendationOf(
+        kenya,
+        id,
+        "currentVersion { number paragraphs { paragraphId } }",
+      );
+      const { paragraphId } = currentVersion.paragraphs[index];
+      const proposal = { recommendationId: id, expectedVersion: currentVersion.number, paragraphId, ...change };
+      const { amendment } = await kenya.mutate("proposeAmendment", proposal, "amendment { id }");
+      await expectSuccess(roundTable.chair.mutate("ruleOnAmendment", { amendmentId: amendment.id, isInOrder: true }));
+      await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
+    };
     let ballotId;
 
     await step("a delegate deletes one paragraph, splits another and changes the title", async () => {
@@ -68,22 +90,51 @@ describeInBrowser("an amendment with several changes", () => {
 
     await step("the annulment brings the text back", async () => {
       await expectText(chair.locator("#text-title"), "One body");
+      await expectCount(chair.getByLabel("Correction"), 2);
       const secretariat = await conference.as("secretariat");
       await expectSuccess(roundTable.chair.mutate("proposeAnnulment", { ballotId, reason: "Wrong text." }));
       await expectSuccess(secretariat.mutate("confirmAnnulment", { ballotId }));
       await expectText(chair.locator("#text-title"), "Two bodies");
       await expectText(chair.locator(".change[data-next]"), "splits paragraph 2");
+      await expectText(chair.locator(".resolution"), "1. Creates a working group;");
+      await expectCount(chair.getByLabel("Correction"), 0);
       expect(await paragraphTextsOf(kenya, id)).toEqual(TEXT);
     });
 
-    await step("after another adoption, the chair corrects the numbers", async () => {
+    await step("after another adoption, the chair chooses a paragraph for the broken reference", async () => {
       const [amendment] = (await recommendationOf(kenya, id, "amendments { id }")).amendments;
       await expectSuccess(kenya.mutate("acceptAmendment", { amendmentId: amendment.id }));
-      await chair.getByLabel("Correction").last().selectOption({ label: "Write 2 · Asks it to meet every year; …" });
+      await expectCount(chair.getByLabel("Correction"), 2);
+      await choice.selectOption({ label: "Write 2 · Asks it to meet every year; …" });
       await expectAccessible(chair);
-      await click(chair, "Correct the numbers");
-      await expectText(chair.locator(".resolution"), "the panel in paragraph 1 above and the group in paragraph 2.");
+    });
+
+    await step("the choice outlasts a new version, and is dropped when its paragraph is deleted", async () => {
+      let held = Promise.resolve();
+      await chair.route("**/graphql", async (route) => {
+        if (!route.request().postData()?.includes("query TextReferences")) return route.continue();
+        const response = await route.fetch();
+        await held;
+        await route.fulfill({ response });
+      });
+      await acceptChange(1, { kind: "REPLACE", text: "Asks it to meet every month;" });
+      await expectText(chair.locator(".resolution"), "every month");
+      await expectValue(() => correct.isEnabled(), true);
+      await expectText(choice.locator("option:checked"), "Write 2 · Asks it to meet every month;");
+      let release;
+      held = new Promise((resolve) => (release = resolve));
+      await acceptChange(1, { kind: "DELETE" });
+      await expectText(choice.locator("option:checked"), "Decide later");
+      expect(await correct.isDisabled()).toBe(true); // The references are still those of the earlier version.
+      release();
+    });
+
+    await step("the chair corrects the numbers", async () => {
+      await choice.selectOption({ label: "Write 3 · Names a new group. …" });
+      await correct.click();
+      await expectText(chair.locator(".resolution"), "the panel in paragraph 1 above and the group in paragraph 3.");
       await expectCount(chair.locator(".references"), 0);
+      await chair.unrouteAll({ behavior: "ignoreErrors" });
     });
   });
 });

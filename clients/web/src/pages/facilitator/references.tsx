@@ -1,5 +1,5 @@
 import "./references.css";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import {
   AmendmentReferencesDocument,
   FacilitatorCorrectReferencesDocument,
@@ -68,20 +68,36 @@ const KEEP = "keep";
 /** The most that the server takes at once. The others stay in the list. */
 const MAX_CORRECTIONS = 500;
 
+/**
+ * A choice outlasts a new version while the words around its reference stay the same. The id of the reference is not enough,
+ * because it is only a position in a paragraph.
+ */
+interface Choice {
+  readonly phrase: string;
+  readonly value: string;
+}
+
 /** Lets the chair correct the numbers that decisions have shifted. A broken reference waits for a choice. */
 function OpenReferences({ text }: { readonly text: TextDetails }) {
   const { mayPreside, isVoting } = useRoundTable();
   const options = { changedBy: changesText(text.id) };
   const { data, error, refetch } = useRoundTableQuery(TextReferencesDocument, { id: text.id }, options);
   const correct = useAction(FacilitatorCorrectReferencesDocument);
-  const [choices, setChoices] = useState<Readonly<Record<string, string>>>({});
+  const [choices, setChoices] = useState<ReadonlyMap<string, Choice>>(new Map());
   const version = data?.recommendation?.currentVersion;
+  useEffect(() => {
+    const listed = new Set(version?.shiftedReferences.map(({ referenceId }) => referenceId));
+    setChoices((earlier) => new Map([...earlier].filter(([id]) => listed.has(id))));
+  }, [version]);
   if (!version) return <Loading error={error} retry={refetch} />;
-  const references = version.shiftedReferences;
-  if (references.length === 0) return null;
-  const keyOf = (referenceId: string): string => `${version.number} ${referenceId}`;
-  const corrections = references.flatMap(({ referenceId, corrected }): ReferenceCorrectionInput[] => {
-    const choice = choices[keyOf(referenceId)];
+  if (version.shiftedReferences.length === 0) return null;
+  const rows = version.shiftedReferences.map((reference) => {
+    const options = optionsFor(text, reference);
+    const made = choices.get(reference.referenceId);
+    const isValid = made?.phrase === reference.phrase && options.some(({ value }) => value === made.value);
+    return { reference, options, choice: isValid ? made.value : "" };
+  });
+  const corrections = rows.flatMap(({ reference: { referenceId, corrected }, choice }): ReferenceCorrectionInput[] => {
     if (choice) return [{ referenceId, ...(choice === KEEP ? { isKept: true } : { targetParagraphId: choice }) }];
     return corrected === null ? [] : [{ referenceId }];
   });
@@ -91,23 +107,23 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
     corrections: corrections.slice(0, MAX_CORRECTIONS),
   };
   const mayCorrect = mayPreside && !isVoting && (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION");
+  // The options and the references come from two queries. After a change, one of them is answered first.
+  const isSameVersion = version.number === text.currentVersion.number;
+  const choose = ({ referenceId, phrase }: Reference, value: string): void =>
+    setChoices((earlier) => new Map(earlier).set(referenceId, { phrase, value }));
   return (
     <div className="notice is-warning references">
       <p>
         {t("references.open")} {mayCorrect && t("references.until")}
       </p>
       <ul>
-        {references.map((one) => (
-          <li key={one.referenceId}>
-            <Shift reference={one} />
+        {rows.map(({ reference, options, choice }) => (
+          <li key={reference.referenceId}>
+            <Shift reference={reference} />
             {mayCorrect && (
               <label>
                 {t("references.choice")}{" "}
-                <Select
-                  value={choices[keyOf(one.referenceId)] ?? ""}
-                  options={optionsFor(text, one)}
-                  onChoose={(value) => setChoices({ ...choices, [keyOf(one.referenceId)]: value })}
-                />
+                <Select value={choice} options={options} onChoose={(value) => choose(reference, value)} />
               </label>
             )}
           </li>
@@ -117,7 +133,7 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
         <button
           type="button"
           className="button is-small"
-          disabled={correct.isBusy || corrections.length === 0}
+          disabled={correct.isBusy || !isSameVersion || corrections.length === 0}
           onClick={() => void correct.run({ input })}
         >
           {t("references.correct")}
