@@ -539,6 +539,23 @@ describe("importing a conference file", () => {
     expect(stored).toEqual({ kinds: ["PREAMBULAR", "OPERATIVE"], sponsors: ["HU", "RS", "AT"] });
   });
 
+  it("stores the levels that the file gives to its paragraphs", async () => {
+    const { id } = await load(newSeries(), (file) => {
+      Object.assign(file.roundTables[2].agenda[1].recommendations[0], {
+        texts: { en: "Money\n\nPays the bills.\n\nFor water.\n\nDates" },
+        preambular: 0,
+        levels: ["HEADING", "PARAGRAPH", "SUBPARAGRAPH", "ANNEX"],
+      });
+    });
+    const stored = await server.sql(
+      `SELECT p.level FROM recommendation_paragraph p JOIN recommendation_version v ON v.id = p.version_id
+       JOIN recommendation r ON r.id = v.recommendation_id JOIN round_table t ON t.id = r.round_table_id
+       WHERE t.conference_id = $1 ORDER BY p.position`,
+      [id],
+    );
+    expect(stored.map(({ level }) => level)).toEqual(["HEADING", "PARAGRAPH", "SUBPARAGRAPH", "ANNEX"]);
+  });
+
   it("stores the first language as original if there is no English text", async () => {
     const { id } = await load(newSeries(), (file) => {
       delete file.roundTables[2].agenda[1].recommendations[0].texts.en;
