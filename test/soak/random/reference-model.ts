@@ -90,6 +90,7 @@ const AMENDMENT_MOVES: Record<string, readonly string[]> = {
   AMENDMENT_REJECTED: ["PUT_TO_VOTE"],
   AMENDMENT_WITHDRAWN: ["PROPOSED", "IN_ORDER"],
   AMENDMENT_LAPSED: ["PROPOSED", "IN_ORDER"],
+  AMENDMENT_REOPENED: ["PROPOSED", "IN_ORDER", "LAPSED"],
 };
 
 /** Replays the events of a round table and throws at the first one that is not allowed. The final state must match the rows. */
@@ -97,6 +98,7 @@ export class ReferenceModel {
   readonly ballots = new Map<string, BallotModel>();
   readonly amendments = new Map<string, string>();
   readonly texts = new Map<string, string>();
+  private readonly beforeLapse = new Map<string, string>();
   private pendingClose: string | null = null;
 
   constructor(
@@ -336,22 +338,34 @@ export class ReferenceModel {
     const { row } = ballot;
     expectThat(ballot.annulling && ["CLOSED", "DECLARED"].includes(ballot.state), "a proposal to annul the ballot");
     const settled = ballot.outcome === "ADOPTED" || (ballot.outcome === "NOT_ADOPTED" && row.mode !== "CONSENSUS");
+    const isApplied = ballot.state === "DECLARED" || (row.tally_visibility === "LIVE" && row.mode !== "SECRET");
+    ballot.state = "ANNULLED";
+    if (!row.motion_kind && this.hasLaterBallot(ballot)) return; // That one decides.
     if (row.amendment_id !== null) {
       const key = `${row.recommendation_id} ${row.amendment_id}`;
+      const state = this.amendments.get(key)!;
+      const isAdoptedByIt = state === "ADOPTED" && ballot.outcome === "ADOPTED";
       expectThat(
-        ["IN_ORDER", "PUT_TO_VOTE", "REJECTED"].includes(this.amendments.get(key)!),
-        "an amendment that is not part of the text",
+        isAdoptedByIt || ["IN_ORDER", "PUT_TO_VOTE", "REJECTED"].includes(state),
+        `an annulment for an amendment that is ${state}`,
       );
       this.amendments.set(key, "IN_ORDER");
     } else if (row.motion_kind) {
-      const isApplied = ballot.state === "DECLARED" || (row.tally_visibility === "LIVE" && row.mode !== "SECRET");
       if (settled && isApplied) {
         const state = stateAfterMotion(row, ballot.outcome);
         expectThat(this.texts.get(row.recommendation_id) === state, `a text that is still ${state}`);
         this.texts.set(row.recommendation_id, "UNDER_CONSIDERATION");
       }
     } else if (settled) this.texts.set(row.recommendation_id, "UNDER_CONSIDERATION");
-    ballot.state = "ANNULLED";
+  }
+
+  private hasLaterBallot(ballot: BallotModel): boolean {
+    const all = [...this.ballots.values()];
+    const { recommendation_id: text, amendment_id: amendment } = ballot.row;
+    return all
+      .slice(all.indexOf(ballot) + 1)
+      .filter(({ row, state }) => !row.motion_kind && state !== "CANCELLED")
+      .some(({ row }) => row.recommendation_id === text && row.amendment_id === amendment);
   }
 
   private onAmendment(kind: string, body: LoggedEvent["body"]): void {
@@ -363,6 +377,9 @@ export class ReferenceModel {
       return void this.amendments.set(key, body["inOrder"] ? "IN_ORDER" : "OUT_OF_ORDER");
     }
     expectThat(AMENDMENT_MOVES[kind]?.includes(state!) ?? false, `${kind} of one that is ${state}`);
+    if (kind === "AMENDMENT_LAPSED") this.beforeLapse.set(key, state!);
+    if (kind === "AMENDMENT_REOPENED")
+      return void this.amendments.set(key, state === "LAPSED" ? this.beforeLapse.get(key)! : state!);
     if (kind === "AMENDMENT_ACCEPTED")
       return void (body["complete"] && this.amendments.set(key, "ACCEPTED_BY_SPONSORS"));
     this.amendments.set(key, kind.replace("AMENDMENT_", ""));
