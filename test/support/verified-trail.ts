@@ -23,12 +23,18 @@ export async function verifiedTrail(server: TestServer, conferenceId: string): P
 }
 
 /**
- * Waits until the server has chained all events of a conference and signed a first head. It does so shortly after each
+ * Waits until the server has chained all events of a conference so far and signed a first head. It does so shortly after each
  * commit.
  */
 export async function waitForCompleteTrail(server: TestServer, conferenceId: string): Promise<void> {
+  // Writes may go on, so the positions to reach are fixed first.
+  const targets = await server.sql(
+    "SELECT topic_id, last_seq FROM live_topic WHERE parent_id IS NULL AND scope_id = $1",
+    [conferenceId],
+  );
   const complete = `SELECT WHERE EXISTS (SELECT FROM trail_head WHERE scope_id = $1) AND NOT EXISTS (
-    SELECT FROM live_topic t LEFT JOIN live_taken k USING (topic_id)
-    WHERE t.parent_id IS NULL AND t.scope_id = $1 AND t.last_seq > coalesce(k.seq, 0))`;
-  await eventually(async () => (await server.sql(complete, [conferenceId])).length > 0, 10_000, "a complete trail");
+    SELECT FROM json_to_recordset($2::json) AS t(topic_id uuid, last_seq bigint) LEFT JOIN live_taken k USING (topic_id)
+    WHERE t.last_seq > coalesce(k.seq, 0))`;
+  const values = [conferenceId, JSON.stringify(targets)];
+  await eventually(async () => (await server.sql(complete, values)).length > 0, 30_000, "a complete trail");
 }
