@@ -110,6 +110,7 @@ describeInBrowser("an amendment with several changes", () => {
     });
 
     await step("the choice outlasts a new version, and is dropped when its paragraph is deleted", async () => {
+      // While `held` is pending, the page gets the new text but not its references.
       let held = Promise.resolve();
       await chair.route("**/graphql", async (route) => {
         if (!route.request().postData()?.includes("query TextReferences")) return route.continue();

@@ -80,8 +80,8 @@ interface Choice {
 /** Lets the chair correct the numbers that decisions have shifted. A broken reference waits for a choice. */
 function OpenReferences({ text }: { readonly text: TextDetails }) {
   const { mayPreside, isVoting } = useRoundTable();
-  const options = { changedBy: changesText(text.id) };
-  const { data, error, refetch } = useRoundTableQuery(TextReferencesDocument, { id: text.id }, options);
+  const changedBy = changesText(text.id);
+  const { data, error, refetch } = useRoundTableQuery(TextReferencesDocument, { id: text.id }, { changedBy });
   const correct = useAction(FacilitatorCorrectReferencesDocument);
   const [choices, setChoices] = useState<ReadonlyMap<string, Choice>>(new Map());
   const version = data?.recommendation?.currentVersion;
