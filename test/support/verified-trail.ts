@@ -36,5 +36,5 @@ export async function waitForCompleteTrail(server: TestServer, conferenceId: str
     SELECT FROM json_to_recordset($2::json) AS t(topic_id uuid, last_seq bigint) LEFT JOIN live_taken k USING (topic_id)
     WHERE t.last_seq > coalesce(k.seq, 0))`;
   const values = [conferenceId, JSON.stringify(targets)];
-  await eventually(async () => (await server.sql(complete, values)).length > 0, 30_000, "a complete trail");
+  await eventually(async () => (await server.sql(complete, values)).length > 0, 10_000, "a complete trail");
 }
