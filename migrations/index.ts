@@ -63,6 +63,7 @@ import { AmendSeveralParagraphs1764000180200 } from "./1764000180200-AmendSevera
 import { TranslateSeveralChanges1764000180300 } from "./1764000180300-TranslateSeveralChanges.js";
 import { TrackReferences1764000180400 } from "./1764000180400-TrackReferences.js";
 import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
+import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -131,4 +132,5 @@ export const MIGRATIONS = [
   TranslateSeveralChanges1764000180300,
   TrackReferences1764000180400,
   AddMotions1764000181000,
+  DraftOnTheScreen1764000190000,
 ];

@@ -95,6 +95,11 @@ export const REASONS = {
   VOTES_NOT_TAKEN: "Delegations do not vote in a consensus.",
 
   // Texts and conclusions
+  AGREEMENT_NOT_LAST: "The text has changed since the agreement, so the chair alone cannot undo it.",
+  AMENDMENT_OPPOSED: "These delegations oppose the amendment, so it needs a ballot.",
+  NOT_AN_AGREEMENT: "The ballot was held in the usual way, so only two officers together can annul it.",
+  NOT_ENTERED_BY_STAFF: "The delegation sent this itself, so it cannot disown it.",
+  WORDING_CHANGED: "The wording of the amendment has changed since the viewer saw it.",
   AMENDMENT_HAS_NO_TEXT: "This kind of amendment has no text.",
   AMENDMENT_NOT_CONTRADICTED: "No adopted amendment contradicts this one.",
   AMENDMENTS_COMPATIBLE: "The two amendments do not insert words at the same place.",

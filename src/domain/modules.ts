@@ -9,6 +9,7 @@ import { conferenceImportModule } from "./conference-import/module.js";
 import { consultationModule } from "./consultation/module.js";
 import { documentsModule } from "./documents/module.js";
 import type { DomainModule } from "./domain-module.js";
+import { draftingModule } from "./drafting/module.js";
 import { feedModule } from "./feed/module.js";
 import { followUpModule } from "./follow-up/module.js";
 import { identityModule } from "./identity/module.js";
@@ -44,6 +45,7 @@ export const MODULES: readonly DomainModule[] = [
   searchModule,
   conferenceImportModule,
   ballotModule,
+  draftingModule,
   speakersListModule,
   documentsModule,
   webhooksModule,

@@ -44,6 +44,10 @@ export const RATES = {
   /** Of a delegation: ideas, their changes, support that is taken back, topics, rankings and priorities together. */
   ideas: 300,
   strawPollAnswers: 100,
+  /** Of a delegation, or of a member of staff who notes them. */
+  positions: 600,
+  /** Of the chair: taking up, marking and reopening paragraphs together. */
+  paragraphSteps: 2_000,
   floorRequests: 100,
   /** Of a delegation: supporting, resolving and reopening comments together. */
   commentReactions: 300,

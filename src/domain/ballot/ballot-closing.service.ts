@@ -12,9 +12,7 @@ import {
   BallotExtendedEvent,
   BallotLockingEvent,
   CountdownStoppedEvent,
-  DecisionDeclaredEvent,
 } from "./ballot.events.js";
-import { isLive } from "./ballot.policy.js";
 import { BallotMode, BallotState } from "./ballot.enums.js";
 import {
   isPastClose,
@@ -24,9 +22,9 @@ import {
   withLockedBallotAsChair,
 } from "./lock-ballot.js";
 import { closeBallot } from "./close-ballot.js";
-import { Decision } from "./decision.entity.js";
+import { declareDecision } from "./declare-decision.js";
 import type { SealingService } from "./secret/sealing.service.js";
-import { releaseSubject, settleSubject } from "./ballot-subject.js";
+import { releaseSubject } from "./ballot-subject.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
 
 /** Allowed length of a countdown. */
@@ -180,12 +178,7 @@ export class BallotClosingService {
             ballot,
             `The ballot is ${ballot.state}. Only the decision of a CLOSED ballot can be declared.`,
           );
-        await tx.query("UPDATE ballot SET state = 'DECLARED', declared_at = clock_timestamp() WHERE id = $1", [
-          ballot.id,
-        ]);
-        const decision = await tx.findOneByOrFail(Decision, { ballotId: ballot.id });
-        publishBallotEvent(tx, DecisionDeclaredEvent, ballot, { ballotId: ballot.id });
-        if (!isLive(ballot)) await settleSubject(tx, ballot, decision.outcome);
+        await declareDecision(tx, ballot);
       },
     );
   }

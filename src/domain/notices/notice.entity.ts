@@ -5,12 +5,14 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Comment } from "../recommendation/comments/comment.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Announcement } from "./announcement.entity.js";
 
 export enum NoticeKind {
   MENTION = "MENTION",
   REPLY = "REPLY",
   AMENDMENT = "AMENDMENT",
+  ENTERED_BY_STAFF = "ENTERED_BY_STAFF",
   BILATERAL_REQUEST = "BILATERAL_REQUEST",
   SITTINGS_CHANGED = "SITTINGS_CHANGED",
   ANNOUNCEMENT = "ANNOUNCEMENT",
@@ -22,6 +24,10 @@ registerEnumType(NoticeKind, {
     MENTION: { description: "`Notice.comment` mentions the viewer's delegation." },
     REPLY: { description: "`Notice.comment` replies to the viewer. It may also mention the viewer's delegation." },
     AMENDMENT: { description: "`Notice.amendment` changes a text that the viewer's delegation proposes or sponsors." },
+    ENTERED_BY_STAFF: {
+      description:
+        "Staff entered `Notice.amendment` or `Notice.recommendation` for the viewer's delegation, which can disown it.",
+    },
     BILATERAL_REQUEST: { description: "`Notice.requester` asks the viewer's delegation for a bilateral meeting." },
     SITTINGS_CHANGED: {
       description: "`Notice.sittings` have another time or room, were cancelled, or are held again.",
@@ -73,6 +79,10 @@ export class Notice {
   @ForeignKey(() => Amendment)
   @Column({ type: "uuid", nullable: true })
   amendmentId!: string | null;
+
+  @ForeignKey(() => Recommendation)
+  @Column({ type: "uuid", nullable: true })
+  recommendationId!: string | null;
 
   @ForeignKey(() => BilateralRequest, { onDelete: "CASCADE" })
   @Column({ type: "uuid", nullable: true })

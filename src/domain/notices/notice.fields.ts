@@ -10,6 +10,7 @@ import { Sitting } from "../programme/sitting.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Comment } from "../recommendation/comments/comment.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
@@ -51,6 +52,7 @@ export class ViewerNoticesResolver {
 // The modules of these tables come later, so their loaders cannot be imported.
 const commentById = rowBy(Comment, "id");
 const amendmentById = rowBy(Amendment, "id");
+const recommendationById = rowBy(Recommendation, "id");
 const sittingById = rowBy(Sitting, "id");
 const requestById = rowBy(BilateralRequest, "id");
 
@@ -58,7 +60,7 @@ const requestById = rowBy(BilateralRequest, "id");
 export class NoticeResolver {
   @FieldResolver(() => RoundTable, {
     nullable: true,
-    description: "The round table of the comment, the amendment or the announcement; otherwise null.",
+    description: "The round table of the comment, the amendment, the text or the announcement; otherwise null.",
   })
   roundTable(@Root() { roundTableId }: Notice, @Ctx() context: Context): Promise<RoundTable | null> | null {
     return roundTableId === null ? null : context.load(roundTableById, roundTableId);
@@ -69,9 +71,20 @@ export class NoticeResolver {
     return commentId === null ? null : context.load(commentById, commentId);
   }
 
-  @FieldResolver(() => Amendment, { nullable: true, description: "For AMENDMENT; otherwise null." })
+  @FieldResolver(() => Amendment, {
+    nullable: true,
+    description: "For AMENDMENT, and for ENTERED_BY_STAFF if that is about one; otherwise null.",
+  })
   amendment(@Root() { amendmentId }: Notice, @Ctx() context: Context): Promise<Amendment | null> | null {
     return amendmentId === null ? null : context.load(amendmentById, amendmentId);
+  }
+
+  @FieldResolver(() => Recommendation, {
+    nullable: true,
+    description: "For ENTERED_BY_STAFF if that is about a text; otherwise null.",
+  })
+  recommendation(@Root() { recommendationId }: Notice, @Ctx() context: Context): Promise<Recommendation | null> | null {
+    return recommendationId === null ? null : context.load(recommendationById, recommendationId);
   }
 
   @FieldResolver(() => Announcement, { nullable: true, description: "For ANNOUNCEMENT; otherwise null." })

@@ -44,6 +44,8 @@ export const VISIBLE_NOTICES = `${PEOPLE}
       WHEN item.amendment_id IS NOT NULL THEN (
         SELECT r.removed_at IS NULL
         FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id WHERE a.id = item.amendment_id)
+      WHEN item.recommendation_id IS NOT NULL THEN (
+        SELECT r.removed_at IS NULL FROM recommendation r WHERE r.id = item.recommendation_id)
       WHEN item.bilateral_request_id IS NOT NULL THEN rights.represents
       WHEN item.sitting_ids IS NOT NULL THEN EXISTS (
         SELECT FROM sitting s WHERE s.id = ANY(item.sitting_ids) AND ${isConcernedBy("s.round_table_id")})

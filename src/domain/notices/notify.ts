@@ -57,6 +57,20 @@ export async function notifyAboutAmendment(tx: EntityManager, amendment: Amendme
   );
 }
 
+/** Tells the people of a delegation that staff have entered a text or an amendment in its name. */
+export async function notifyEnteredForDelegation(
+  tx: EntityManager,
+  roundTableId: string,
+  delegationId: string,
+  subject: { readonly amendmentId: string } | { readonly recommendationId: string },
+): Promise<void> {
+  const people = await findPeople(tx, `me.id = ANY(${membersOf("ARRAY[$1::uuid]")})`, [delegationId]);
+  await addNotices(
+    tx,
+    people.map((person) => ({ ...person, ...subject, kind: NoticeKind.ENTERED_BY_STAFF, roundTableId })),
+  );
+}
+
 /** Tells the head and the alternates of the delegation that was asked. */
 export async function notifyAboutBilateralRequest(
   tx: EntityManager,
@@ -175,9 +189,10 @@ async function insertNotices(tx: EntityManager, notices: readonly NewNotice[]): 
   // The time of the statement is later than all waiting for locks, so the order is close to that of the commits.
   await tx.query(
     `INSERT INTO notice (id, participation_id, kind, round_table_id, delegation_id, comment_id, amendment_id, bilateral_request_id,
-                         announcement_id, sitting_ids, created_at)
+                         announcement_id, sitting_ids, recommendation_id, created_at)
      SELECT *, statement_timestamp() FROM json_to_recordset($1) AS n(id uuid, "participationId" uuid, kind text, "roundTableId" uuid,
-       "delegationId" uuid, "commentId" uuid, "amendmentId" uuid, "bilateralRequestId" uuid, "announcementId" uuid, "sittingIds" uuid[])
+       "delegationId" uuid, "commentId" uuid, "amendmentId" uuid, "bilateralRequestId" uuid, "announcementId" uuid, "sittingIds" uuid[],
+       "recommendationId" uuid)
      ON CONFLICT DO NOTHING`,
     [JSON.stringify(notices.map((notice) => ({ ...notice, id: uuidv7() })))],
   );

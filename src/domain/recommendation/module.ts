@@ -2,7 +2,7 @@ import type { DomainModule } from "../domain-module.js";
 import { AmendmentProposalService } from "./amendments/amendment-proposal.service.js";
 import { AmendmentText } from "./amendments/amendment-text.entity.js";
 import { AmendmentTranslationService } from "./amendments/amendment-translation.service.js";
-import { Amendment, AmendmentAcceptance } from "./amendments/amendment.entity.js";
+import { Amendment, AmendmentAcceptance, DisownedAmendment } from "./amendments/amendment.entity.js";
 import {
   AmendmentAcceptanceResolver,
   AmendmentResolver,
@@ -11,6 +11,12 @@ import {
 import { AmendmentMutations } from "./amendments/amendment.mutations.js";
 import { AmendmentService } from "./amendments/amendment.service.js";
 import { AmendmentChangesResolver } from "./amendments/change.fields.js";
+import { EnteredAmendmentResolver } from "./amendments/entered-amendment.resolver.js";
+import { AmendmentPosition } from "./amendments/positions/position.entity.js";
+import * as positionEvents from "./amendments/positions/position.events.js";
+import { AmendmentPositionResolver, AmendmentPositionsResolver } from "./amendments/positions/position.fields.js";
+import { PositionMutations } from "./amendments/positions/position.mutations.js";
+import { PositionService } from "./amendments/positions/position.service.js";
 import { ProposeAmendmentMutations } from "./amendments/propose-amendment.mutations.js";
 import { CommentEdit } from "./comments/comment-edit.entity.js";
 import { CommentReactionMutations } from "./comments/comment-reaction.mutations.js";
@@ -83,6 +89,8 @@ export const recommendationModule: DomainModule = {
     Amendment,
     AmendmentAcceptance,
     AmendmentText,
+    AmendmentPosition,
+    DisownedAmendment,
     RecommendationOrigin,
     ParagraphOrigin,
     Conclusions,
@@ -91,7 +99,7 @@ export const recommendationModule: DomainModule = {
     Comment,
     CommentEdit,
   ],
-  events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, recommendationEvents],
+  events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, positionEvents, recommendationEvents],
   create: ({ transactions, commentRate }) => ({
     resolvers: [
       new RecommendationMutations(
@@ -118,6 +126,10 @@ export const recommendationModule: DomainModule = {
       new AmendmentMutations(new AmendmentService(transactions), new AmendmentTranslationService(transactions)),
       new AmendmentResolver(),
       new AmendmentAcceptanceResolver(),
+      new EnteredAmendmentResolver(new AmendmentService(transactions)),
+      new PositionMutations(new PositionService(transactions)),
+      new AmendmentPositionsResolver(),
+      new AmendmentPositionResolver(),
       new RecommendationAmendmentsResolver(),
       new ForwardingMutations(new ForwardingService(transactions), new MergeService(transactions)),
       new RecommendationLineageResolver(),

@@ -11,6 +11,8 @@ const KINDS = {
   drafting: "texts, versions, amendments and sponsorships",
   ideas: "ideas, topics, priorities and changes of them",
   strawPollAnswers: "answers to straw polls",
+  positions: "positions",
+  paragraphSteps: "steps through the paragraphs of texts",
   floorRequests: "requests for the floor",
 } as const;
 

@@ -1,3 +1,4 @@
+import { checkAgreement } from "./agreement.js";
 import { checkAbsences, checkCalls } from "./calls.js";
 import { digest, type Value } from "./canonical.js";
 import { Sheet } from "./findings.js";
@@ -21,6 +22,7 @@ export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[], compar
   sheet.compare("DECISION", wasCounted ? "a decision" : "no decision", ballot.decision ? "a decision" : "no decision");
   const annulment = (is: boolean): string => (is ? "annulled by two persons" : "not annulled");
   sheet.compare("DECISION", annulment(ballot.isAnnulled), annulment(ballot.state === "ANNULLED"));
+  checkAgreement(sheet, ballot);
   checkText(sheet, ballot);
   if (ballot.motion) checkMotion(sheet, ballot, ballot.motion);
   else checkSubject(sheet, ballot);

@@ -1,12 +1,12 @@
 /** All checks with their descriptions. The descriptions are part of the GraphQL schema. */
 export const CHECKS = {
   DECISION:
-    "Every ballot that was counted has a decision, and no other ballot has one. Two officers annulled each annulled ballot.",
+    "Every ballot that was counted has a decision, and no other ballot has one. Two officers annulled each annulled ballot, unless it is an agreement.",
   RECORDS:
     "Each vote equals the newest record of its delegation. The records of a delegation are numbered 1, 2, 3 … without a gap.",
   ROLL: "Votes, objections and calls belong to eligible delegations, with one vote each. The decision counts all eligible delegations.",
   TIMES: "Votes, their records and objections were made between the opening or the late admission, and the close.",
-  MODE: "A consensus has no votes, and other modes have no objections. In a roll-call vote, each delegation voted while it was being called.",
+  MODE: "A consensus has no votes, and other modes have no objections. In a roll-call vote, each delegation voted while it was being called. Nobody opposed an amendment that was agreed in one step.",
   READ_IN: "A second person confirmed each read-in vote with the same choice.",
   TALLY: "The numbers of the decision equal the stored votes and objections.",
   PRESENCE:

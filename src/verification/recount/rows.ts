@@ -1,3 +1,4 @@
+import { AGREEMENT_COLUMNS, type AgreementRows } from "./agreement.js";
 import type { Value } from "./canonical.js";
 import type { MajorityRow, QuorumRow } from "./formulas.js";
 import { MOTION, type MotionRow } from "./motion-rows.js";
@@ -99,7 +100,7 @@ export interface PreviousRoundRow {
 }
 
 /** A ballot with all its rows, read at one moment. */
-export interface BallotRow {
+export interface BallotRow extends AgreementRows {
   readonly id: string;
   readonly conferenceId: string;
   readonly roundTableId: string;
@@ -214,6 +215,7 @@ const BALLOTS = `
       'majorities', s.rules->'majorities', 'rounds', s.rules->'rounds') AS "ruleSet",
     ${MOTION} AS motion,
     ${DECISION} AS decision,
+    ${AGREEMENT_COLUMNS},
     EXISTS (SELECT FROM annulment a WHERE a.ballot_id = b.id AND a.confirmed_at IS NOT NULL) AS "isAnnulled",
     ${rowsOf("ballot_eligibility", { delegation: "x.delegation_id", presentAtOpen: "x.present_at_open", presentAtClose: "x.present_at_close", admittedAt: micros("x.admitted_at"), absentAt: micros("x.absent_at"), voted: "x.has_voted" })} AS roll,
     (SELECT count(*)::int FROM sealed_paper x WHERE x.ballot_id = b.id) AS "papersLeft",

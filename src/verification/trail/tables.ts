@@ -40,6 +40,12 @@ export const TABLES: readonly AuditedTable[] = [
     condition: `ballot_id IN ${BALLOTS}`,
   },
   {
+    name: "agreement",
+    key: ["ballot_id"],
+    columns: split("ballot_id wording_hash"),
+    condition: `ballot_id IN ${BALLOTS}`,
+  },
+  {
     name: "vote_record",
     key: ["ballot_id", "delegation_id", "#number"],
     columns: split("ballot_id delegation_id number choice at participation_id source"),

@@ -72,7 +72,7 @@ export class AnnulmentService {
   /** Confirms a proposal and annuls the ballot. Does nothing if the same person has confirmed it. */
   async confirm(viewer: Viewer, ballotId: string): Promise<Ballot> {
     return this.withLockedAnnulment(viewer, ballotId, async (tx, locked, current) => {
-      const { ballot, admission, roundTable } = locked;
+      const { ballot, admission } = locked;
       if (!current)
         return refuseState(
           "ANNULMENT_NOT_PROPOSED",
@@ -82,13 +82,7 @@ export class AnnulmentService {
       if (current.confirmedById === admission.participationId) return;
       requireClosed(ballot);
       requireOtherOffice(locked, current);
-      publishBallotEvent(tx, BallotAnnulledEvent, ballot, { ballotId: ballot.id, reason: current.reason });
-      await reopenSubject(tx, roundTable, ballot);
-      await tx.query(
-        "UPDATE annulment SET confirmed_at = clock_timestamp(), confirmed_by_id = $3 WHERE ballot_id = $1 AND number = $2",
-        [ballot.id, current.number, admission.participationId],
-      );
-      await tx.query("UPDATE ballot SET state = 'ANNULLED' WHERE id = $1", [ballot.id]);
+      await annul(tx, locked, current);
     });
   }
 
@@ -103,6 +97,35 @@ export class AnnulmentService {
       await work(tx, locked, await tx.findOneBy(Annulment, where));
     });
   }
+}
+
+/** Annuls the ballot of an agreement, which needs no second person. No proposal to annul it may be waiting. */
+export async function annulAlone(tx: Transaction, locked: LockedBallot, reason: string): Promise<void> {
+  const { ballot, admission } = locked;
+  const number = 1 + (await tx.countBy(Annulment, { ballotId: ballot.id }));
+  await tx.insert(Annulment, {
+    ballotId: ballot.id,
+    number,
+    reason,
+    proposedById: admission.participationId,
+    proposedAs: officeOf(admission),
+    undoesAgreement: true,
+  });
+  await annul(tx, locked, { number, reason });
+}
+
+async function annul(
+  tx: Transaction,
+  { ballot, admission, roundTable }: LockedBallot,
+  { number, reason }: Pick<Annulment, "number" | "reason">,
+): Promise<void> {
+  publishBallotEvent(tx, BallotAnnulledEvent, ballot, { ballotId: ballot.id, reason });
+  await reopenSubject(tx, roundTable, ballot);
+  await tx.query(
+    "UPDATE annulment SET confirmed_at = clock_timestamp(), confirmed_by_id = $3 WHERE ballot_id = $1 AND number = $2",
+    [ballot.id, number, admission.participationId],
+  );
+  await tx.query("UPDATE ballot SET state = 'ANNULLED' WHERE id = $1", [ballot.id]);
 }
 
 const PASSING = ["BALLOT_OPEN", "DECISION_NOT_DECLARED"];

@@ -1,5 +1,7 @@
 import type { Transactions } from "../../../event-log/transactions.js";
 import { requireText } from "../../../platform/graphql/input.js";
+import { Stance } from "../../recommendation/amendments/positions/position.enums.js";
+import { readSharedWordings, writePosition } from "../../recommendation/amendments/positions/stored-positions.js";
 import { refuseState } from "../../refusals.js";
 import { requireCheckedIn } from "../../round-table/presence.service.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
@@ -34,6 +36,11 @@ export class ConsensusService {
       const { delegationId, delegateId } = seat;
       await tx.insert(ConsensusObjection, { ballotId: ballot.id, delegationId, delegateId, reason: why });
       publishBallotEvent(tx, ConsensusObjectedEvent, ballot, { ballotId: ballot.id, delegationId });
+      if (ballot.amendmentId !== null) {
+        // Otherwise the chair could next agree the amendment as unopposed.
+        const wordings = await readSharedWordings(tx, ballot.amendmentId);
+        await writePosition(tx, wordings, { delegationId, isByStaff: false }, Stance.OPPOSE);
+      }
       await closeBallot(tx, ballot, admission.participationId, null);
     });
   }

@@ -170,7 +170,7 @@ export class VoteIntention {
 @shareable
 @Entity("annulment")
 @Check("annulment_reason", "length(reason) BETWEEN 1 AND 500")
-@Check("annulment_two_persons", "confirmed_by_id <> proposed_by_id")
+@Check("annulment_two_persons", "confirmed_by_id <> proposed_by_id OR undoes_agreement")
 @Index("annulment_one_standing", ["ballotId"], { unique: true, where: "withdrawn_at IS NULL" })
 @Check("annulment_number", "number > 0")
 @Check("annulment_proposed_as", "proposed_as IN ('CHAIR', 'SECRETARIAT')")
@@ -216,4 +216,8 @@ export class Annulment {
 
   @Column({ type: "timestamptz", nullable: true })
   withdrawnAt!: Date | null;
+
+  @Field(() => Boolean, { description: "Whether one person proposed and confirmed it with `undoAgreement`." })
+  @Column({ type: "boolean", default: false })
+  undoesAgreement!: boolean;
 }

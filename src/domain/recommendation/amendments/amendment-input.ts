@@ -55,7 +55,11 @@ export function requireAmendment(input: ProposeAmendmentInput): RequestedAmendme
 }
 
 /** Returns the values that are hashed with the idempotency key. A retry must have the same values. */
-export function idempotentInput(recommendationId: string, version: number, requested: RequestedAmendment): Json {
+export function idempotentInput(
+  recommendationId: string,
+  version: number,
+  requested: RequestedAmendment,
+): Record<string, Json> {
   const { parentId, parentChangeId, changes } = requested;
   // A retry may reach a node of another release, which hashes one change in the same way.
   const [first, ...further] = changes.map(({ levels, ...rest }) => ({ ...rest, ...(levels && { levels }) }));

@@ -8,11 +8,11 @@ import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
-import { notifyAboutAmendment } from "../../notices/notify.js";
+import { notifyAboutAmendment, notifyEnteredForDelegation } from "../../notices/notify.js";
 import { RATES } from "../../quotas.rules.js";
-import { refuseInput, refuseViewer } from "../../refusals.js";
+import { refuseInput } from "../../refusals.js";
 import { lockRow, requireOpen } from "../../round-table/access.js";
-import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
+import { requireActingDelegation } from "../../round-table/acting-delegation.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
@@ -29,6 +29,7 @@ import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
 import { isWithdrawable } from "./amendment.rules.js";
 import { applyChanges } from "./apply-amendment.rules.js";
 import { type AmendmentChange, changesOf, columnsFor, paragraphsWrittenBy, wordingOf } from "./change.rules.js";
+import { startPositions } from "./positions/stored-positions.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.mutations.js";
 import { proposedChanges, proposedSubChange } from "./proposed-changes.js";
 import { unsettledAmendments } from "./settle-amendments.js";
@@ -48,19 +49,23 @@ export class AmendmentProposalService {
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
       const requested = requireAmendment(input);
       const id = uuidv7();
-      const hashedInput = idempotentInput(recommendationId, input.expectedVersion, requested);
+      const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
+      const hashedInput = {
+        ...idempotentInput(recommendationId, input.expectedVersion, requested),
+        ...(onBehalfOfId && { onBehalfOfId }),
+      };
       const earlierId = await claimIdempotencyKey(tx, viewer, "proposeAmendment", key, hashedInput, id);
       if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
-      if (!maySpeakForDelegation(admission))
-        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose amendments.");
+      const acting = await requireActingDelegation(tx, admission, onBehalfOfId, "propose amendments");
+      const { delegationId, isByStaff } = acting;
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
-      const number = await nextNumber(tx, recommendation, admission.seat!.delegationId);
+      const number = await nextNumber(tx, recommendation, delegationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       const { columns, count } = await checkAgainstText(tx, roundTable, recommendation, { id, number }, requested);
-      await requireRoomForWords(tx, recommendationId, admission.seat!.delegationId, {
+      await requireRoomForWords(tx, recommendationId, delegationId, {
         text: columns.text,
         changes: count,
       });
@@ -70,13 +75,17 @@ export class AmendmentProposalService {
         number,
         baseVersion: recommendation.currentVersion,
         state: AmendmentState.PROPOSED,
-        proposedById: admission.seat!.delegationId,
+        proposedById: delegationId,
         submittedById: admission.participationId,
+        isEnteredByStaff: isByStaff,
       });
       await tx.audit(AMENDMENT_ROWS, { id });
       const amendment = await tx.findOneByOrFail(Amendment, { id });
+      await startPositions(tx, amendment);
       await notifyAboutAmendment(tx, amendment);
-      tx.publish(AmendmentProposedEvent, amendment.roundTableId, idsOf(amendment));
+      if (isByStaff) await notifyEnteredForDelegation(tx, roundTable.id, delegationId, { amendmentId: id });
+      const payload = { ...idsOf(amendment), ...(isByStaff && { onBehalfOfId: delegationId }) };
+      tx.publish(AmendmentProposedEvent, roundTable.id, payload);
       return amendment;
     });
   }

@@ -151,6 +151,10 @@ export class Amendment {
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
 
+  @Field(() => Boolean, { description: "Whether staff typed it for the delegation, which made it aloud." })
+  @Column({ type: "boolean", default: false })
+  isEnteredByStaff!: boolean;
+
   @Field(() => Date, { description: "When the amendment was proposed." })
   @Column({ type: "timestamptz", default: () => "now()" })
   proposedAt!: Date;
@@ -202,4 +206,15 @@ export class AmendmentAcceptance {
   @Field(() => Date, { description: "When the sponsor accepted the amendment." })
   @Column({ type: "timestamptz", default: () => "now()" })
   acceptedAt!: Date;
+}
+
+/** A delegation says that it did not propose what staff entered. It has a table because settled amendments never change. */
+@Entity("disowned_amendment")
+export class DisownedAmendment {
+  @ForeignKey(() => Amendment)
+  @PrimaryColumn({ type: "uuid" })
+  amendmentId!: string;
+
+  @Column({ type: "timestamptz", default: () => "now()" })
+  disownedAt!: Date;
 }

@@ -20,7 +20,14 @@ abstract class AmendmentEvent<More extends Payload = NoPayload> extends RoundTab
 }
 
 @roundTableEvent("AMENDMENT_PROPOSED", actorForEveryone, "An amendment was proposed.")
-export class AmendmentProposedEvent extends AmendmentEvent {}
+export class AmendmentProposedEvent extends AmendmentEvent<{ onBehalfOfId?: string }> {}
+
+@roundTableEvent(
+  "AMENDMENT_DISOWNED",
+  actorForEveryone,
+  "A delegation said that it did not propose an amendment that staff entered for it.",
+)
+export class AmendmentDisownedEvent extends AmendmentEvent {}
 
 @roundTableEvent("AMENDMENT_RULED", actorForEveryone, "The chair ruled on an amendment.", { freeText: ["grounds"] })
 export class AmendmentRuledEvent extends AmendmentEvent<{ inOrder: boolean; grounds: string | null }> {

@@ -1,6 +1,6 @@
 import { rowBy, rowsBy } from "../../../platform/graphql/row-loaders.js";
 import { AmendmentText } from "./amendment-text.entity.js";
-import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
+import { Amendment, AmendmentAcceptance, DisownedAmendment } from "./amendment.entity.js";
 
 export const amendmentById = rowBy(Amendment, "id");
 
@@ -17,3 +17,5 @@ export const amendmentsOf = rowsBy(Amendment, "recommendationId", { orderBy: "nu
 export const amendmentTextsOf = rowsBy(AmendmentText, "amendmentId", { orderBy: "locale" });
 
 export const acceptancesOf = rowsBy(AmendmentAcceptance, "amendmentId", { orderBy: "accepted_at, delegation_id" });
+
+export const disownedAmendmentById = rowBy(DisownedAmendment, "amendmentId");

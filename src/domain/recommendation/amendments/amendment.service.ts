@@ -8,12 +8,18 @@ import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
-import { AmendmentAcceptedEvent, AmendmentRuledEvent, AmendmentWithdrawnEvent, idsOf } from "./amendment.events.js";
+import {
+  AmendmentAcceptedEvent,
+  AmendmentDisownedEvent,
+  AmendmentRuledEvent,
+  AmendmentWithdrawnEvent,
+  idsOf,
+} from "./amendment.events.js";
 import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.mutations.js";
 import { requireApplicable } from "./require-applicable.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
-import { Amendment, AmendmentAcceptance } from "./amendment.entity.js";
+import { Amendment, AmendmentAcceptance, DisownedAmendment } from "./amendment.entity.js";
 import { isUnsettled, isWithdrawable } from "./amendment.rules.js";
 import { AmendmentState, type ContradictionRuling } from "./amendment.enums.js";
 import { requireAmendable, requireNoAmendmentUnderVote } from "./amendment-checks.js";
@@ -127,9 +133,24 @@ export class AmendmentService {
           amendment,
           `The amendment is ${amendment.state} and can no longer be withdrawn.`,
         );
-      await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
-      tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
-      await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");
+      await endByWithdrawal(tx, amendment);
+    });
+  }
+
+  /** Records that the delegation did not propose what staff entered, and withdraws it if it is open. Safe to repeat. */
+  async disown(viewer: Viewer, amendmentId: string): Promise<Amendment> {
+    return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
+      const { admission, roundTable } = access;
+      if (!maySpeakForDelegation(admission) || admission.seat?.delegationId !== amendment.proposedById)
+        refuseViewer("PROPOSER_ONLY", "Only the delegation for which the amendment was entered may disown it.");
+      if (!amendment.isEnteredByStaff)
+        refuseState("NOT_ENTERED_BY_STAFF", amendment, "The delegation sent this itself. Use withdrawAmendment.");
+      if (await tx.existsBy(DisownedAmendment, { amendmentId: amendment.id })) return;
+      requireNotOver(roundTable);
+      if (isUnsettled(amendment.state)) await requireNoAmendmentUnderVote(tx, recommendation);
+      await tx.insert(DisownedAmendment, { amendmentId: amendment.id });
+      tx.publish(AmendmentDisownedEvent, roundTable.id, idsOf(amendment));
+      if (isUnsettled(amendment.state)) await endByWithdrawal(tx, amendment);
     });
   }
 
@@ -154,6 +175,12 @@ export class AmendmentService {
       return tx.findOneByOrFail(Amendment, { id });
     });
   }
+}
+
+async function endByWithdrawal(tx: Transaction, amendment: Amendment): Promise<void> {
+  await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
+  tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
+  await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");
 }
 
 function acceptancesOf(tx: EntityManager, amendmentId: string): Promise<AmendmentAcceptance[]> {

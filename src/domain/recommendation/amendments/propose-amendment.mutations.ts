@@ -102,6 +102,12 @@ export class ProposeAmendmentInput extends RetryableInput {
     description: "The `changeId` of the change whose text this one changes, if the parent has several with a text.",
   })
   parentChangeId?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "For staff: the delegation that proposed this aloud. It gets a notice, and can disown the amendment.",
+  })
+  onBehalfOfId?: string | null;
 }
 
 const ProposeAmendment = mutationResult(
@@ -117,7 +123,7 @@ export class ProposeAmendmentMutations {
 
   @mutation(
     ProposeAmendment,
-    "Proposes to add, delete, replace, split or move paragraphs, to change the title, or to change the text of another amendment. Only delegations seated at the round table may do this.",
+    "Proposes to add, delete, replace, split or move paragraphs, to change the title, or to change the text of another amendment. Delegations seated at the round table may do this, and staff for them.",
   )
   async proposeAmendment(@input(ProposeAmendmentInput) input: ProposeAmendmentInput, @currentViewer viewer: Viewer) {
     return ProposeAmendment.success({ amendment: await this.proposals.propose(viewer, input) });

@@ -15,7 +15,7 @@ interface NoticeContentProps {
 /** What a notice says. Its headline links to the place, unless the notice itself has the whole message. */
 export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentProps) {
   const { comment, amendment, announcement, sittings, sittingCount } = notice;
-  const text = (comment ?? amendment)?.recommendation;
+  const text = (comment ?? amendment)?.recommendation ?? notice.recommendation;
   const href = text
     ? `/table/${notice.roundTable!.id}/text/${text.id}${comment ? `#comment-${comment.id}` : ""}`
     : `/conference/${conferenceId}/programme`;

@@ -1,0 +1,71 @@
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { Ballot } from "../ballot/ballot.entity.js";
+import { BallotAlreadyOpen, RuleSetForbids } from "../ballot/ballot.errors.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { AgendaItemNotUnderDiscussion, QuorumNotMet, RoundTableNotOpen } from "../round-table/round-table.errors.js";
+import type { AgreementService } from "./agreement.service.js";
+
+@InputType({ description: "Input for agreeing an amendment." })
+export class AgreeAmendmentInput extends RetryableInput {
+  @Field(() => ID, { description: "The amendment. See `Amendment.canBeAgreed`." })
+  amendmentId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The `wordingHash` that the chair saw. If the wording has changed since, nothing is agreed.",
+  })
+  wordingHash?: string | null;
+}
+
+const AgreeAmendment = mutationResult(
+  "agreeAmendment",
+  "The amendment is adopted and part of the text.",
+  { amendment: [Amendment, "The amendment."], ballot: [Ballot, "The declared ballot that records the agreement."] },
+  [
+    AgendaItemNotUnderDiscussion,
+    BallotAlreadyOpen,
+    IdempotencyConflict,
+    InvalidInput,
+    InvalidState,
+    QuorumNotMet,
+    RoundTableNotOpen,
+    RuleSetForbids,
+  ],
+);
+
+@InputType({ description: "Input for undoing an agreement." })
+class UndoAgreementInput {
+  @Field(() => ID, { description: "The ballot of the agreement. See `Recommendation.undoableAgreement`." })
+  ballotId!: string;
+}
+
+const UndoAgreement = mutationResult(
+  "undoAgreement",
+  "The ballot is annulled. The amendment is open again, and a new version has the earlier words.",
+  { amendment: [Amendment, "The amendment."] },
+  [InvalidState],
+);
+
+@Resolver()
+export class AgreementMutations {
+  constructor(private readonly agreements: AgreementService) {}
+
+  @mutation(
+    AgreeAmendment,
+    "Adopts an amendment that nobody opposes: opens, closes and declares a consensus ballot on it in one step. The rules must allow consensus, and the quorum must be present. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async agreeAmendment(@input(AgreeAmendmentInput) input: AgreeAmendmentInput, @currentViewer viewer: Viewer) {
+    return AgreeAmendment.success(await this.agreements.agree(viewer, input));
+  }
+
+  @mutation(
+    UndoAgreement,
+    "Annuls an agreement without a second person, until the text changes again. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async undoAgreement(@input(UndoAgreementInput) input: UndoAgreementInput, @currentViewer viewer: Viewer) {
+    return UndoAgreement.success({ amendment: await this.agreements.undo(viewer, input.ballotId) });
+  }
+}

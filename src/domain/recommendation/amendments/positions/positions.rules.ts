@@ -1,0 +1,71 @@
+import { createHash } from "node:crypto";
+import { groupBy } from "../../../../platform/kernel/group-by.js";
+import { canonicalJson } from "../../../../platform/kernel/json.js";
+import type { Amendment } from "../amendment.entity.js";
+import { isInText } from "../amendment.rules.js";
+import { changesOf } from "../change.rules.js";
+import type { AmendmentPosition } from "./position.entity.js";
+import { Stance } from "./position.enums.js";
+
+/** An amendment in one wording. Positions belong to this. */
+export interface Wording {
+  readonly amendmentId: string;
+  readonly wordingHash: string;
+}
+
+/**
+ * Returns for each amendment the wordings that share its positions, in the order of `all`: its own, and those of the open amendments
+ * that make the same change. Otherwise an opposed change could be proposed again, and be agreed under the new number.
+ */
+export function sharedWordings(all: readonly Amendment[]): Map<string, readonly Wording[]> {
+  const adoptedSubs = groupBy(
+    all.filter(({ state }) => isInText(state)),
+    ({ parentId }) => parentId,
+  );
+  const groups = groupBy(all, (one) => (one.settledAt === null ? effectOf(one) : one.id));
+  return new Map(
+    [...groups.values()].flatMap((group) => {
+      const wordings = group.map((one) => ({
+        amendmentId: one.id,
+        wordingHash: hashOf(one, adoptedSubs.get(one.id) ?? []),
+      }));
+      return group.map(({ id }): [string, Wording[]] => [id, wordings]);
+    }),
+  );
+}
+
+export function hashIn(wordings: readonly Wording[], id: string): string {
+  return wordings.find(({ amendmentId }) => amendmentId === id)!.wordingHash;
+}
+
+/**
+ * Returns the position of each delegation on these wordings, oldest first. Amendments that became equal only later can have different
+ * positions of one delegation. Then its opposition counts.
+ */
+export function positionsOn(wordings: readonly Wording[], rows: readonly AmendmentPosition[]): AmendmentPosition[] {
+  const hashes = new Map(wordings.map(({ amendmentId, wordingHash }) => [amendmentId, wordingHash]));
+  const current = rows.filter(({ amendmentId, wordingHash }) => hashes.get(amendmentId) === wordingHash);
+  return [...groupBy(current, ({ delegationId }) => delegationId).values()]
+    .map((own) => own.find(({ stance }) => stance === Stance.OPPOSE) ?? own[0]!)
+    .sort(byTime);
+}
+
+function byTime(one: AmendmentPosition, other: AmendmentPosition): number {
+  return one.takenAt.getTime() - other.takenAt.getTime() || one.delegationId.localeCompare(other.delegationId);
+}
+
+/** Covers only the amendment's own words, so that its positions stay when other words of the paragraph change. */
+function hashOf(amendment: Amendment, adoptedSubs: readonly Amendment[]): string {
+  const words = changesOf(amendment).flatMap(({ kind, text, edits }) => edits?.map((one) => one.text) ?? text ?? kind);
+  const subs = adoptedSubs.map(({ number }) => number);
+  return createHash("sha256").update(canonicalJson({ words, subs })).digest("hex");
+}
+
+function effectOf(amendment: Amendment): string {
+  return JSON.stringify(
+    changesOf(amendment).map(({ kind, paragraphId, paragraphKind, parentId, place, levels, text }) => {
+      // A place ends with the number of its amendment.
+      return [kind, paragraphId, paragraphKind, parentId, place?.slice(0, -1), levels, text];
+    }),
+  );
+}

@@ -1,0 +1,35 @@
+import type { Client } from "./client.js";
+import { expectSuccess } from "./presentation.js";
+import { recommendationOf } from "./texts.js";
+
+/** Proposes to replace some words in the paragraph that has them. Returns the id of the amendment. */
+export async function replaceWords(
+  client: Client,
+  recommendationId: string,
+  before: string,
+  after: string,
+  more: object = {},
+): Promise<string> {
+  const fields = "currentVersion { number paragraphs { paragraphId text } }";
+  const { number, paragraphs } = (await recommendationOf(client, recommendationId, fields)).currentVersion;
+  const { paragraphId, text } = paragraphs.find((one: any) => one.text.includes(before));
+  const change = { kind: "REPLACE", paragraphId, text: text.replace(before, after) };
+  const input = { recommendationId, expectedVersion: number, ...change, ...more };
+  return (await expectSuccess(client.mutate("proposeAmendment", input, "amendment { id }"))).amendment.id;
+}
+
+export async function amendmentOf(client: Client, id: string, fields: string): Promise<any> {
+  const { data, errors } = await client.send(`query A($id: ID!) { amendment(id: $id) { ${fields} } }`, { id });
+  if (errors) throw new Error(JSON.stringify(errors));
+  return data.amendment;
+}
+
+/** Returns the id of the ballot that records the agreement. */
+export async function agree(chair: Client, amendmentId: string): Promise<string> {
+  return (await expectSuccess(chair.mutate("agreeAmendment", { amendmentId }, "ballot { id }"))).ballot.id;
+}
+
+export async function delegationIdOf(head: Client): Promise<string> {
+  const { data } = await head.send("{ viewer { participations { delegate { delegation { id } } } } }");
+  return data.viewer.participations[0].delegate.delegation.id;
+}
