@@ -18,6 +18,7 @@ import { AmendmentPositionResolver, AmendmentPositionsResolver } from "./amendme
 import { PositionMutations } from "./amendments/positions/position.mutations.js";
 import { PositionService } from "./amendments/positions/position.service.js";
 import { ProposeAmendmentMutations } from "./amendments/propose-amendment.mutations.js";
+import { NegotiatingTextResolver } from "./brackets/negotiating-text.fields.js";
 import { CommentEdit } from "./comments/comment-edit.entity.js";
 import { CommentReactionMutations } from "./comments/comment-reaction.mutations.js";
 import { CommentReactionService } from "./comments/comment-reaction.service.js";
@@ -137,6 +138,7 @@ export const recommendationModule: DomainModule = {
       new ForwardingTargetsResolver(),
       new MergeKeysResolver(),
       new NumberingResolver(),
+      new NegotiatingTextResolver(),
       new ConclusionsMutations(new ConclusionsService(transactions)),
       new ConclusionResolver(),
       new ConclusionsResolver(),

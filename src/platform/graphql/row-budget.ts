@@ -31,6 +31,12 @@ const QUEUE_TIMEOUT_MS = 30_000;
  */
 export const smallRows = Extensions({ hasSmallRows: true }) as ClassDecorator;
 
+/**
+ * Like `smallRows`, for a type whose lists are computed with it and mostly empty. Such a list loads nothing, so it counts
+ * as one small part. Its items count as usual.
+ */
+export const smallRowsWithLists = Extensions({ hasSmallRows: true, hasComputedLists: true }) as ClassDecorator;
+
 /** Counts the rows that one operation or event really loads, and stops it when there are too many. */
 export class RowBudget {
   /** The rows that were loaded so far. */
@@ -70,15 +76,32 @@ export function enforceRowBudget(schema: GraphQLSchema): void {
   for (const type of Object.values(schema.getTypeMap())) {
     // The rows of a page are counted with the page.
     if (!isObjectType(type) || type.name.startsWith("__") || type.name.endsWith("Connection")) continue;
-    for (const field of Object.values(type.getFields())) if (loadsRows(field)) countRows(field);
+    const count = type.extensions["hasComputedLists"] === true ? countComputedRows : countRows;
+    for (const field of Object.values(type.getFields())) if (loadsRows(field)) count(field);
   }
 }
 
-function countRows(field: GraphQLField<unknown, { readonly rows: RowBudget }>): void {
+type CountedField = GraphQLField<unknown, { readonly rows: RowBudget }>;
+
+function countRows(field: CountedField): void {
   const resolve = field.resolve ?? defaultFieldResolver;
-  const objectsPerRow = getNamedType(field.type).extensions["hasSmallRows"] === true ? LIMITS.smallRows : 1;
+  const objectsPerRow = objectsPerRowOf(field);
   field.resolve = (source, args, context, info) =>
     context.rows.load(() => resolve(source, args, context, info), info, objectsPerRow);
+}
+
+function countComputedRows(field: CountedField): void {
+  const objectsPerRow = objectsPerRowOf(field);
+  const resolve = field.resolve ?? defaultFieldResolver;
+  field.resolve = async (source, args, context, info) => {
+    const list: unknown = await resolve(source, args, context, info);
+    context.rows.charge(1 / LIMITS.smallRows + rowsIn(list) / objectsPerRow, info);
+    return list;
+  };
+}
+
+function objectsPerRowOf({ type }: CountedField): number {
+  return getNamedType(type).extensions["hasSmallRows"] === true ? LIMITS.smallRows : 1;
 }
 
 /** Returns whether a field is a list of objects or a page. */

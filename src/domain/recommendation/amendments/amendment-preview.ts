@@ -26,7 +26,7 @@ import { withoutTitle, withTitle } from "./title.rules.js";
 import { votingOrder } from "./voting-order.rules.js";
 
 /** The paragraphs of a version in two forms: with the title for the pure functions, and by id for the API. */
-interface VersionText {
+export interface VersionText {
   readonly version: RecommendationVersion;
   readonly paragraphs: readonly PlainParagraph[];
   readonly objects: ReadonlyMap<string, Paragraph>;
@@ -184,7 +184,7 @@ export function baseOf(context: Context, { recommendationId, baseVersion }: Amen
 
 const known = new WeakMap<object, VersionText>();
 
-async function textOf(context: Context, recommendationId: string, number: number): Promise<VersionText> {
+export async function textOf(context: Context, recommendationId: string, number: number): Promise<VersionText> {
   const version = (await context.load(versionsOf, recommendationId)).find((one) => one.number === number)!;
   const [rows, plain] = await Promise.all([context.load(paragraphsOf, version.id), readOriginal(context, version)]);
   if (known.has(rows)) return known.get(rows)!;

@@ -1,0 +1,91 @@
+import type { GraphQLResolveInfo } from "graphql";
+import { Arg, Ctx, FieldResolver, Info, Resolver, Root } from "type-graphql";
+import type { Context } from "../../../platform/graphql/context.js";
+import { languageTag, Locale } from "../../../platform/graphql/locale.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { textOf, type VersionText } from "../amendments/amendment-preview.js";
+import type { Amendment } from "../amendments/amendment.entity.js";
+import { amendmentsOf, amendmentTextsOf } from "../amendments/amendment.loaders.js";
+import { isUnsettled } from "../amendments/amendment.rules.js";
+import { changesOf } from "../amendments/change.rules.js";
+import { inLanguage } from "../amendments/merge-translations.js";
+import { Recommendation } from "../recommendation.entity.js";
+import type { Option } from "./brackets.rules.js";
+import { negotiatingText, type Row } from "./negotiating-text.rules.js";
+import {
+  type BracketedParagraph,
+  BracketedParagraphKind,
+  type BracketOption,
+  NegotiatingText,
+} from "./negotiating-text.types.js";
+import type { Translation } from "./wordings.rules.js";
+
+@Resolver(() => Recommendation)
+export class NegotiatingTextResolver {
+  @shareable
+  @FieldResolver(() => NegotiatingText, {
+    description:
+      "The current version with its open amendments in brackets. Each paragraph and each open change counts as a row towards the limit of the operation.",
+  })
+  async negotiatingText(
+    @Root() recommendation: Recommendation,
+    @Arg("locale", () => Locale, { nullable: true, description: "The reader's language; the original if omitted." })
+    locale: Locale | null,
+    @Ctx() context: Context,
+    @Info() info: GraphQLResolveInfo,
+  ): Promise<NegotiatingText> {
+    context.rows.charge(1, info);
+    const [text, all] = await Promise.all([
+      textOf(context, recommendation.id, recommendation.currentVersion),
+      context.load(amendmentsOf, recommendation.id),
+    ]);
+    const open = all.filter(({ state }) => isUnsettled(state));
+    const changes = open.flatMap(changesOf);
+    context.rows.charge(text.objects.size + changes.length, info);
+    const translation =
+      locale && locale !== text.locale ? await readTranslation(context, recommendation, text, open, locale) : null;
+    const { title, paragraphs } = negotiatingText(text.paragraphs, { locale: text.locale, changes }, translation);
+    const byNumber = new Map(open.map((one) => [one.number, one]));
+    return {
+      title: toParagraph(title, text, byNumber),
+      paragraphs: paragraphs.map((row) => toParagraph(row, text, byNumber)),
+    };
+  }
+}
+
+async function readTranslation(
+  context: Context,
+  recommendation: Recommendation,
+  { objects }: VersionText,
+  open: readonly Amendment[],
+  locale: Locale,
+): Promise<Translation> {
+  const texts = new Map<string, string>();
+  for (const [id, paragraph] of objects)
+    for (const one of paragraph.texts) if (one.locale === locale) texts.set(id, one.text);
+  const title = recommendation.titleTranslations[languageTag(locale)];
+  if (title) texts.set(recommendation.id, title);
+  const filed = await Promise.all(open.map(({ id }) => context.load(amendmentTextsOf, id)));
+  return { locale, texts, changes: inLanguage(open, filed.flat(), locale) };
+}
+
+function toParagraph(row: Row, { objects }: VersionText, byNumber: ReadonlyMap<number, Amendment>): BracketedParagraph {
+  const amendments = (numbers: readonly number[]): Amendment[] => numbers.map((number) => byNumber.get(number)!);
+  const toOption = ({ text, numbers }: Option): BracketOption => ({ text, amendments: amendments(numbers) });
+  const { key, anchorId, level, locale, pieces } = row;
+  const paragraph = row.paragraphId === null ? null : objects.get(row.paragraphId)!;
+  return {
+    key,
+    kind: BracketedParagraphKind[row.kind],
+    paragraph: paragraph && { ...paragraph, locale, text: pieces.map(({ text }) => text).join("") },
+    anchorId,
+    level,
+    locale,
+    pieces: pieces.map(({ text, options }) => ({ text, options: options.map(toOption) })),
+    alternatives: row.alternatives.map(toOption),
+    proposedBy: amendments(row.proposedBy),
+    deletedBy: amendments(row.deletedBy),
+    movedBy: amendments(row.movedBy),
+    untranslated: amendments(row.untranslated),
+  };
+}
