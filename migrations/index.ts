@@ -64,6 +64,7 @@ import { TranslateSeveralChanges1764000180300 } from "./1764000180300-TranslateS
 import { TrackReferences1764000180400 } from "./1764000180400-TrackReferences.js";
 import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
 import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.js";
+import { WriteTogether1764000191000 } from "./1764000191000-WriteTogether.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -133,4 +134,5 @@ export const MIGRATIONS = [
   TrackReferences1764000180400,
   AddMotions1764000181000,
   DraftOnTheScreen1764000190000,
+  WriteTogether1764000191000,
 ];

@@ -46,8 +46,11 @@ export const REASONS = {
   AMENDMENT_STATE: "The amendment is in a state that does not allow this.",
   BALLOT_MODE: "This is not possible in ballots of this mode.",
   BALLOT_STATE: "The ballot is in a state that does not allow this.",
+  CHAIRS_TEXT: "Delegations cannot sponsor a chair's text, or accept amendments to it as sponsors.",
   CONFERENCE_STATE: "The conference is in a state that does not allow this.",
   CREDENTIALS_STATE: "This decision cannot follow the current state of the credentials.",
+  DRAFT_EMPTY: "The private draft has no text yet.",
+  DRAFT_ENDED: "The private draft was proposed or discarded.",
   INTERVENTION_STATE: "The intervention is in a state that does not allow this.",
   RECOMMENDATION_STATE: "The recommendation is in a state that does not allow this.",
   REHEARSAL_STATE: "The simulated conference is in a state that does not allow this.",
@@ -123,6 +126,7 @@ export const REASONS = {
   TOO_MANY_AMENDMENTS: "The recommendation has the maximum number of amendments.",
   TOO_MANY_OWN_AMENDMENTS:
     "The delegation has proposed the maximum number or length of amendments to this recommendation.",
+  TOO_MANY_PRIVATE_DRAFTS: "The delegation or the staff has reached its quota of private drafts.",
   TOO_MANY_OWN_TEXTS: "The delegation has written the maximum number of texts at this round table.",
   TOO_MANY_TEXTS: "The round table has the maximum number of texts.",
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",
@@ -222,6 +226,7 @@ export const REASONS = {
   IDEMPOTENCY_CONFLICT: "The idempotency key was already used with other input.",
   NOT_FOUND: "The object does not exist, or the viewer may not see it.",
   SITTINGS_CLASH: "Sittings need the same meeting room, round table or people at the same time.",
+  CONCURRENT_EDIT: "Somebody else has changed the same paragraphs in another way.",
   STALE_VERSION: "The object has changed since the client loaded it.",
 } as const;
 

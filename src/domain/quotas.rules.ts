@@ -7,6 +7,8 @@ export const QUOTAS = {
   textsOfRoundTable: 500,
   /** Higher, so that the texts of delegations cannot keep those of the regions out of the plenary. */
   textsWithForwarded: 1_000,
+  /** Of a delegation or of the staff at a round table, without those that were proposed or discarded. */
+  privateDrafts: 20,
   amendmentsOfDelegation: 100,
   /** Pages also load the words of withdrawn amendments. */
   amendmentCharactersOfDelegation: 1_000_000,

@@ -57,7 +57,8 @@ describe("the query node", () => {
     const report = fields("PriorityReport", `topics ${fields("ReportedTopic")}`);
     const breakout = `query($id: ID!) { roundTable(id: $id) { priorityTable { reports ${report} } agendaItems { breakout {
       ideas { nodes ${fields("Idea")} } topics ${fields("IdeaTopic")} ranking ${fields("Ranking")} report ${report} } } } }`;
-    documents.set("RoundTable", [further, breakout, ...documents.get("RoundTable")!]);
+    const drafts = `query($id: ID!) { privateDrafts(roundTableId: $id) ${fields("PrivateDraft")} }`;
+    documents.set("RoundTable", [drafts, further, breakout, ...documents.get("RoundTable")!]);
     await Promise.all(people.map(async (person) => reached.set(person, await reachAll(viewers.as[person], documents))));
     for (const objects of reached.values()) for (const [id, one] of objects) all.set(id, one);
   }, 120_000);
@@ -104,6 +105,8 @@ describe("the query node", () => {
     const { appointment } = await expectSuccess(secretariat.mutate("appoint", appointee, "appointment { id }"));
     await expectSuccess(secretariat.mutate("endAppointment", { appointmentId: appointment.id }));
 
+    await expectSuccess(delegate.mutate("createPrivateDraft", { agendaItemId, title: "Ours" }));
+    await expectSuccess(facilitator.mutate("createPrivateDraft", { agendaItemId, title: "Mine", isChairsText: true }));
     await presentWithQuestionsAndPolls();
     await consultBureaus();
     await rankIdeas();

@@ -183,6 +183,8 @@ describe("free text and the audit trail", () => {
     for (const text of [{ text: TEXT }, { paragraphs: PARAGRAPHS }]) {
       const proposal = { agendaItemId, title: TEXT, ...text };
       await send(zambia!, "draftRecommendation", proposal);
+      const draftId = await send(zambia!, "createPrivateDraft", proposal, "draft");
+      await send(zambia!, "revisePrivateDraft", { draftId, baseVersion: 1, title: TEXT, ...text });
       const recommendationId = await send(zambia!, "proposeRecommendation", proposal, "recommendation");
       await send(zambia!, "reviseRecommendation", { recommendationId, expectedVersion: 1, title: TEXT, ...text });
       ids.push(recommendationId);

@@ -1,11 +1,11 @@
-import { type EntityManager, IsNull } from "typeorm";
+import { type EntityManager, IsNull, Not } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { lockRoundTablesOf } from "../round-table/access.js";
@@ -41,7 +41,7 @@ export async function lockDelegation(
   delegationId: string,
   permission: Permission,
 ): Promise<DelegationAccess> {
-  const existing = await tx.findOneBy(Delegation, { id: delegationId });
+  const existing = await tx.findOneBy(Delegation, { id: delegationId, position: Not(CHAIR_POSITION) });
   // Read without a lock: the participation must be locked after the round tables.
   const { accountId } = viewer;
   const viewerParticipation =

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
+import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment.rules.js";
 
 interface PersonRow {
@@ -25,7 +26,8 @@ export async function rostersOf(tx: EntityManager, conferenceId: string): Promis
     country_names: NamesByTag | null;
     organisation: string | null;
   }[] = await tx.query(
-    "SELECT id, country_code, country_names, organisation FROM delegation WHERE conference_id = $1 ORDER BY position",
+    `SELECT id, country_code, country_names, organisation FROM delegation
+     WHERE conference_id = $1 AND position <> ${CHAIR_POSITION} ORDER BY position`,
     [conferenceId],
   );
   const people: PersonRow[] = await tx.query(PEOPLE, [conferenceId]);

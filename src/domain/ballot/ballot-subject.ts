@@ -60,7 +60,7 @@ export async function textAsSubject(
       pending,
     );
   }
-  await requireSponsors(tx, recommendation.id, minimumSponsors);
+  await requireSponsors(tx, recommendation, minimumSponsors);
   const { version, paragraphs } = await readCurrentText(tx, recommendation);
   if (!hasOperativeParagraph(paragraphs))
     refuseState(

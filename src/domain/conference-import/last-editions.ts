@@ -1,7 +1,7 @@
-import { type EntityManager, In } from "typeorm";
+import { type EntityManager, In, Not } from "typeorm";
 import { Conference } from "../conference/conference.entity.js";
 import { countryName } from "../conference/country-names.rules.js";
-import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import { Region } from "../conference/region.entity.js";
 import { Series } from "../conference/series.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
@@ -42,7 +42,10 @@ async function fileOf(tx: EntityManager, conferenceId: string, number: number): 
   const days = await daysToNext(tx, conference);
   const regions = await tx.find(Region, { where: { conferenceId }, order: { id: "ASC" } });
   const regionCodes = new Map(regions.map(({ id, code }) => [id, code]));
-  const delegations = await tx.find(Delegation, { where: { conferenceId }, order: { position: "ASC" } });
+  const delegations = await tx.find(Delegation, {
+    where: { conferenceId, position: Not(CHAIR_POSITION) },
+    order: { position: "ASC" },
+  });
   return {
     format: "rotunda-conference/1",
     series: { code: series.code, title: series.title },

@@ -106,6 +106,9 @@ export const en = {
   "record.onPreamble": "({symbol}, preamble)",
   "record.onText": "({symbol})",
   "record.option": "{name}: {count}.",
+  "record.chairsText": "The round table had before it the chair’s text {symbol}, “{title}”.",
+  "record.enteredText": "{by} entered {symbol} for {name}.",
+  "record.disownedText": "{name} disowned {symbol}.",
   "record.withdrawnText": "{symbol}, “{title}”, was drafted.",
   "record.text": "The round table had before it {symbol}, “{title}”.",
   "record.reference":

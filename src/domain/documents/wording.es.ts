@@ -108,6 +108,9 @@ export const es: typeof en = {
   "record.onPreamble": "({symbol}, preámbulo)",
   "record.onText": "({symbol})",
   "record.option": "{name}: {count}.",
+  "record.chairsText": "La mesa redonda tuvo ante sí el texto de la presidencia {symbol}, «{title}».",
+  "record.enteredText": "{by} registró {symbol} en nombre de {name}.",
+  "record.disownedText": "{name} no reconoció {symbol} como propio.",
   "record.withdrawnText": "Se redactó {symbol}, «{title}».",
   "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",
   "record.reference":

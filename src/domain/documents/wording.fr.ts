@@ -107,6 +107,9 @@ export const fr: typeof en = {
   "record.onPreamble": "({symbol}, préambule)",
   "record.onText": "({symbol})",
   "record.option": "{name} : {count}.",
+  "record.chairsText": "La table ronde était saisie du texte de la présidence {symbol}, « {title} ».",
+  "record.enteredText": "{by} a saisi {symbol} pour la délégation suivante : {name}.",
+  "record.disownedText": "La délégation suivante a désavoué {symbol} : {name}.",
   "record.withdrawnText": "Le texte {symbol}, « {title} », a été rédigé.",
   "record.text": "La table ronde était saisie du texte {symbol}, « {title} ».",
   "record.reference":

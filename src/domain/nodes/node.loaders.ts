@@ -28,6 +28,7 @@ const TABLES = [
   "poll",
   "presentation",
   "priority_report",
+  "private_draft",
   "ranking",
   "read_in",
   "recommendation",

@@ -29,6 +29,7 @@ import { commentById } from "../recommendation/comments/comment.loaders.js";
 import { mayReadComment } from "../recommendation/comments/comment.policy.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
+import { loadOwnDraft } from "../recommendation/writing/private-draft.loaders.js";
 import { viewerRoleIn, type ViewerRole } from "../round-table/admission.policy.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
@@ -89,6 +90,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   poll: reachable(presentations.pollById, mayReadPoll),
   presentation: reachable(presentations.presentationById, isAdmitted),
   priority_report: reachable(breakouts.reportById, mayReadReport),
+  private_draft: loadOwnDraft,
   ranking: reachable(breakouts.rankingById, isAdmitted),
   read_in: reachable(readInById, async (context, { ballotId }) => {
     const ballot = await context.load(ballotById, ballotId);

@@ -72,6 +72,11 @@ import { Sponsorship } from "./sponsorship.entity.js";
 import { SponsorshipService } from "./sponsorship.service.js";
 import { TranslationMutations } from "./translation.mutations.js";
 import { TranslationService } from "./translation.service.js";
+import { AuthorshipResolver } from "./writing/authorship.resolver.js";
+import { PrivateDraft, PrivateDraftVersion } from "./writing/private-draft.entity.js";
+import { PrivateDraftResolver } from "./writing/private-draft.fields.js";
+import { PrivateDraftMutations } from "./writing/private-draft.mutations.js";
+import { PrivateDraftService } from "./writing/private-draft.service.js";
 import * as amendmentEvents from "./amendments/amendment.events.js";
 import * as commentEvents from "./comments/comment.events.js";
 import * as conclusionsEvents from "./conclusions/conclusions.events.js";
@@ -87,6 +92,8 @@ export const recommendationModule: DomainModule = {
     RecommendationParagraph,
     ParagraphText,
     Sponsorship,
+    PrivateDraft,
+    PrivateDraftVersion,
     Amendment,
     AmendmentAcceptance,
     AmendmentText,
@@ -109,6 +116,9 @@ export const recommendationModule: DomainModule = {
         new SponsorshipService(transactions),
       ),
       new RemovalMutations(new RecommendationService(transactions)),
+      new AuthorshipResolver(new RecommendationService(transactions)),
+      new PrivateDraftMutations(new PrivateDraftService(transactions)),
+      new PrivateDraftResolver(),
       new TranslationMutations(new TranslationService(transactions)),
       new RecommendationResolver(),
       new RecommendationVersionResolver(),

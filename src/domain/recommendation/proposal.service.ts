@@ -3,43 +3,29 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { IdeaTopic } from "../breakout/idea-topic.entity.js";
+import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { Series } from "../conference/series.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseState, refuseViewer } from "../refusals.js";
-import { maySpeakForDelegation } from "../round-table/admission.policy.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
+import { requireActingDelegation } from "../round-table/acting-delegation.js";
+import { type Admission, maySpeakForDelegation, viewerRoleOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
-import {
-  lockRow,
-  requireItemNotOver,
-  requireNotOver,
-  requireOpen,
-  type RoundTableAccess,
-} from "../round-table/access.js";
+import { lockRow, requireItemNotOver, requireOpen, type RoundTableAccess } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { RoundTable } from "../round-table/round-table.entity.js";
-import { auditVersion } from "./recommendation.audit.js";
+import { isChairsText, requireProposer, requireStaffWriter } from "./chairs-text.js";
+import { insertText, type NewText } from "./insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
-import { hashedContent, newParagraphs } from "./paragraphs.rules.js";
-import {
-  RecommendationDraftedEvent,
-  RecommendationProposedEvent,
-  RecommendationTakenUpEvent,
-} from "./recommendation.events.js";
-import type { NewRecommendationInput } from "./recommendation.types.js";
+import { hashedContent } from "./paragraphs.rules.js";
+import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";
+import type { NewRecommendationInput, ProposeRecommendationInput } from "./recommendation.types.js";
 import type { Note } from "./reading/read-text.rules.js";
-import { symbolOf } from "./recommendation.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
-import { writeVersion } from "./text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
-import { requireRoomForText } from "./text-quotas.js";
-import { Ballot } from "../ballot/ballot.entity.js";
 
 /** A new or revised recommendation, and what its author should check in the reading of its text. */
 export interface SubmittedText {
@@ -52,7 +38,7 @@ export class ProposalService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Proposes a new recommendation. The round table must be open. */
-  propose(viewer: Viewer, input: NewRecommendationInput): Promise<SubmittedText> {
+  propose(viewer: Viewer, input: ProposeRecommendationInput): Promise<SubmittedText> {
     return this.create(viewer, input, "proposeRecommendation", RecommendationState.PROPOSED);
   }
 
@@ -64,9 +50,8 @@ export class ProposalService {
   /** Proposes a draft of the viewer's delegation, also one that was imported with the conference file. */
   async proposeDraft(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
     return this.withLockedText(viewer, recommendationId, async (tx, { roundTable, admission }, recommendation) => {
-      const { id, state, proposedById } = recommendation;
-      if (admission.seat!.delegationId !== proposedById)
-        refuseViewer("PROPOSER_ONLY", "Only the delegation that wrote the draft may propose it.");
+      const { id, state } = recommendation;
+      await requireProposer(tx, admission, recommendation, "Only the delegation that wrote the draft may propose it.");
       if (state !== RecommendationState.DRAFT)
         refuseState(
           "RECOMMENDATION_STATE",
@@ -77,7 +62,7 @@ export class ProposalService {
       await requireItemOpen(tx, recommendation.agendaItemId);
       const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
       const { rules } = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
-      await requireSponsors(tx, id, rules.texts.minimumSponsors);
+      await requireSponsors(tx, recommendation, rules.texts.minimumSponsors);
       const proposedAt = () => "clock_timestamp()";
       await tx.update(Recommendation, { id }, { state: RecommendationState.PROPOSED, proposedAt });
       tx.publish(RecommendationProposedEvent, roundTable.id, { recommendationId: id });
@@ -97,19 +82,20 @@ export class ProposalService {
       requireOpen(roundTable);
       await requireItemOpen(tx, recommendation.agendaItemId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
-      const { delegationId } = admission.seat!;
       // The new proposer may not revise what the round table has voted on.
       const wasVotedOn = await tx.existsBy(Ballot, { recommendationId: id });
       const next = wasVotedOn ? RecommendationState.UNDER_CONSIDERATION : RecommendationState.PROPOSED;
-      await tx.update(Recommendation, { id }, { state: next, proposedById: delegationId });
-      await addSponsor(tx, id, delegationId, admission.participationId);
+      const isForChair = await actsForChair(tx, admission, recommendation);
+      const proposedById = isForChair ? recommendation.proposedById : admission.seat!.delegationId;
+      await tx.update(Recommendation, { id }, { state: next, proposedById });
+      if (!isForChair) await addSponsor(tx, id, proposedById, admission.participationId);
       tx.publish(RecommendationTakenUpEvent, roundTable.id, { recommendationId: id });
     });
   }
 
   private async create(
     viewer: Viewer,
-    input: NewRecommendationInput,
+    input: ProposeRecommendationInput,
     mutation: "proposeRecommendation" | "draftRecommendation",
     state: RecommendationState.PROPOSED | RecommendationState.DRAFT,
   ): Promise<SubmittedText> {
@@ -118,57 +104,32 @@ export class ProposalService {
     const title = requireText("title", input.title, MAX_TITLE_LENGTH);
     const locale = input.locale ?? Locale.EN;
     const topicId = input.topicId == null ? null : requireId(input.topicId);
+    const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
+    const isForChair = input.isChairsText === true;
     return this.transactions.run(viewer, async (tx) => {
-      const { row: item, roundTable, admission } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
+      const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
       // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
-      const { paragraphs: contents, notes } = requireParagraphs(input, { locale });
+      const { paragraphs, notes } = requireParagraphs(input, { locale });
       const id = uuidv7();
       // The names of these keys are part of the stored hash.
       const idempotentInput = {
         agendaItemId,
         title,
         locale,
-        wording: contents.map(hashedContent),
+        wording: paragraphs.map(hashedContent),
         ...(topicId && { topicId }),
+        ...(onBehalfOfId && { onBehalfOfId }),
+        ...(isForChair && { isForChair }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, mutation, key, idempotentInput, id);
       if (earlierId) return { recommendation: await requireNotRemoved(tx, earlierId), notes };
-      if (!maySpeakForDelegation(admission))
-        refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table can propose recommendations.");
-      if (state === RecommendationState.DRAFT) requireNotOver(roundTable);
-      else requireOpen(roundTable);
-      requireItemNotOver(item);
-      if (topicId && !(await tx.existsBy(IdeaTopic, { id: topicId, roundTableId: roundTable.id })))
-        refuse(new NotFound());
-      const { delegationId } = admission.seat!;
-      await requireRoomForText(tx, roundTable.id, delegationId);
-      await limitRate(tx, admission, "drafting", RATES.drafting);
-      const by = admission.participationId;
-      await tx.insert(Recommendation, {
-        id,
-        agendaItemId,
-        roundTableId: roundTable.id,
-        ...(await reserveSymbol(tx, roundTable)),
-        title,
-        state,
-        proposedById: delegationId,
-        submittedById: by,
-        topicId,
-        currentVersion: 1,
-      });
-      const paragraphs = newParagraphs(contents, uuidv4);
-      const versionId = await writeVersion(tx, { recommendationId: id, number: 1, title, locale, paragraphs, by });
-      await auditVersion(tx, versionId);
-      await addSponsor(tx, id, delegationId, by);
-      const isDraft = state === RecommendationState.DRAFT;
-      tx.publish(isDraft ? RecommendationDraftedEvent : RecommendationProposedEvent, roundTable.id, {
-        recommendationId: id,
-      });
-      return { recommendation: await tx.findOneByOrFail(Recommendation, { id }), notes };
+      const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
+      const text = { ...author, id, item, state, topicId, title, locale, paragraphs };
+      return { recommendation: await insertText(tx, access, text), notes };
     });
   }
 
-  /** Runs `work` with the recommendation locked, if the viewer may speak for a delegation seated at the round table. */
+  /** Runs `work` with the recommendation locked, if the viewer acts for a seated delegation, or for the chair on its text. */
   private async withLockedText(
     viewer: Viewer,
     recommendationId: string,
@@ -177,7 +138,7 @@ export class ProposalService {
     const id = requireId(recommendationId);
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
-      if (!maySpeakForDelegation(access.admission))
+      if (!maySpeakForDelegation(access.admission) && !(await actsForChair(tx, access.admission, recommendation)))
         refuseViewer("DELEGATIONS_ONLY", "Only delegations seated at this round table may do this.");
       await work(tx, access, recommendation);
       return tx.findOneByOrFail(Recommendation, { id });
@@ -185,19 +146,29 @@ export class ProposalService {
   }
 }
 
-/**
- * Takes the next recommendation number of the round table and returns it with its symbol. The UPDATE locks the round
- * table's row until commit, so no number is skipped or used twice.
- */
-export async function reserveSymbol(
+/** Returns whose a new text is, if the viewer may write for them. */
+async function requireAuthor(
   tx: EntityManager,
-  roundTable: RoundTable,
-): Promise<{ number: number; symbol: string }> {
-  const number = roundTable.lastRecommendation + 1;
-  await tx.update(RoundTable, { id: roundTable.id }, { lastRecommendation: number });
-  const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
-  const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });
-  return { number, symbol: symbolOf(series.code, conference.number, roundTable.code, number) };
+  admission: Admission,
+  isForChair: boolean,
+  onBehalfOfId: string | null,
+): Promise<Pick<NewText, "delegationId" | "isEnteredByStaff">> {
+  if (isForChair) {
+    requireStaffWriter(admission, "Writing a chair's text");
+    if (onBehalfOfId) refuseInput("VALUES_CONFLICT", "onBehalfOfId", "A chair's text belongs to no delegation.");
+    return { delegationId: null, isEnteredByStaff: false };
+  }
+  const { delegationId, isByStaff } = await requireActingDelegation(
+    tx,
+    admission,
+    onBehalfOfId,
+    "propose recommendations",
+  );
+  return { delegationId, isEnteredByStaff: isByStaff };
+}
+
+async function actsForChair(tx: EntityManager, admission: Admission, text: Recommendation): Promise<boolean> {
+  return viewerRoleOf(admission) === "STAFF" && isChairsText(tx, text);
 }
 
 async function requireItemOpen(tx: EntityManager, agendaItemId: string): Promise<void> {

@@ -21,6 +21,12 @@ export const TEXT_ROWS: AuditedTable = {
   ],
 };
 
+/** Who typed a text for which delegation. Other texts are not recorded here. */
+export const ENTERED_TEXT_ROWS: AuditedTable = {
+  table: "recommendation",
+  columns: ["id", "entered_for_id", "submitted_by_id"],
+};
+
 export async function auditVersion(tx: Transaction, versionId: string): Promise<void> {
   await tx.audit(VERSION_ROWS, { id: versionId });
   await tx.audit(TEXT_ROWS, { version_id: versionId });

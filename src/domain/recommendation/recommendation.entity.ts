@@ -45,7 +45,7 @@ registerEnumType(RecommendationState, {
 
 @ObjectType({
   implements: Node,
-  description: "A text that a delegation proposes to a round table. It has numbered versions.",
+  description: "A text that a delegation or the chair proposes to a round table. It has numbered versions.",
 })
 @guard(inherited)
 @shareable
@@ -101,6 +101,18 @@ export class Recommendation {
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
+
+  /** The delegation for which `submittedById` typed it; null unless staff did. */
+  @ForeignKey(() => Delegation)
+  @Column({ type: "uuid", nullable: true })
+  enteredForId!: string | null;
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the delegation for which staff entered it said that it is not its own; null if it has not.",
+  })
+  @Column({ type: "timestamptz", nullable: true })
+  disownedAt!: Date | null;
 
   /** The topic of ideas from which it was drafted. */
   @Index({ where: "topic_id IS NOT NULL" })

@@ -54,6 +54,13 @@ export class ReferencesCorrectedEvent extends VersionEvent {}
 @roundTableEvent("RECOMMENDATION_WITHDRAWN", actorForEveryone, "A recommendation was withdrawn.")
 export class RecommendationWithdrawnEvent extends RecommendationEvent {}
 
+@roundTableEvent(
+  "RECOMMENDATION_DISOWNED",
+  actorForEveryone,
+  "A delegation disowned a text that staff had entered for it.",
+)
+export class RecommendationDisownedEvent extends SponsorEvent {}
+
 @roundTableEvent("RECOMMENDATION_REMOVED", actorForEveryone, "The chair removed a recommendation. Stop showing it.")
 export class RecommendationRemovedEvent extends RoundTableEvent<{ recommendationId: string; agendaItemId: string }> {
   @Field(() => ID, { description: "The id of the recommendation." })

@@ -84,7 +84,10 @@ export class RecommendationResolver {
   }
 
   @shareable
-  @FieldResolver(() => Delegation, { description: "The delegation that proposed it." })
+  @FieldResolver(() => Delegation, {
+    description:
+      'The delegation that proposed it. For a chair\'s text, an observer with the organisation "Chair", which has no seat and is in no list.',
+  })
   async proposedBy(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, recommendation.proposedById))!;
   }

@@ -8,8 +8,13 @@ import { ReadingNote } from "./reading/reading.types.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
 import type { RecommendationService } from "./recommendation.service.js";
-import { NewRecommendationInput, ReviseRecommendationInput } from "./recommendation.types.js";
+import {
+  NewRecommendationInput,
+  ProposeRecommendationInput,
+  ReviseRecommendationInput,
+} from "./recommendation.types.js";
 import type { SponsorshipService } from "./sponsorship.service.js";
+import { ConcurrentEdit } from "./writing/concurrent-edit.errors.js";
 
 const SUBMITTED_TEXT = {
   recommendation: [Recommendation, "The recommendation."],
@@ -18,9 +23,6 @@ const SUBMITTED_TEXT = {
     "What the author should check in the reading of `text`, such as numbers that differ from the typed ones.",
   ],
 } as const;
-
-@InputType({ description: "Input for proposing a recommendation." })
-class ProposeRecommendationInput extends NewRecommendationInput {}
 
 const ProposeRecommendation = mutationResult(
   "proposeRecommendation",
@@ -33,7 +35,7 @@ const ReviseRecommendation = mutationResult(
   "reviseRecommendation",
   "The recommendation has a new version.",
   SUBMITTED_TEXT,
-  [InvalidInput, InvalidState, StaleVersion],
+  [InvalidInput, InvalidState, StaleVersion, ConcurrentEdit],
 );
 
 @InputType({ description: "Input for withdrawing a recommendation." })
@@ -121,7 +123,7 @@ export class RecommendationMutations {
 
   @mutation(
     ProposeRecommendation,
-    "Proposes a recommendation under an agenda item of an open round table. Only delegations seated there may do this.",
+    "Proposes a recommendation under an agenda item of an open round table. Delegations seated there may do this, and staff with `isChairsText` or `onBehalfOfId`.",
   )
   async proposeRecommendation(
     @input(ProposeRecommendationInput) input: ProposeRecommendationInput,
@@ -132,7 +134,7 @@ export class RecommendationMutations {
 
   @mutation(
     ReviseRecommendation,
-    "Replaces the text of a recommendation by a new version. Only the delegation that proposed it may do this, and only until a ballot on it is opened.",
+    "Replaces the text of a recommendation by a new version. Only the delegation that proposed it may do this, or staff for a chair's text, and only until a ballot on it is opened.",
   )
   async reviseRecommendation(
     @input(ReviseRecommendationInput) input: ReviseRecommendationInput,
@@ -143,7 +145,7 @@ export class RecommendationMutations {
 
   @mutation(
     WithdrawRecommendation,
-    "Withdraws a recommendation that has no other sponsors. Only the delegation that proposed it may do this, and only until the vote on the text itself has begun. Decided amendments and motions, and cancelled or annulled ballots, do not prevent it.",
+    "Withdraws a recommendation that has no other sponsors. Only the delegation that proposed it may do this, or staff for a chair's text, and only until the vote on the text itself has begun. Decided amendments and motions, and cancelled or annulled ballots, do not prevent it.",
   )
   async withdrawRecommendation(
     @input(WithdrawRecommendationInput) { recommendationId }: WithdrawRecommendationInput,
@@ -156,7 +158,7 @@ export class RecommendationMutations {
 
   @mutation(
     DraftRecommendation,
-    "Creates a draft under an agenda item. The round table need not be open. Only delegations seated there may do this.",
+    "Creates a draft under an agenda item. The round table need not be open. Delegations seated there may do this, and staff with `isChairsText`.",
   )
   async draftRecommendation(
     @input(DraftRecommendationInput) input: DraftRecommendationInput,
@@ -167,7 +169,7 @@ export class RecommendationMutations {
 
   @mutation(
     ProposeDraft,
-    "Proposes a draft to the open round table. The draft needs enough sponsors. Only the delegation that wrote it may do this.",
+    "Proposes a draft to the open round table. The draft needs enough sponsors. Only the delegation that wrote it may do this, or staff for a chair's text, which needs no sponsors.",
   )
   async proposeDraft(@input(ProposeDraftInput) { recommendationId }: ProposeDraftInput, @currentViewer viewer: Viewer) {
     return ProposeDraft.success({ recommendation: await this.proposals.proposeDraft(viewer, recommendationId) });
@@ -175,7 +177,7 @@ export class RecommendationMutations {
 
   @mutation(
     TakeUpRecommendation,
-    "Proposes a withdrawn recommendation again. The viewer's delegation becomes its proposer. Only delegations seated at the round table may do this.",
+    "Proposes a withdrawn recommendation again. The viewer's delegation becomes its proposer. Only delegations seated at the round table may do this. Staff can propose a chair's text again, which stays one.",
   )
   async takeUpRecommendation(
     @input(TakeUpRecommendationInput) { recommendationId }: TakeUpRecommendationInput,

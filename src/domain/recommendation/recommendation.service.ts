@@ -17,21 +17,27 @@ import { Recommendation, RecommendationState } from "./recommendation.entity.js"
 import { matchParagraphs } from "./paragraphs.rules.js";
 import type { SubmittedText } from "./proposal.service.js";
 import {
+  RecommendationDisownedEvent,
+  RecommendationRemovedEvent,
   RecommendationRevisedEvent,
   RecommendationWithdrawnEvent,
-  RecommendationRemovedEvent,
 } from "./recommendation.events.js";
 import type { ReviseRecommendationInput } from "./recommendation.types.js";
-import { isEditable } from "./recommendation.rules.js";
-import { endSponsorships, sponsorsOf } from "./sponsorship.service.js";
-import { readCurrentText, replaceText } from "./text-versions.js";
+import { isEditable, isVotable } from "./recommendation.rules.js";
+import { endSponsorships, leaveSponsors, sponsorsOf } from "./sponsorship.service.js";
+import { type CurrentText, readCurrentText, replaceText } from "./text-versions.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { BallotState } from "../ballot/ballot.enums.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
+import { requireProposer } from "./chairs-text.js";
+import type { Sponsorship } from "./sponsorship.entity.js";
+import { isSameWording } from "./writing/merge-edits.rules.js";
+import { requireMerged } from "./writing/require-merged.js";
 
 /** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
 const MAX_VERSIONS = 100;
 
-/** Lets the delegation that proposed a recommendation revise or withdraw it, and the chair remove it. */
+/** Lets the proposer of a recommendation revise or withdraw it, and the chair remove it. */
 export class RecommendationService {
   constructor(private readonly transactions: Transactions) {}
 
@@ -46,13 +52,18 @@ export class RecommendationService {
         await requireRevisable(tx, recommendation);
         requireBelowVersionLimit(recommendation);
         const before = await readCurrentText(tx, recommendation);
-        const read = requireParagraphs(input, { locale: before.version.originalLocale, earlier: before.paragraphs });
+        const base = input.merge ? await readBase(tx, recommendation, input.expectedVersion) : before;
+        const read = requireParagraphs(input, { locale: base.version.originalLocale, earlier: base.paragraphs });
         notes = read.notes;
-        if (recommendation.currentVersion !== input.expectedVersion)
-          refuse(new StaleVersion(recommendation.currentVersion));
+        if (base.version.number !== input.expectedVersion) refuse(new StaleVersion(recommendation.currentVersion));
+        const saved = wordingOf(before);
+        const sent = { title: newTitle ?? base.version.title, paragraphs: read.paragraphs };
+        const isBehind = base.version.number !== saved.number;
+        const merged = isBehind ? requireMerged(wordingOf(base), saved, sent, input.resolutions ?? []) : sent;
+        if (input.merge && isSameWording(merged, saved)) return;
         await limitRate(tx, admission, "drafting", RATES.drafting);
-        const paragraphs = matchParagraphs(before.paragraphs, read.paragraphs, uuidv4);
-        const title = newTitle ?? recommendation.title;
+        const paragraphs = matchParagraphs(before.paragraphs, merged.paragraphs, uuidv4);
+        const { title } = merged;
         const by = admission.participationId;
         const version = await replaceText(tx, recommendation, before, { title, paragraphs, by });
         const payload = { recommendationId: recommendation.id, version };
@@ -65,7 +76,7 @@ export class RecommendationService {
 
   /** Withdraws a recommendation without other sponsors. Possible until the vote on the text itself has begun. */
   async withdraw(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
-    return this.asProposer(viewer, recommendationId, async (tx, { roundTable }, recommendation) => {
+    return this.asProposer(viewer, recommendationId, async (tx, _access, recommendation) => {
       await requireWithdrawable(tx, recommendation);
       const { id, state } = recommendation;
       const sponsors = await sponsorsOf(tx, id);
@@ -76,14 +87,33 @@ export class RecommendationService {
           "Other delegations also sponsor the recommendation. Use withdrawSponsorship instead, and one of them becomes the proposer.",
           [recommendation],
         );
-      await endSponsorships(
-        tx,
-        sponsors.map((sponsorship) => sponsorship.id),
-      );
-      await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN });
-      const payload = { recommendationId: id };
-      tx.publish(RecommendationWithdrawnEvent, roundTable.id, payload);
-      await lapseAmendmentsTo(tx, recommendation, "The recommendation was withdrawn.");
+      await withdrawText(tx, recommendation, sponsors);
+    });
+  }
+
+  /**
+   * Records that a delegation rejects what staff entered for it. If the text can still be withdrawn, the delegation also leaves its
+   * sponsors, and the last sponsor withdraws it. Safe to repeat.
+   */
+  async disown(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
+    const id = requireId(recommendationId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: text, roundTable, admission } = await lockRow(tx, viewer, Recommendation, id);
+      const delegationId = admission.seat?.delegationId;
+      if (!maySpeakForDelegation(admission) || delegationId !== text.enteredForId)
+        return refuseViewer("PROPOSER_ONLY", "Only the delegation for which staff entered a text may disown it.");
+      if (text.disownedAt) return text;
+      const sponsors = await sponsorsOf(tx, id);
+      const own = sponsors.find((one) => one.delegationId === delegationId);
+      const others = sponsors.filter((one) => one !== own);
+      const isOver = roundTable.state === RoundTableState.CLOSED || roundTable.state === RoundTableState.CANCELLED;
+      const leaves = own && !isOver && isVotable(text.state) && !(await standingBallots(tx, id)).some(isOnText);
+      if (leaves && others.length === 0) await requireWithdrawable(tx, text);
+
+      await tx.update(Recommendation, { id }, { disownedAt: () => "clock_timestamp()" });
+      tx.publish(RecommendationDisownedEvent, roundTable.id, { recommendationId: id, delegationId });
+      if (leaves) await (others.length > 0 ? leaveSponsors(tx, text, own, others) : withdrawText(tx, text, sponsors));
+      return tx.findOneByOrFail(Recommendation, { id });
     });
   }
 
@@ -112,7 +142,7 @@ export class RecommendationService {
     });
   }
 
-  /** Runs `work` with the recommendation locked, if the viewer may speak for the delegation that proposed it. */
+  /** Runs `work` with the recommendation locked, if the viewer acts for its proposer. */
   private async asProposer(
     viewer: Viewer,
     recommendationId: string,
@@ -122,17 +152,38 @@ export class RecommendationService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
       requireNotOver(access.roundTable);
-      if (
-        !maySpeakForDelegation(access.admission) ||
-        access.admission.seat?.delegationId !== recommendation.proposedById
-      ) {
-        refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the recommendation may do this.");
-      }
+      const message = "Only the delegation that proposed the recommendation may do this.";
+      await requireProposer(tx, access.admission, recommendation, message);
       await work(tx, access, recommendation);
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
 }
+
+/** Returns the version from which a revision starts. Throws `StaleVersion` if there is none with this number. */
+async function readBase(tx: EntityManager, { id, currentVersion }: Recommendation, number: number) {
+  if (number < 1 || number > currentVersion) refuse(new StaleVersion(currentVersion));
+  return readCurrentText(tx, { id, currentVersion: number });
+}
+
+const wordingOf = ({ version: { number, title }, paragraphs }: CurrentText) => ({ number, title, paragraphs });
+
+async function withdrawText(tx: Transaction, text: Recommendation, sponsors: readonly Sponsorship[]): Promise<void> {
+  await endSponsorships(
+    tx,
+    sponsors.map((sponsorship) => sponsorship.id),
+  );
+  await tx.update(Recommendation, { id: text.id }, { state: RecommendationState.WITHDRAWN });
+  tx.publish(RecommendationWithdrawnEvent, text.roundTableId, { recommendationId: text.id });
+  await lapseAmendmentsTo(tx, text, "The recommendation was withdrawn.");
+}
+
+async function standingBallots(tx: EntityManager, recommendationId: string): Promise<Ballot[]> {
+  const ballots = await tx.findBy(Ballot, { recommendationId });
+  return ballots.filter(({ state }) => state !== BallotState.CANCELLED && state !== BallotState.ANNULLED);
+}
+
+const isOnText = ({ amendmentId, motionId }: Ballot): boolean => amendmentId === null && motionId === null;
 
 async function requireRevisable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
   const { state } = recommendation;
@@ -152,9 +203,8 @@ async function requireRevisable(tx: EntityManager, recommendation: Recommendatio
 async function requireWithdrawable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
   const { id, state } = recommendation;
   if (state !== RecommendationState.UNDER_CONSIDERATION) return requireRevisable(tx, recommendation);
-  const ballots = await tx.findBy(Ballot, { recommendationId: id });
-  const standing = ballots.filter((one) => one.state !== BallotState.CANCELLED && one.state !== BallotState.ANNULLED);
-  if (standing.some(({ amendmentId, motionId }) => amendmentId === null && motionId === null))
+  const standing = await standingBallots(tx, id);
+  if (standing.some(isOnText))
     refuseState("TEXT_PUT_TO_VOTE", recommendation, "The vote on the text has begun, so it cannot be withdrawn.");
   const open = standing.filter(({ closedAt }) => closedAt === null);
   if (open.length > 0) refuseState("BALLOT_OPEN", state, "A ballot is open. Wait for its decision.", open);

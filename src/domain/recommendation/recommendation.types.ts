@@ -3,6 +3,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { ReadingCorrectionInput } from "./reading/reading.types.js";
+import { ConflictResolutionInput } from "./writing/concurrent-edit.errors.js";
 
 @InputType({ description: "A paragraph of a new or revised text." })
 class ParagraphInput {
@@ -58,19 +59,27 @@ export abstract class NewRecommendationInput extends RetryableInput {
 
   @Field(() => ID, { nullable: true, description: "The topic of ideas at this round table from which the text comes." })
   topicId?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "If true, it is a chair's text. The facilitator, vice-chairs, rapporteurs and the secretariat write those.",
+  })
+  isChairsText?: boolean | null;
 }
 
-@InputType({ description: "Input for revising a recommendation." })
-export class ReviseRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-
-  @Field(() => Int, {
+@InputType({ description: "Input for proposing a recommendation." })
+export class ProposeRecommendationInput extends NewRecommendationInput {
+  @Field(() => ID, {
+    nullable: true,
     description:
-      "The number of the version on which the revision is based. If it is no longer current, the mutation returns `StaleVersion`.",
+      "For staff: the seated member delegation that proposed the text aloud. It is told, and can disown the text.",
   })
-  expectedVersion!: number;
+  onBehalfOfId?: string | null;
+}
 
+@InputType()
+export abstract class RevisionInput {
   @Field(() => String, {
     nullable: true,
     description: "The new title, up to 300 characters. If omitted, the title does not change.",
@@ -96,4 +105,29 @@ export class ReviseRecommendationInput {
       "The paragraphs of the new text. A paragraph with unchanged or similar text keeps its `paragraphId`. Send either this or `text`.",
   })
   paragraphs?: ParagraphInput[] | null;
+
+  @Field(() => [ConflictResolutionInput], {
+    nullable: true,
+    description: "After a `ConcurrentEdit`: which wording counts in each of its conflicts.",
+  })
+  resolutions?: ConflictResolutionInput[] | null;
+}
+
+@InputType({ description: "Input for revising a recommendation." })
+export class ReviseRecommendationInput extends RevisionInput {
+  @Field(() => ID, { description: "The recommendation." })
+  recommendationId!: string;
+
+  @Field(() => Int, {
+    description:
+      "The number of the version on which the revision is based. If it is no longer current, the mutation returns `StaleVersion`, unless `merge` is true.",
+  })
+  expectedVersion!: number;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "If true, the revision is merged by paragraph with the versions after `expectedVersion`, and creates no version if it changes nothing. If both change the same paragraph, the mutation returns `ConcurrentEdit`.",
+  })
+  merge?: boolean | null;
 }

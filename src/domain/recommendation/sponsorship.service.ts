@@ -9,6 +9,7 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { maySpeakForDelegation, type Admission } from "../round-table/admission.policy.js";
 import { lockRow, requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { isChairsText } from "./chairs-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
 import { RecommendationSponsoredEvent, SponsorshipWithdrawnEvent } from "./recommendation.events.js";
@@ -23,6 +24,8 @@ export class SponsorshipService {
   async sponsor(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
     return this.asDelegation(viewer, recommendationId, async (tx, recommendation, { delegationId, admission }) => {
       if (await activeSponsorship(tx, recommendation.id, delegationId)) return;
+      if (await isChairsText(tx, recommendation))
+        refuseState("CHAIRS_TEXT", recommendation, "A chair's text needs no sponsors, and takes none.");
       await limitRate(tx, admission, "drafting", RATES.drafting);
       await addSponsor(tx, recommendation.id, delegationId, admission.participationId);
       tx.publish(RecommendationSponsoredEvent, recommendation.roundTableId, {
@@ -41,19 +44,13 @@ export class SponsorshipService {
       const own = await activeSponsorship(tx, recommendation.id, delegationId);
       if (!own) return;
       const others = (await sponsorsOf(tx, recommendation.id)).filter((one) => one.id !== own.id);
-      if (others.length === 0)
+      if (others.length === 0 && !(await isChairsText(tx, recommendation)))
         refuseState(
           "NO_OTHER_SPONSOR",
           recommendation,
           "No other delegation sponsors the recommendation. Use withdrawRecommendation instead.",
         );
-      await endSponsorships(tx, [own.id]);
-      if (recommendation.proposedById === delegationId)
-        await tx.update(Recommendation, { id: recommendation.id }, { proposedById: others[0]!.delegationId });
-      tx.publish(SponsorshipWithdrawnEvent, recommendation.roundTableId, {
-        recommendationId: recommendation.id,
-        delegationId,
-      });
+      await leaveSponsors(tx, recommendation, own, others);
     });
   }
 
@@ -86,6 +83,18 @@ export class SponsorshipService {
   }
 }
 
+/** Ends one sponsorship. If it is that of the proposer, the first of the `others` becomes the proposer. */
+export async function leaveSponsors(
+  tx: Transaction,
+  { id, roundTableId, proposedById }: Recommendation,
+  { id: sponsorshipId, delegationId }: Sponsorship,
+  others: readonly Sponsorship[],
+): Promise<void> {
+  await endSponsorships(tx, [sponsorshipId]);
+  if (proposedById === delegationId) await tx.update(Recommendation, { id }, { proposedById: others[0]!.delegationId });
+  tx.publish(SponsorshipWithdrawnEvent, roundTableId, { recommendationId: id, delegationId });
+}
+
 /** Returns the current sponsors, the earliest first. */
 export function sponsorsOf(tx: EntityManager, recommendationId: string): Promise<Sponsorship[]> {
   return tx
@@ -95,9 +104,10 @@ export function sponsorsOf(tx: EntityManager, recommendationId: string): Promise
     .getMany();
 }
 
-/** Throws `TooFewSponsors` if the recommendation has fewer sponsors than `minimum`. */
-export async function requireSponsors(tx: EntityManager, recommendationId: string, minimum: number): Promise<void> {
-  const { length } = await sponsorsOf(tx, recommendationId);
+/** Throws `TooFewSponsors` if the recommendation has fewer sponsors than `minimum`. A chair's text needs none. */
+export async function requireSponsors(tx: EntityManager, text: Recommendation, minimum: number): Promise<void> {
+  if (await isChairsText(tx, text)) return;
+  const { length } = await sponsorsOf(tx, text.id);
   if (length < minimum) refuse(new TooFewSponsors(length, minimum));
 }
 

@@ -72,7 +72,7 @@ export function requireParagraphText(field: string, value: string): string {
   return text;
 }
 
-function requireWithinLimits(field: string, paragraphs: readonly ParagraphContent[]): void {
+export function requireWithinLimits(field: string, paragraphs: readonly ParagraphContent[]): void {
   if (paragraphs.length === 0) refuseInput("VALUE_MISSING", field, "The text is empty.");
   requireFewParagraphs(field, paragraphs.length);
   const whole = joinText(paragraphs.map(({ text }) => text));

@@ -66,7 +66,7 @@ export function compareVersions(before: readonly Paragraph[], after: readonly Pa
 }
 
 /** Returns the longest possible selection of ids that are in the same order in both versions. */
-function unmovedIds(ids: readonly string[], earlierIndexes: ReadonlyMap<string, number>): Set<string> {
+export function unmovedIds(ids: readonly string[], earlierIndexes: ReadonlyMap<string, number>): Set<string> {
   const lengths: number[] = [];
   const previous: (number | null)[] = [];
   for (const [index, id] of ids.entries()) {

@@ -61,6 +61,12 @@ export const TABLES: readonly AuditedTable[] = [
     entryNames: { cast_at: "at" },
   },
   {
+    name: "recommendation",
+    key: ["id"],
+    columns: split("id entered_for_id submitted_by_id"),
+    condition: `round_table_id IN ${ROUND_TABLES} AND entered_for_id IS NOT NULL`,
+  },
+  {
     name: "recommendation_version",
     key: ["id"],
     columns: split("id recommendation_id number title original_locale hash created_at created_by_id"),

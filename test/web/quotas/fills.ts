@@ -85,6 +85,13 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return repeat(limit, () => draft(scene, "zm"), 1);
     },
   },
+  "private drafts of a delegation, or of the staff, at a round table": {
+    pages: [],
+    fill: ({ head, plenary }, limit) =>
+      repeat(limit, () =>
+        head("zm").mutate("createPrivateDraft", { agendaItemId: plenary.agendaItemId, title: "Ours" }),
+      ),
+  },
   "texts of a round table": {
     pages: [],
     async fill(scene, limit) {

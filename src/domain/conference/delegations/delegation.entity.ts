@@ -36,6 +36,12 @@ registerEnumType(Credentials, {
   },
 });
 
+/**
+ * The position of the delegation that stands for the chair as the proposer of a chair's text. It is an observer without seats or
+ * people. Whatever lists the delegations of a conference, or takes the id of one without a seat, must leave it out.
+ */
+export const CHAIR_POSITION = 0;
+
 @ObjectType({
   implements: Node,
   description:

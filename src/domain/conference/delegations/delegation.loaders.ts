@@ -4,7 +4,7 @@ import { orderByKey } from "../../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../../platform/graphql/row-loaders.js";
 import { CredentialDecision } from "./credential-decision.entity.js";
 import { Delegate } from "./delegate.entity.js";
-import { Delegation } from "./delegation.entity.js";
+import { CHAIR_POSITION, Delegation } from "./delegation.entity.js";
 import { VotingRightRecord } from "./voting-right-record.entity.js";
 
 export const delegationById = rowBy(Delegation, "id");
@@ -23,7 +23,10 @@ export const delegateByParticipation = rowBy(Delegate, "participationId", { wher
 export const delegatesOf = rowsBy(Delegate, "delegationId", { where: "withdrawn_at IS NULL", orderBy: "id" });
 
 /** All delegations of each conference in their order. */
-export const delegationsOfConference = rowsBy(Delegation, "conferenceId", { orderBy: "position" });
+export const delegationsOfConference = rowsBy(Delegation, "conferenceId", {
+  where: `position <> ${CHAIR_POSITION}`,
+  orderBy: "position",
+});
 
 /** The delegation of each participant; null if the person belongs to none. Each comment shows that of its author. */
 export async function delegationByParticipation(

@@ -6,6 +6,7 @@ import { allBallotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
 import { maySeeDecision } from "../../ballot/ballot.policy.js";
 import { tallyOf } from "../../ballot/proof.js";
 import { participationById } from "../../conference/conference.loaders.js";
+import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { presentationOfItem, speakersOf } from "../../presentations/presentation.loaders.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
@@ -113,14 +114,17 @@ class SentenceWriter {
     const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(allBallotsOf, id)]);
     const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
     const others = await Promise.all([
+      this.entryByStaff(source),
       ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
       this.editorialChanges(source),
       ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
+    const isChairs = (await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION;
+    const proposed = isChairs ? "record.chairsText" : "record.text";
     // A withdrawn text may never have been proposed.
     const keys: MessageKey[] = [
-      source.state === RecommendationState.WITHDRAWN && ballots.length === 0 ? "record.withdrawnText" : "record.text",
+      source.state === RecommendationState.WITHDRAWN && ballots.length === 0 ? "record.withdrawnText" : proposed,
     ];
     // Conference files can contain texts that were adopted without Rotunda.
     const isAdopted = [RecommendationState.ADOPTED, RecommendationState.ENDORSED].includes(source.state);
@@ -175,6 +179,17 @@ class SentenceWriter {
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
     return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
+  }
+
+  private async entryByStaff(source: Recommendation): Promise<TimedSentence[]> {
+    const { symbol, enteredForId, submittedById, proposedAt, disownedAt } = source;
+    if (enteredForId === null) return [];
+    const by = (await this.context.load(participationById, submittedById!))!.displayName;
+    const values = { symbol, by, name: await this.nameOf(enteredForId) };
+    return [
+      { source, at: proposedAt, text: this.wording.text("record.enteredText", values) },
+      ...(disownedAt ? [{ source, at: disownedAt, text: this.wording.text("record.disownedText", values) }] : []),
+    ];
   }
 
   private async nameOf(delegationId: string): Promise<string> {

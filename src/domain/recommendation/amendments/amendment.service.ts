@@ -5,6 +5,7 @@ import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { isChairsText } from "../chairs-text.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
@@ -95,6 +96,9 @@ export class AmendmentService {
       if (!maySpeakForDelegation(admission) || !own || !acceptors.includes(own))
         return refuseViewer("SPONSORS_ONLY", "Only the sponsors of the amended text can accept an amendment.");
       if (amendment.state === AmendmentState.ACCEPTED_BY_SPONSORS) return;
+      // A chair's text has sponsors only if it was merged with their texts.
+      if (amendment.parentId === null && (await isChairsText(tx, recommendation)))
+        refuseState("CHAIRS_TEXT", recommendation, "The round table decides on amendments to a chair's text.");
       requireOpen(roundTable);
       requireState(amendment, AmendmentState.IN_ORDER, "Sponsors can accept it only while it is IN_ORDER.");
       await requireAmendable(tx, recommendation);

@@ -5,7 +5,7 @@ import { uuidv4 } from "../../../platform/kernel/ids.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import type { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
 import { joinText } from "../paragraphs.rules.js";
-import { reserveSymbol } from "../proposal.service.js";
+import { reserveSymbol } from "../insert-text.js";
 import { Recommendation, RecommendationState } from "../recommendation.entity.js";
 import { auditVersion } from "../recommendation.audit.js";
 import { Conformity, RecommendationVersion } from "../recommendation-version.entity.js";

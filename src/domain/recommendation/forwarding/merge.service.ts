@@ -30,6 +30,7 @@ import { RecommendationsMergedEvent } from "./forwarding.events.js";
 import type { MergeRecommendationsInput } from "./forwarding.mutations.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
+import { isChairsText } from "../chairs-text.js";
 
 export const MAX_MERGED = 20;
 
@@ -79,7 +80,7 @@ export class MergeService {
         locale,
         text: textOf(sources, chosen, locale),
         sources,
-        proposedById: recommendations[0]!.proposedById,
+        proposedById: await proposerOf(tx, recommendations),
         by: admission.participationId,
         relation: LineageRelation.MERGED,
         titleTranslations: translationsOf(title, locale, recommendations, sources),
@@ -204,4 +205,10 @@ function findChosen(sources: readonly Source[], chosen: readonly string[]): Para
   if (!isPreambleFirst(paragraphs.map(({ paragraph }) => paragraph)))
     refuseInput("PARAGRAPH_ORDER", "paragraphIds", "Preambular paragraphs must come before the operative ones.");
   return paragraphs;
+}
+
+/** What contains a chair's text stays the chair's, so it needs no sponsors either. */
+async function proposerOf(tx: EntityManager, texts: readonly Recommendation[]): Promise<string> {
+  for (const text of texts) if (await isChairsText(tx, text)) return text.proposedById;
+  return texts[0]!.proposedById;
 }

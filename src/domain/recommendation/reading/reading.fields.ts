@@ -11,6 +11,8 @@ import { shownRecommendationById } from "../recommendation.loaders.js";
 import { requireReading } from "../text-input.js";
 import { MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { type CurrentText, readCurrentText } from "../text-versions.js";
+import type { Wording } from "../writing/merge-edits.rules.js";
+import { loadDraftVersion, loadOwnDraft } from "../writing/private-draft.loaders.js";
 import { ReadingCorrectionInput, TextReading } from "./reading.types.js";
 
 /** So that aliases cannot make one operation read the longest text more than once. */
@@ -36,6 +38,9 @@ class ReadTextArgs {
       "The recommendation that the text revises. The paragraphs that it still has keep their kind and level.",
   })
   recommendationId?: string | null;
+
+  @Field(() => ID, { nullable: true, description: "Like `recommendationId`, for a private draft." })
+  privateDraftId?: string | null;
 }
 
 @Resolver()
@@ -44,7 +49,7 @@ export class ReadingResolver {
   @Query(() => TextReading, {
     nullable: true,
     description:
-      "Shows how the mutations that propose, draft and revise a recommendation read their `text`, and stores nothing. Null if `recommendationId` names nothing that the viewer may read. Every 60 characters count as one row.",
+      "Shows how the mutations that propose, draft and revise a recommendation read their `text`, and stores nothing. Null if `recommendationId` or `privateDraftId` names nothing that the viewer may read. Every 60 characters count as one row.",
   })
   async readText(
     @Args(() => ReadTextArgs) args: ReadTextArgs,
@@ -52,12 +57,12 @@ export class ReadingResolver {
     @Info() info: GraphQLResolveInfo,
   ): Promise<TextReading | null> {
     context.rows.charge(Math.ceil(Math.min(args.text.length, MAX_TEXT_LENGTH) / CHARACTERS_PER_ROW), info);
-    const earlier = args.recommendationId == null ? undefined : await currentTextOf(context, args.recommendationId);
+    const earlier = await earlierText(context, args);
     if (earlier === null) return null;
     try {
       const options = {
         locale: args.locale ?? Locale.EN,
-        earlier: earlier?.paragraphs ?? [],
+        earlier: earlier.paragraphs,
         corrections: args.corrections ?? [],
       };
       return { ...requireReading(args.text, options), problem: null };
@@ -66,6 +71,13 @@ export class ReadingResolver {
       return { paragraphs: [], notes: [], problem: error.reason };
     }
   }
+}
+
+async function earlierText(context: Context, args: ReadTextArgs): Promise<Pick<Wording, "paragraphs"> | null> {
+  if (args.recommendationId != null) return currentTextOf(context, args.recommendationId);
+  if (args.privateDraftId == null) return { paragraphs: [] };
+  const draft = await loadOwnDraft(context, args.privateDraftId);
+  return draft && loadDraftVersion(context, draft);
 }
 
 async function currentTextOf(context: Context, id: string): Promise<CurrentText | null> {
