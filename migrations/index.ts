@@ -65,6 +65,7 @@ import { TrackReferences1764000180400 } from "./1764000180400-TrackReferences.js
 import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
 import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.js";
 import { WriteTogether1764000191000 } from "./1764000191000-WriteTogether.js";
+import { CreateDraftingGroup1764000192000 } from "./1764000192000-CreateDraftingGroup.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -135,4 +136,5 @@ export const MIGRATIONS = [
   AddMotions1764000181000,
   DraftOnTheScreen1764000190000,
   WriteTogether1764000191000,
+  CreateDraftingGroup1764000192000,
 ];

@@ -20,6 +20,8 @@ export const QUOTAS = {
   reportsOfRoundTable: 3,
   priorityRows: 100,
   strawPolls: 200,
+  /** With the 60 round tables of a conference file, they stay within the cursors of `conferenceEvents`. */
+  draftingGroups: 40,
   floorRequestsOfDelegation: 30,
   floorRequestsOfRoundTable: 2_000,
   votesOfPerson: 1_000,

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
-import { agree, amendmentOf, delegationIdOf, replaceWords } from "../support/drafting.js";
+import { agree, amendmentOf, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { voteAndDeclare } from "../support/motions.js";
 import { noticesOf } from "../support/notices.js";
@@ -200,15 +200,23 @@ describe("an agreement", () => {
     expect((await tryToAgree(weekly)).reason).toBe("AMENDMENT_CONTRADICTED");
   });
 
-  it("is in the recount and the audit trail, which say who typed for whom", async () => {
+  it("is in the record, the recount and the audit trail, which say who typed for whom", async () => {
     const amendmentId = await replaceWords(rapporteur, (await propose()).id, "every year", "monthly", {
       onBehalfOfId: KE,
     });
     const ballotId = await agree(chair, amendmentId);
     await expectSuccess(kenya.mutate("disownAmendment", { amendmentId }));
+    const { symbol } = await amendmentOf(zambia, amendmentId, "symbol");
+    expect((await recordOf(zambia, roundTable.id)).filter((sentence) => sentence.includes(symbol))).toEqual([
+      `Kenya proposed the amendment ${symbol} orally; Rapporteur africa entered it.`,
+      `As no delegation opposed it, ${symbol} was agreed without a vote.`,
+      `Kenya stated that it had not proposed ${symbol}.`,
+    ]);
     const { findings, notes } = await recountAfter(server, conference.id);
     expect(findings).toEqual([]);
-    expect(notes.filter((note) => note.ballotId === ballotId).map(({ text }) => text)).toEqual([
+    expect(
+      notes.filter((note) => note.ballotId === ballotId && note.text.includes("amendment")).map(({ text }) => text),
+    ).toEqual([
       "Rapporteur africa typed the amendment for Kenya, which disowned it.",
       "The chair declared the amendment agreed, because nobody opposed it.",
     ]);

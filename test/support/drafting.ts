@@ -33,3 +33,10 @@ export async function delegationIdOf(head: Client): Promise<string> {
   const { data } = await head.send("{ viewer { participations { delegate { delegation { id } } } } }");
   return data.viewer.participations[0].delegate.delegation.id;
 }
+
+/** Returns the English sentences of the summary record. */
+export async function recordOf(client: Client, roundTableId: string): Promise<string[]> {
+  const query = `{ roundTable(id: "${roundTableId}") { summaryRecord(locale: EN) { sections { sentences { text } } } } }`;
+  const { sections } = (await client.send(query)).data.roundTable.summaryRecord;
+  return sections.flatMap(({ sentences }: any) => sentences.map((one: any) => one.text));
+}

@@ -6,6 +6,7 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { rulesOf } from "../conference/rule-set.rules.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
+import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { refuseState, requireRoom } from "../refusals.js";
 import { requireFuture } from "../round-table/future-time.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
@@ -127,6 +128,7 @@ async function requireVotable(
   recommendation: Recommendation,
   isAnotherRound: boolean,
 ): Promise<void> {
+  await requireNotWithGroup(tx, recommendation);
   const { state } = recommendation;
   const unsettled: { id: string; isOpen: boolean }[] = await tx.query(
     `SELECT b.id, b.closed_at IS NULL AS "isOpen" FROM ballot b LEFT JOIN decision d ON d.ballot_id = b.id

@@ -114,6 +114,13 @@ export const en = {
   "record.reference":
     "As an editorial change in {symbol}, the chair corrected a reference from {cited} to {corrected}.",
   "record.amendment": "{name} proposed the amendment {symbol}.",
+  "record.oralAmendment": "{name} proposed the amendment {symbol} orally; {person} entered it.",
+  "record.disowned": "{name} stated that it had not proposed {symbol}.",
+  "record.agreement": "As no delegation opposed it, {symbol} was agreed without a vote.",
+  "record.agreementUndone": "{symbol} was agreed without a vote; this decision was then annulled.",
+  "record.groupFormed": "{symbol} was referred to a drafting group: {names}.",
+  "record.groupReturned": "The drafting group gave {symbol} back with a new wording (version {number}).",
+  "record.groupUnchanged": "The drafting group gave {symbol} back unchanged.",
   "record.statement": "{name} made a statement.",
   "record.question": "{name} asked a question.",
   "record.pointOfOrder": "{name} raised a point of order.",

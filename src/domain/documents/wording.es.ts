@@ -116,6 +116,13 @@ export const es: typeof en = {
   "record.reference":
     "Como cambio de redacción en {symbol}, la presidencia corrigió una remisión: {corrected} en lugar de {cited}.",
   "record.amendment": "La delegación de {name} propuso la enmienda {symbol}.",
+  "record.oralAmendment": "La delegación de {name} propuso oralmente la enmienda {symbol}, que registró {person}.",
+  "record.disowned": "La delegación de {name} declaró que no había propuesto {symbol}.",
+  "record.agreement": "Al no oponerse ninguna delegación, se acordó {symbol} sin votación.",
+  "record.agreementUndone": "Se acordó {symbol} sin votación; esa decisión se anuló después.",
+  "record.groupFormed": "Se remitió {symbol} a un grupo de redacción: {names}.",
+  "record.groupReturned": "El grupo de redacción devolvió {symbol} con una nueva redacción (versión {number}).",
+  "record.groupUnchanged": "El grupo de redacción devolvió {symbol} sin cambios.",
   "record.statement": "La delegación de {name} hizo una declaración.",
   "record.question": "La delegación de {name} formuló una pregunta.",
   "record.pointOfOrder": "La delegación de {name} planteó una cuestión de orden.",

@@ -115,6 +115,13 @@ export const fr: typeof en = {
   "record.reference":
     "À titre de modification rédactionnelle dans {symbol}, la présidence a corrigé un renvoi\u00a0: {corrected} au lieu de {cited}.",
   "record.amendment": "Une délégation ({name}) a proposé l’amendement {symbol}.",
+  "record.oralAmendment": "Une délégation ({name}) a proposé oralement l’amendement {symbol}, saisi par {person}.",
+  "record.disowned": "Une délégation ({name}) a déclaré ne pas avoir proposé {symbol}.",
+  "record.agreement": "En l’absence d’opposition, {symbol} a été accepté sans vote.",
+  "record.agreementUndone": "{symbol} a été accepté sans vote ; cette décision a ensuite été annulée.",
+  "record.groupFormed": "{symbol} a été renvoyé à un groupe de rédaction : {names}.",
+  "record.groupReturned": "Le groupe de rédaction a rendu {symbol} dans un nouveau libellé (version {number}).",
+  "record.groupUnchanged": "Le groupe de rédaction a rendu {symbol} sans modification.",
   "record.statement": "Une délégation ({name}) a fait une déclaration.",
   "record.question": "Une délégation ({name}) a posé une question.",
   "record.pointOfOrder": "Une délégation ({name}) a présenté une motion d’ordre.",

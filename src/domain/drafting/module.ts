@@ -7,6 +7,11 @@ import {
 } from "./agreement.fields.js";
 import { AgreementMutations } from "./agreement.mutations.js";
 import { AgreementService } from "./agreement.service.js";
+import { DraftingGroup } from "./groups/drafting-group.entity.js";
+import * as groupEvents from "./groups/drafting-group.events.js";
+import { DraftingGroupResolver, RecommendationGroupsResolver } from "./groups/drafting-group.fields.js";
+import { DraftingGroupMutations } from "./groups/drafting-group.mutations.js";
+import { DraftingGroupService } from "./groups/drafting-group.service.js";
 import { AgreedParagraph, ParagraphFocus } from "./paragraphs.entity.js";
 import * as paragraphsEvents from "./paragraphs.events.js";
 import { AgreedParagraphsResolver, ParagraphFocusResolver, RoundTableFocusResolver } from "./paragraphs.fields.js";
@@ -14,9 +19,9 @@ import { ParagraphsMutations } from "./paragraphs.mutations.js";
 import { ParagraphsService } from "./paragraphs.service.js";
 
 export const draftingModule: DomainModule = {
-  entities: [Agreement, AgreedParagraph, ParagraphFocus],
-  events: [paragraphsEvents],
-  create: ({ transactions }) => ({
+  entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup],
+  events: [paragraphsEvents, groupEvents],
+  create: ({ transactions, hooks }) => ({
     resolvers: [
       new AgreementMutations(new AgreementService(transactions)),
       new AmendmentAgreementResolver(),
@@ -26,6 +31,9 @@ export const draftingModule: DomainModule = {
       new RoundTableFocusResolver(),
       new ParagraphFocusResolver(),
       new AgreedParagraphsResolver(),
+      new DraftingGroupMutations(new DraftingGroupService(transactions, hooks.onSittingEnd)),
+      new DraftingGroupResolver(),
+      new RecommendationGroupsResolver(),
     ],
   }),
 };

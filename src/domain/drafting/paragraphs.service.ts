@@ -81,7 +81,7 @@ export class ParagraphsService {
 }
 
 /** The caller must have the exclusive lock of the round table. */
-async function endFocusAt(tx: Transaction, roundTableId: string): Promise<void> {
+export async function endFocusAt(tx: Transaction, roundTableId: string): Promise<void> {
   const focus = await tx.findOneBy(ParagraphFocus, { roundTableId });
   if (!focus) return;
   await tx.delete(ParagraphFocus, { roundTableId });

@@ -3,6 +3,7 @@ import { type EventFilter, LiveSource, type SubscriptionGrant } from "../../even
 import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { type FeedService, nothingToSubscribeTo } from "./feed.service.js";
@@ -13,7 +14,10 @@ export const MAX_CURSORS = 100;
 /** A running subscription to a conference. */
 interface Follower {
   readonly viewer: Viewer;
+  readonly conferenceId: string;
   readonly filter: EventFilter | undefined;
+  /** All round tables that it knows of. Chairs can form more. */
+  readonly known: Set<string>;
   /** The round tables that do not admit the viewer, each with the `seq` up to which this is known. */
   readonly outside: Map<string, number>;
   readonly join: (grant: SubscriptionGrant) => void;
@@ -28,6 +32,8 @@ interface AccessChanges {
 const HEADS = `
   SELECT t.id, l.last_seq::float8 AS head FROM round_table t JOIN live_topic l ON l.topic_id = t.id
   WHERE t.conference_id = $1 AND EXISTS (SELECT FROM participation WHERE conference_id = $1 AND account_id = $2)`;
+
+const GROUPS = `SELECT id, conference_id AS "conferenceId" FROM round_table WHERE conference_id = ANY($1) AND kind = 'DRAFTING_GROUP'`;
 
 const LAST_ADMISSION =
   "SELECT max(seq)::float8 AS seq FROM live_event WHERE topic_id = $1 AND seq > $3 AND $2::uuid = ANY(renews)";
@@ -67,15 +73,17 @@ export class ConferenceFeedService {
     return new LiveSource({
       grants,
       watch: (join) => {
-        const follower = { viewer, filter, outside, join };
+        const known = new Set(heads.map(({ id }) => id));
+        const follower = { viewer, conferenceId: conferenceId.toLowerCase(), filter, known, outside, join };
         this.followers.add(follower);
         return { revoked: (id, seq) => void outside.set(id, seq), stop: () => void this.followers.delete(follower) };
       },
     });
   }
 
-  /** Adds round tables to the subscriptions of people whom they have admitted meanwhile. One query serves all. */
+  /** Adds round tables to the subscriptions of people whom they have admitted meanwhile. Two queries serve all. */
   async followNewAdmissions(): Promise<void> {
+    await this.watchNewRoundTables();
     const watched = [...this.followers].flatMap((follower) =>
       [...follower.outside].map(([topicId, seq]) => ({ follower, topicId, seq })),
     );
@@ -89,6 +97,20 @@ export class ConferenceFeedService {
     await Promise.all(
       watched.map(({ follower, topicId, seq }) => this.followIfAdmitted(follower, seq, changes.get(topicId))),
     );
+  }
+
+  /** The first event of a new drafting group names everybody whom it admits. */
+  private async watchNewRoundTables(): Promise<void> {
+    const byConference = groupBy([...this.followers], ({ conferenceId }) => conferenceId);
+    if (byConference.size === 0) return;
+    const groups: { id: string; conferenceId: string }[] = await this.database.read((tx) =>
+      tx.query(GROUPS, [[...byConference.keys()]]),
+    );
+    for (const { id, conferenceId } of groups)
+      for (const { known, outside } of byConference.get(conferenceId)!) {
+        if (!known.has(id)) outside.set(id, 0);
+        known.add(id);
+      }
   }
 
   /** A client that resumes has no cursor of a round table that has admitted it meanwhile, but must not miss its events. */

@@ -15,6 +15,7 @@ import {
   type RecordedCorrection,
 } from "./references.rules.js";
 import { Conformity, RecommendationVersion } from "./recommendation-version.entity.js";
+import { requireNotWithGroup } from "./require-not-with-group.js";
 
 /** A translation of a paragraph with an adopted amendment. It is a draft until the secretariat has conformed it. */
 export interface MergedTranslation {
@@ -147,6 +148,7 @@ export async function replaceText(
   before: CurrentText,
   change: TextChange,
 ): Promise<number> {
+  await requireNotWithGroup(tx, recommendation);
   const { id: recommendationId } = recommendation;
   const { paragraphs, by, corrections, translations = [] } = change;
   const number = recommendation.currentVersion + 1;

@@ -135,6 +135,19 @@ export class SittingService {
   }
 }
 
+/**
+ * Closes a round table whose work is done, also one that is suspended or was never opened. The caller must have its exclusive lock,
+ * and have checked that no ballot is open.
+ */
+export async function endSitting(tx: Transaction, roundTable: RoundTable, onSittingEnd: SittingEndHook): Promise<void> {
+  const { id, state } = roundTable;
+  if (state === CLOSED || state === CANCELLED) return;
+  await endDiscussion(tx, roundTable);
+  await onSittingEnd(tx, id, CLOSED);
+  await tx.update(RoundTable, { id }, { state: CLOSED, resumesAt: null });
+  tx.publish(RoundTableClosedEvent, id, {});
+}
+
 /** Makes the agenda item under discussion PENDING. */
 async function endDiscussion(tx: EntityManager, { id: roundTableId }: RoundTable): Promise<void> {
   const { UNDER_DISCUSSION, PENDING } = AgendaItemState;

@@ -8,6 +8,7 @@ import { tallyOf } from "../../ballot/proof.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { isAgreement } from "../../drafting/agreement.loaders.js";
 import { presentationOfItem, speakersOf } from "../../presentations/presentation.loaders.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
@@ -23,6 +24,8 @@ import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-p
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
+import { groupSentences, proposalSentences } from "./drafting-sentences.js";
+import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
@@ -50,8 +53,6 @@ export async function itemSentences(context: Context, wording: Wording, item: Ag
     { source: item, text: wording.text(`item.${item.state}`) },
   ];
 }
-
-type TimedSentence = SummarySentence & { readonly at: Date };
 
 const SPEECHES: Record<InterventionKind, MessageKey> = {
   STATEMENT: "record.statement",
@@ -82,7 +83,9 @@ class SentenceWriter {
   }
 
   async speech(source: Intervention): Promise<TimedSentence> {
-    const text = this.wording.text(SPEECHES[source.kind], { name: await this.nameOf(source.delegationId) });
+    const text = this.wording.text(SPEECHES[source.kind], {
+      name: await delegationName(this.context, this.wording, source.delegationId),
+    });
     return { source, text, at: source.startedAt ?? source.requestedAt };
   }
 
@@ -117,6 +120,7 @@ class SentenceWriter {
       this.entryByStaff(source),
       ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
       this.editorialChanges(source),
+      groupSentences(context, wording, source),
       ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
@@ -155,16 +159,19 @@ class SentenceWriter {
   }
 
   private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {
-    const { proposedById, proposedAt, settledAt } = source;
-    const text = this.wording.text("record.amendment", { symbol, name: await this.nameOf(proposedById) });
+    const { proposedAt, settledAt } = source;
     const settled = this.finalState(source, symbol).map((one) => ({ ...one, at: settledAt ?? proposedAt }));
-    return [{ source, text, at: proposedAt }, ...settled];
+    return [...(await proposalSentences(this.context, this.wording, source, symbol)), ...settled];
   }
 
   /** Everybody reads the same record, so it contains only what the role with the fewest rights may see. */
   private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
+    if (await isAgreement(context, source)) {
+      const key = source.state === BallotState.ANNULLED ? "record.agreementUndone" : "record.agreement";
+      return [{ source, text: wording.text(key, { symbol }), at: source.closedAt! }];
+    }
     const decision = (await context.load(decisionOf, source.id))!;
     const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
     const result = wording.result(
@@ -185,15 +192,10 @@ class SentenceWriter {
     const { symbol, enteredForId, submittedById, proposedAt, disownedAt } = source;
     if (enteredForId === null) return [];
     const by = (await this.context.load(participationById, submittedById!))!.displayName;
-    const values = { symbol, by, name: await this.nameOf(enteredForId) };
+    const values = { symbol, by, name: await delegationName(this.context, this.wording, enteredForId) };
     return [
       { source, at: proposedAt, text: this.wording.text("record.enteredText", values) },
       ...(disownedAt ? [{ source, at: disownedAt, text: this.wording.text("record.disownedText", values) }] : []),
     ];
-  }
-
-  private async nameOf(delegationId: string): Promise<string> {
-    const { countryNames, organisation } = (await this.context.load(delegationById, delegationId))!;
-    return organisation ?? countryNames![this.wording.language]!;
   }
 }

@@ -16,24 +16,18 @@ import { requireActingDelegation } from "../../round-table/acting-delegation.js"
 import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { citedBy } from "../references.rules.js";
-import { MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { readCurrentText } from "../text-versions.js";
 import { requireAmendable } from "./amendment-checks.js";
-import { idempotentInput, type RequestedAmendment, requireAmendment } from "./amendment-input.js";
-import { nextNumber, requireRoomForWords, requireWithinLimits } from "./amendment-limits.js";
+import { idempotentInput, requireAmendment } from "./amendment-input.js";
+import { nextNumber, requireRoomForWords } from "./amendment-limits.js";
 import { AMENDMENT_ROWS } from "./amendment.audit.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
-import { isWithdrawable } from "./amendment.rules.js";
-import { applyChanges } from "./apply-amendment.rules.js";
-import { type AmendmentChange, changesOf, columnsFor, paragraphsWrittenBy, wordingOf } from "./change.rules.js";
 import { startPositions } from "./positions/stored-positions.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.mutations.js";
-import { proposedChanges, proposedSubChange } from "./proposed-changes.js";
 import { unsettledAmendments } from "./settle-amendments.js";
-import { withTitle } from "./title.rules.js";
+import { checkAgainstText } from "./check-against-text.js";
 
 export class AmendmentProposalService {
   constructor(private readonly transactions: Transactions) {}
@@ -64,7 +58,9 @@ export class AmendmentProposalService {
         refuse(new StaleVersion(recommendation.currentVersion));
       const number = await nextNumber(tx, recommendation, delegationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
-      const { columns, count } = await checkAgainstText(tx, roundTable, recommendation, { id, number }, requested);
+      if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
+      const [text, open] = [await readCurrentText(tx, recommendation), await unsettledAmendments(tx, recommendationId)];
+      const { columns, count } = checkAgainstText(text, open, { id, number }, requested);
       await requireRoomForWords(tx, recommendationId, delegationId, {
         text: columns.text,
         changes: count,
@@ -91,55 +87,6 @@ export class AmendmentProposalService {
   }
 }
 
-/** Checks an amendment against the current text and the open amendments. Returns the columns that say what it does. */
-async function checkAgainstText(
-  tx: EntityManager,
-  roundTable: RoundTable,
-  recommendation: Recommendation,
-  identity: Pick<Amendment, "id" | "number">,
-  requested: RequestedAmendment,
-) {
-  const { version, paragraphs: body } = await readCurrentText(tx, recommendation);
-  const open = await unsettledAmendments(tx, recommendation.id);
-  const text = { paragraphs: withTitle(body, recommendation.id, version.title), pending: open.flatMap(changesOf) };
-  const { parentId } = requested;
-  if (parentId !== null) await requireSubAmendments(tx, roundTable);
-  const proposed =
-    parentId === null
-      ? proposedChanges(text, identity, requested.changes)
-      : [proposedSubChange(text, identity, requested.changes[0]!, requireParent(open, requested))];
-  const changes = proposed.map(({ change }) => change);
-  requireWithinLimits(text.paragraphs, text.pending, changes);
-  // The table expects a text exactly if the kind has one.
-  const leading = Math.max(
-    0,
-    changes.findIndex((change) => change.text !== null),
-  );
-  const { kind, paragraphId, paragraphKind, place } = changes[leading]!;
-  const row = {
-    id: identity.id,
-    recommendationId: recommendation.id,
-    kind,
-    paragraphId,
-    afterParagraphId: requested.changes[leading]!.afterParagraphId,
-    paragraphKind,
-    place: place && [...place],
-    parentId,
-    text: wordingOf(proposed.map(({ sent }) => ({ text: sent }))),
-  };
-  if ([...(row.text ?? "")].length > MAX_TEXT_LENGTH)
-    refuseInput("VALUE_TOO_LONG", "text", `The amendment has more than ${MAX_TEXT_LENGTH} characters.`);
-  const written =
-    parentId === null ? changes.flatMap((one) => (one.text === null ? [] : paragraphsWrittenBy(one))) : [];
-  const after = {
-    paragraphs: applyChanges(body, parentId === null ? changes : []),
-    locale: version.originalLocale,
-    meant: [],
-  };
-  const cited = citedBy(after, new Set(written.map(({ id }) => id)));
-  return { columns: { ...row, ...columnsFor(row, changes), cited }, count: changes.length };
-}
-
 /** Throws `NotFound` if the amendment to amend does not belong to this recommendation. */
 async function requireParentExists(tx: EntityManager, recommendationId: string, id: string): Promise<void> {
   const found = await tx.findOneBy(Amendment, { id, recommendationId });
@@ -155,37 +102,4 @@ async function requireSubAmendments(tx: EntityManager, roundTable: RoundTable): 
       "parentId",
       "The rules of this conference do not allow amendments to amendments.",
     );
-}
-
-/** Returns the change that is to be amended. Throws `InvalidInput` if this is not possible. */
-function requireParent(
-  pending: readonly Amendment[],
-  { parentId, parentChangeId }: RequestedAmendment,
-): AmendmentChange {
-  const parent = pending.find(({ id }) => id === parentId);
-  if (!parent || !isWithdrawable(parent.state))
-    return refuseInput(
-      "AMENDMENT_STATE",
-      "parentId",
-      "This amendment can no longer be amended: it is put to the vote or already settled.",
-      parent && [parent],
-    );
-  if (parent.parentId !== null)
-    refuseInput(
-      "SUB_AMENDMENTS_NOT_ALLOWED",
-      "parentId",
-      "This amendment already amends another one. Only one level is possible.",
-      [parent],
-    );
-  const worded = changesOf(parent).filter(({ text }) => text !== null);
-  if (worded.length === 0)
-    refuseInput("AMENDMENT_HAS_NO_TEXT", "parentId", `A ${parent.kind} amendment has no text that could be amended.`, [
-      parent,
-    ]);
-  if (parentChangeId === null && worded.length > 1)
-    refuseInput("VALUE_MISSING", "parentChangeId", "That amendment has several changes. Say which one this amends.");
-  return (
-    worded.find(({ id }) => id === (parentChangeId ?? id)) ??
-    refuseInput("VALUE_UNKNOWN", "parentChangeId", "That amendment has no change with this id and a text.")
-  );
 }

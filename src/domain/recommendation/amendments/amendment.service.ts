@@ -181,7 +181,7 @@ export class AmendmentService {
   }
 }
 
-async function endByWithdrawal(tx: Transaction, amendment: Amendment): Promise<void> {
+export async function endByWithdrawal(tx: Transaction, amendment: Amendment): Promise<void> {
   await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
   tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
   await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");

@@ -5,6 +5,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
+import { DraftingGroup } from "../../drafting/groups/drafting-group.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseState } from "../../refusals.js";
@@ -60,6 +61,12 @@ export class ForwardingService {
         );
       const recommendation = await tx.findOne(Recommendation, { where: { id }, lock: { mode: "pessimistic_write" } });
       if (!recommendation) return refuse(new NotFound());
+      if (await tx.existsBy(DraftingGroup, { roundTableId: roundTable.id }))
+        refuseState(
+          "TEXT_OF_GROUP",
+          recommendation,
+          "This drafting group works for a round table. Use returnFromDraftingGroup.",
+        );
       requireAdopted(recommendation);
       const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
       requireNotOver(plenary);

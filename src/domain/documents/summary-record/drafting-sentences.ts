@@ -1,0 +1,45 @@
+import type { Context } from "../../../platform/graphql/context.js";
+import { participationById } from "../../conference/conference.loaders.js";
+import { groupsOfOrigin } from "../../drafting/groups/drafting-group.loaders.js";
+import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
+import type { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { seatsOf } from "../../round-table/round-table.loaders.js";
+import type { Wording } from "../wording.js";
+import { delegationName, type TimedSentence } from "./sentence-parts.js";
+
+/** Says who proposed an amendment and, if staff typed it, who did so and whether the delegation disowned it. */
+export async function proposalSentences(
+  context: Context,
+  wording: Wording,
+  source: Amendment,
+  symbol: string,
+): Promise<TimedSentence[]> {
+  const [at, name] = [source.proposedAt, await delegationName(context, wording, source.proposedById)];
+  if (!source.isEnteredByStaff) return [{ source, at, text: wording.text("record.amendment", { symbol, name }) }];
+  const { displayName: person } = (await context.load(participationById, source.submittedById!))!;
+  const entered = { source, at, text: wording.text("record.oralAmendment", { symbol, name, person }) };
+  const disowned = await context.load(disownedAmendmentById, source.id);
+  if (!disowned) return [entered];
+  return [entered, { source, at: disowned.disownedAt, text: wording.text("record.disowned", { symbol, name }) }];
+}
+
+/** Says to whom a text was given, and how it came back. */
+export async function groupSentences(
+  context: Context,
+  wording: Wording,
+  source: Recommendation,
+): Promise<TimedSentence[]> {
+  const { id, symbol } = source;
+  const sentences: TimedSentence[] = [];
+  for (const { roundTableId, formedAt, returnedAt, returnedVersion } of await context.load(groupsOfOrigin, id)) {
+    const seats = await context.load(seatsOf, roundTableId);
+    const names = await Promise.all(seats.map(({ delegationId }) => delegationName(context, wording, delegationId)));
+    const text = wording.text("record.groupFormed", { symbol, names: wording.list(names) });
+    sentences.push({ source, at: formedAt, text });
+    if (returnedAt === null) continue;
+    const key = returnedVersion === null ? "record.groupUnchanged" : "record.groupReturned";
+    sentences.push({ source, at: returnedAt, text: wording.text(key, { symbol, number: returnedVersion ?? "" }) });
+  }
+  return sentences;
+}

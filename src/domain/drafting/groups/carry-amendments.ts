@@ -1,0 +1,123 @@
+import type { Transaction } from "../../../event-log/transactions.js";
+import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { Refusal } from "../../../platform/kernel/refusal.js";
+import type { RequestedAmendment, RequestedChange } from "../../recommendation/amendments/amendment-input.js";
+import { nextNumber, requireRoomForWords } from "../../recommendation/amendments/amendment-limits.js";
+import { AMENDMENT_ROWS } from "../../recommendation/amendments/amendment.audit.js";
+import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
+import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
+import { checkAgainstText } from "../../recommendation/amendments/check-against-text.js";
+import { AmendmentPosition } from "../../recommendation/amendments/positions/position.entity.js";
+import { hashIn } from "../../recommendation/amendments/positions/positions.rules.js";
+import { readPositions, readSharedWordings } from "../../recommendation/amendments/positions/stored-positions.js";
+import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
+import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
+import { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { type CurrentText, readCurrentText } from "../../recommendation/text-versions.js";
+import { Seat } from "../../round-table/seat.entity.js";
+
+interface Route {
+  readonly from: Recommendation;
+  /** A text with the same paragraphs. */
+  readonly toId: string;
+  /** The amendments that it has already, by the ids of those to `from`. Amendments to these go there. */
+  readonly counterparts: ReadonlyMap<string, string>;
+}
+
+/**
+ * Proposes open amendments again to another text, with the positions of the delegations that are seated there. Returns the new ones
+ * by the ids of the old. One that could not be proposed to that text today is left out.
+ */
+export async function carryAmendments(
+  tx: Transaction,
+  amendments: readonly Amendment[],
+  { from, toId, counterparts }: Route,
+): Promise<Map<string, Amendment>> {
+  const to = await tx.findOneByOrFail(Recommendation, { id: toId });
+  const [source, target] = [await readCurrentText(tx, from), await readCurrentText(tx, to)];
+  const [parents, open] = [await unsettledAmendments(tx, from.id), await unsettledAmendments(tx, toId)];
+  const seated = new Set((await tx.findBy(Seat, { roundTableId: to.roundTableId })).map((seat) => seat.delegationId));
+  const carried = new Map<string, Amendment>();
+  for (const amendment of amendments) {
+    const { id, parentId } = amendment;
+    const changes = changesOf(amendment).map((change) => requestFor(change, source.paragraphs, from.id, toId));
+    const newParentId = parentId && (carried.get(parentId)?.id ?? counterparts.get(parentId));
+    const parent = open.find((one) => one.id === newParentId);
+    if (parentId !== null && !parent) continue;
+    const parentChangeId = parent ? sameChangeIn(parent, amendment, parents) : null;
+    const requested = { parentId: parent?.id ?? null, parentChangeId, changes };
+    const added = await proposeAgain(tx, { to, target, open }, amendment, requested);
+    if (!added) continue;
+    await copyPositions(tx, id, added.id, seated);
+    open.push(added);
+    carried.set(id, added);
+  }
+  return carried;
+}
+
+function requestFor(
+  { kind, paragraphId, paragraphKind, place, text, levels }: AmendmentChange,
+  paragraphs: readonly Paragraph[],
+  fromId: string,
+  toId: string,
+): RequestedChange {
+  const part = paragraphKind ?? paragraphs.find(({ id }) => id === paragraphId)?.kind;
+  return {
+    kind,
+    paragraphId: paragraphId === fromId ? toId : paragraphId, // the title
+    afterParagraphId: place && paragraphBefore(paragraphs, part!, place, paragraphId),
+    paragraphKind,
+    text,
+    levels: levels ?? null,
+  };
+}
+
+/** Returns the id of the change of `newParent` that stands where the one that `sub` amends stands in its own parent. */
+function sameChangeIn(newParent: Amendment, sub: Amendment, parents: readonly Amendment[]): string | null {
+  const amended = changesOf(sub)[0]!.parentId;
+  const index = changesOf(parents.find(({ id }) => id === sub.parentId)!).findIndex(({ id }) => id === amended);
+  return changesOf(newParent)[index]?.id ?? null;
+}
+
+async function proposeAgain(
+  tx: Transaction,
+  { to, target, open }: { to: Recommendation; target: CurrentText; open: readonly Amendment[] },
+  { state, proposedById, submittedById, isEnteredByStaff }: Amendment,
+  requested: RequestedAmendment,
+): Promise<Amendment | null> {
+  const [id, number] = [uuidv7(), await nextNumber(tx, to, proposedById)];
+  let checked;
+  try {
+    checked = checkAgainstText(target, open, { id, number }, requested);
+  } catch (error) {
+    if (error instanceof Refusal && error.reason instanceof InvalidInput) return null;
+    throw error;
+  }
+  await requireRoomForWords(tx, to.id, proposedById, { text: checked.columns.text, changes: checked.count });
+  await tx.insert(Amendment, {
+    ...checked.columns,
+    roundTableId: to.roundTableId,
+    number,
+    baseVersion: to.currentVersion,
+    state,
+    proposedById,
+    submittedById,
+    isEnteredByStaff,
+  });
+  await tx.audit(AMENDMENT_ROWS, { id });
+  return tx.findOneByOrFail(Amendment, { id });
+}
+
+async function copyPositions(
+  tx: Transaction,
+  fromId: string,
+  amendmentId: string,
+  seated: ReadonlySet<string>,
+): Promise<void> {
+  const positions = await readPositions(tx, await readSharedWordings(tx, fromId));
+  const wordingHash = hashIn(await readSharedWordings(tx, amendmentId), amendmentId);
+  const rows = positions.flatMap((one) => (seated.has(one.delegationId) ? { ...one, amendmentId, wordingHash } : []));
+  if (rows.length > 0) await tx.insert(AmendmentPosition, rows);
+}
