@@ -20,3 +20,6 @@ export const ofText =
   (id: string | null, types: RegExp) =>
   (event: RoundTableEvent): boolean =>
     textIdOf(event) === id && types.test(event.__typename);
+
+/** These events are rare, so the subscription does not ask which text they are about. */
+export const isOfDraftingGroup = ({ __typename }: RoundTableEvent): boolean => __typename.startsWith("DraftingGroup");

@@ -8,6 +8,7 @@ import type consultation from "../../messages/consultation/en.json";
 import type delegate from "../../messages/delegate/en.json";
 import type facilitator from "../../messages/facilitator/en.json";
 import type files from "../../messages/files/en.json";
+import type groups from "../../messages/groups/en.json";
 import type hall from "../../messages/hall/en.json";
 import type identity from "../../messages/identity/en.json";
 import type notices from "../../messages/notices/en.json";
@@ -36,6 +37,7 @@ export type Part =
   | "facilitator"
   | "delegate"
   | "files"
+  | "groups"
   | "hall"
   | "identity"
   | "search"
@@ -63,6 +65,7 @@ export type Key = keyof (typeof shell &
   typeof facilitator &
   typeof delegate &
   typeof files &
+  typeof groups &
   typeof hall &
   typeof identity &
   typeof search &

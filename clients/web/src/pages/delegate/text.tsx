@@ -1,7 +1,7 @@
 import { Fragment, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { DelegateTextDocument } from "../../api/generated/delegate.js";
-import { textIdOf } from "../../live/event-subjects.js";
+import { isOfDraftingGroup, textIdOf } from "../../live/event-subjects.js";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../parts/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
@@ -16,6 +16,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { language, locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
+import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
 import { TextActions } from "./text-actions.js";
@@ -94,6 +95,7 @@ export default function TextPanel({
           {t("delegate.text.version", { number: text.currentVersion.number })} ·{" "}
           {t("delegate.text.by", { name: nameOf(text.proposedBy) })}
         </p>
+        <DraftingGroups text={text} mayPreside={false} />
         <Paragraphs textId={id} version={text.currentVersion} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />
         <p className="row-of-buttons">
@@ -222,7 +224,8 @@ function useText(id: string) {
     {
       // Events contain all that a ballot on the whole text changes. A ballot on an amendment changes the voting order.
       changedBy: (event) =>
-        textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment),
+        isOfDraftingGroup(event) ||
+        (textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment)),
       spread: LONG_SPREAD,
     },
   );

@@ -21,6 +21,7 @@ export const AllPresentDialog = lazy(async () => ({ default: (await loadPresence
 export const MotionDialog = lazy(() =>
   withMessages("references", withMessages("motions", import("./motion-dialog.js"))),
 );
+export const FormGroupDialog = lazy(() => withMessages("groups", import("../drafting-group/form-dialog.js")));
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */

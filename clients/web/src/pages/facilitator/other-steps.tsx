@@ -18,6 +18,7 @@ import {
   CloseSittingDialog,
   HallScreenDialog,
   EndTodayDialog,
+  FormGroupDialog,
   MotionDialog,
   OpenBallotDialog,
   SuspendDialog,
@@ -143,6 +144,13 @@ function stepsOnText(
       text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION",
       t("other.motion"),
       () => openDialog((close) => <MotionDialog text={text} onClose={close} />),
+    ],
+    [
+      (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION") &&
+        !text.copyFor &&
+        text.draftingGroups.every(({ returnedAt }) => returnedAt),
+      t("other.draftingGroup"),
+      () => openDialog((close) => <FormGroupDialog textId={text.id} onClose={close} />),
     ],
   ];
 }

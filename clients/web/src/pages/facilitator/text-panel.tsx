@@ -11,6 +11,7 @@ import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
+import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
@@ -53,6 +54,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
       <h1 id="text-title" dir="auto">
         {text.title}
       </h1>
+      <DraftingGroups text={text} mayPreside={roundTable.myAdmission.mayPreside} />
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />
         <References text={text} />

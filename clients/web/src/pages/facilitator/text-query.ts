@@ -1,5 +1,5 @@
 import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
-import { ofText } from "../../live/event-subjects.js";
+import { isOfDraftingGroup, ofText } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { TextDetails } from "./types.js";
@@ -17,7 +17,7 @@ export function useText(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorTextDocument,
     { id: id ?? "", locale: locale() },
-    { changedBy: changesText(id), pause: id === null },
+    { changedBy: (event) => changesText(id)(event) || isOfDraftingGroup(event), pause: id === null },
   );
   return { text: id === null ? null : (data?.recommendation ?? null), ...rest };
 }

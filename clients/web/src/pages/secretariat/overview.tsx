@@ -25,8 +25,7 @@ export function Overview({ conference }: { readonly conference: Conference }) {
     [],
   );
   const now = useNow();
-  const { api } = useApp();
-  const transport = useMemo(() => shareSubscription(api, conference.id), [api, conference.id]);
+  const transport = useTransport(conference.id);
   const { roundTables, ruleSet } = data?.conference ?? {};
   const delegations = people?.conference?.delegations;
   const pending = delegations?.filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING") ?? [];
@@ -83,4 +82,14 @@ export function Overview({ conference }: { readonly conference: Conference }) {
       </div>
     </>
   );
+}
+
+/** The subscription that the rows share. When a drafting group is formed, it loads the list of round tables into the cache again. */
+function useTransport(id: string) {
+  const { api } = useApp();
+  return useMemo(() => {
+    const reload = (): void =>
+      void api.urql.query(SecretariatRoundTablesDocument, { id }, { requestPolicy: "network-only" }).toPromise();
+    return shareSubscription(api, id, reload);
+  }, [api, id]);
 }

@@ -14,16 +14,20 @@ type Feeds = Map<Sink, Payload<DocumentNode>["variables"]>;
 /**
  * Returns a transport for the feeds of all round tables of a conference, which serves them with one `conferenceEvents`. Over
  * server-sent events each subscription takes a connection, and with HTTP/1.1 a browser has only six. Each feed still checks and
- * keeps its own cursor.
+ * keeps its own cursor. `onNewRoundTable` is called when a chair forms a drafting group.
  */
-export function shareSubscription(api: Api, conferenceId: string): Subscribe<DocumentNode> {
+export function shareSubscription(
+  api: Api,
+  conferenceId: string,
+  onNewRoundTable: () => void,
+): Subscribe<DocumentNode> {
   const feeds: Feeds = new Map();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let unsubscribe: (() => void) | undefined;
   const subscribeAgain = (): void => {
     timer = undefined;
     unsubscribe?.();
-    unsubscribe = serve(api, conferenceId, new Map(feeds));
+    unsubscribe = serve(api, conferenceId, new Map(feeds), onNewRoundTable);
   };
   return ({ variables }, sink) => {
     feeds.set(sink, variables);
@@ -39,13 +43,16 @@ export function shareSubscription(api: Api, conferenceId: string): Subscribe<Doc
 }
 
 /** Subscribes for these feeds. Returns a function that unsubscribes. A feed that has ended ignores what it is sent. */
-function serve({ urql, sockets }: Api, conferenceId: string, feeds: Feeds): () => void {
+function serve({ urql, sockets }: Api, conferenceId: string, feeds: Feeds, onNewRoundTable: () => void): () => void {
   const forAll = (call: (sink: Sink) => void): void => [...feeds.keys()].forEach(call);
   const after = [...feeds.values()].map((variables) => variables["after"]);
   const unsubscribe = overUrql(urql, sockets)(
     { query: SecretariatEventsDocument, variables: { conferenceId, after } },
     {
-      next: (message) => recipientsOf(message, feeds).filter((sink) => sink.next(message)).length > 0,
+      next: (message) => {
+        if (eventOf(message)?.__typename === "DraftingGroupFormedEvent") onNewRoundTable();
+        return recipientsOf(message, feeds).filter((sink) => sink.next(message)).length > 0;
+      },
       error: (error) => forAll((sink) => sink.error(error)),
       complete: () => forAll((sink) => sink.complete()),
       opened: () => forAll((sink) => sink.opened()),
@@ -60,10 +67,12 @@ function serve({ urql, sockets }: Api, conferenceId: string, feeds: Feeds): () =
 }
 
 /** An event without data belongs to the feed whose cursor it follows, and an error of the subscription to all. */
-function recipientsOf({ data, extensions }: Message, feeds: Feeds): Sink[] {
-  const id = (data as SecretariatEventsSubscription | null | undefined)?.roundTableEvents.roundTable.id;
-  const previous = (extensions as { live?: { previous: string } } | undefined)?.live?.previous;
+function recipientsOf(message: Message, feeds: Feeds): Sink[] {
+  const id = eventOf(message)?.roundTable.id;
+  const previous = (message.extensions as { live?: { previous: string } } | undefined)?.live?.previous;
   return [...feeds]
     .filter(([, { roundTableId, after }]) => (id ? roundTableId === id : !previous || after === previous))
     .map(([sink]) => sink);
 }
+
+const eventOf = ({ data }: Message) => (data as SecretariatEventsSubscription | null | undefined)?.roundTableEvents;

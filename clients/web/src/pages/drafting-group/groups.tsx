@@ -1,0 +1,124 @@
+import "./drafting-group.css";
+import { useState } from "react";
+import { Link } from "wouter";
+import {
+  FacilitatorReturnFromDraftingGroupDocument,
+  TextDraftingGroupsDocument,
+} from "../../api/generated/drafting-groups.js";
+import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/types.js";
+import { isOfDraftingGroup } from "../../live/event-subjects.js";
+import { list } from "../../messages/formats.js";
+import { locale, t } from "../../messages/messages.js";
+import { idempotencyKey, useAction } from "../../parts/action.js";
+import { Confirmation } from "../../parts/confirmation.js";
+import { Loading } from "../../parts/loading.js";
+import { nameOf } from "../../parts/names.js";
+import { Pieces } from "../../parts/text/pieces.js";
+import { SHORT_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
+
+interface GroupsProps {
+  readonly textId: string;
+  readonly mayPreside: boolean;
+}
+
+/** The groups of a text with the way to their round tables and their history. In a group, it leads back. */
+export default function Groups({ textId, mayPreside }: GroupsProps) {
+  const { data, error, refetch } = useRoundTableQuery(
+    TextDraftingGroupsDocument,
+    { id: textId, locale: locale() },
+    { changedBy: isOfDraftingGroup, spread: mayPreside ? 0 : SHORT_SPREAD },
+  );
+  if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
+  const { draftingGroups, copyFor } = data.recommendation;
+  return (
+    <>
+      {(copyFor ? [copyFor] : draftingGroups).map((group) => (
+        <section key={group.code} className="notice drafting-group" aria-label={t("group.title")}>
+          <p>{sentenceOf(group, copyFor !== null)}</p>
+          <GroupActions group={group} isInGroup={copyFor !== null} textId={textId} mayPreside={mayPreside} />
+          {!copyFor && group.amendments.length > 0 && <History amendments={group.amendments} />}
+        </section>
+      ))}
+    </>
+  );
+}
+
+function sentenceOf({ delegations, returnedAt, returnedVersion }: Group, isInGroup: boolean): string {
+  if (isInGroup) return t(returnedAt ? "group.gaveBack" : "group.ownCopy");
+  const names = list(delegations.map((delegation) => nameOf(delegation)));
+  if (!returnedAt) return t("group.hasText", { names });
+  return returnedVersion ? t("group.returned", { names, number: returnedVersion }) : t("group.unchanged", { names });
+}
+
+function GroupActions(props: GroupsProps & { readonly group: Group; readonly isInGroup: boolean }) {
+  const { group, isInGroup, textId, mayPreside } = props;
+  const giveBack = useAction(FacilitatorReturnFromDraftingGroupDocument);
+  const [key] = useState(idempotencyKey);
+  const [isAsking, setAsking] = useState(false);
+  const { origin, roundTable, returnedAt } = group;
+  const label = t(isInGroup ? "group.giveBack" : "group.takeBack");
+  if (isAsking && !returnedAt)
+    return (
+      <Confirmation
+        label={label}
+        action={giveBack}
+        onCancel={() => setAsking(false)}
+        onConfirm={() => void giveBack.run({ input: { recommendationId: textId, idempotencyKey: key } })}
+      >
+        {t("group.returnExplanation")}
+      </Confirmation>
+    );
+  return (
+    <p className="row-of-buttons">
+      {isInGroup && origin && (
+        <Link className="button is-small" href={`/table/${origin.agendaItem.roundTable.id}/text/${origin.id}`}>
+          {t("group.toRoundTable")}
+        </Link>
+      )}
+      {!isInGroup && roundTable && !returnedAt && (
+        <Link className="button is-small" href={`/table/${roundTable.id}`}>
+          {t("group.toGroup")}
+        </Link>
+      )}
+      {mayPreside && !returnedAt && (
+        <button type="button" className="button is-small" onClick={() => setAsking(true)}>
+          {label} …
+        </button>
+      )}
+    </p>
+  );
+}
+
+const OUTCOMES = {
+  ADOPTED: "group.taken",
+  ACCEPTED_BY_SPONSORS: "group.taken",
+  REJECTED: "group.notTaken",
+  OUT_OF_ORDER: "group.notTaken",
+  LAPSED: "group.lapsed",
+  WITHDRAWN: "group.withdrawn",
+  PROPOSED: "group.leftOpen",
+  IN_ORDER: "group.leftOpen",
+  PUT_TO_VOTE: "group.leftOpen",
+} as const;
+
+function History({ amendments }: { readonly amendments: Group["amendments"] }) {
+  return (
+    <details>
+      <summary>{t("group.history", { count: amendments.length })}</summary>
+      <ol>
+        {amendments.map(({ symbol, state, isDisowned, proposedBy, pieces }) => (
+          <li key={symbol}>
+            <strong>
+              <bdi>{nameOf(proposedBy)}</bdi>
+            </strong>{" "}
+            · {t(OUTCOMES[state])}
+            {isDisowned && <> · {t("group.disowned")}</>}
+            <p dir="auto">
+              <Pieces pieces={pieces} />
+            </p>
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}
