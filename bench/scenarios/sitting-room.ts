@@ -197,7 +197,12 @@ export class Room extends Crowd {
   private async follow(device: Device, query: string, selection: object): Promise<string> {
     const { liveCursor } = await device.send<{ liveCursor: string }>(query, { id: this.id, locale: device.locale });
     await device.connect();
-    device.subscribe("RoundTableEvents", { roundTableId: this.id, after: liveCursor, ...selection });
+    device.subscribe("RoundTableEvents", {
+      roundTableId: this.id,
+      after: liveCursor,
+      withOutlook: false,
+      ...selection,
+    });
     return liveCursor;
   }
 }

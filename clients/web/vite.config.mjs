@@ -44,19 +44,20 @@ function chunkFileNames({ facadeModuleId }) {
 const codeSplitting = {
   groups: [
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
-    { name: "signed-in", test: /\/(signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?$/ },
+    { name: "signed-in", test: /\/((signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?|favicon\.svg)$/ },
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|pieces|voting-order|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|pieces|voting-order|change-of|text\/focus|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
     },
     {
       name: "dialogs",
       test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/,
     },
     { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene)\.tsx$/ },
-    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query)\.tsx?$/ },
+    { name: "paragraphs", test: /\/text\/paragraphs\.tsx$/ },
+    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel)\.tsx?$/ },
   ],
 };
 

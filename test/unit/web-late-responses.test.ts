@@ -67,7 +67,9 @@ function createTestClient() {
     ],
   });
   const delivered: unknown[] = [];
-  client.subscription(RoundTableEventsDocument, { roundTableId: "t1" }).subscribe(({ data }) => delivered.push(data));
+  client
+    .subscription(RoundTableEventsDocument, { roundTableId: "t1", withOutlook: false })
+    .subscribe(({ data }) => delivered.push(data));
   /** Sends a request, and returns a function that answers it. */
   const send = async (document: TypedDocumentNode<any, any>, variables = {}) => {
     const isMutation = document === CHECK_IN || document === CommentsPostDocument;

@@ -145,7 +145,7 @@ export class RoundTableFeed {
     const live = resume<RoundTableEventsSubscription, typeof RoundTableEventsDocument>({
       subscribe: this.transport,
       query: RoundTableEventsDocument,
-      variables: { roundTableId: this.roundTableId, ...this.details },
+      variables: { roundTableId: this.roundTableId, withOutlook: false, ...this.details },
       load: () => this.load(),
       onEvent: ({ data }) => {
         if (!data) return;

@@ -6,6 +6,7 @@ import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
 import type delegate from "../../messages/delegate/en.json";
+import type drafting from "../../messages/drafting/en.json";
 import type facilitator from "../../messages/facilitator/en.json";
 import type files from "../../messages/files/en.json";
 import type groups from "../../messages/groups/en.json";
@@ -36,6 +37,7 @@ export type Part =
   | "shell"
   | "facilitator"
   | "delegate"
+  | "drafting"
   | "files"
   | "groups"
   | "hall"
@@ -64,6 +66,7 @@ export type Part =
 export type Key = keyof (typeof shell &
   typeof facilitator &
   typeof delegate &
+  typeof drafting &
   typeof files &
   typeof groups &
   typeof hall &

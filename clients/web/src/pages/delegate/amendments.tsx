@@ -7,6 +7,7 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { EnteredByStaff } from "./entered-by-staff.js";
 import type { Text } from "./types.js";
 import { maySpeakForDelegation, type Viewer } from "./viewer.js";
 
@@ -54,6 +55,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
                 {t("delegate.amendments.sent")}
               </p>
             )}
+            <EnteredByStaff amendment={one} viewer={viewer} />
             <Actions amendment={one} text={text} viewer={viewer} />
           </li>
         ))}

@@ -6,7 +6,7 @@ import { commentDraft } from "../../parts/comments/comment-draft.js";
 import { lazy } from "../../parts/lazy.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
+import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useNotices, useTextLink } from "../../parts/notices.js";
@@ -71,6 +71,7 @@ export function DelegatePage({
   useOwnEvents();
   useNewPresentations();
   useBreakoutChanges();
+  useFocusChanges();
   useFocusOnOpening(now, opened, showsNow);
   const vote = (): void => {
     go("now");

@@ -6,6 +6,7 @@ import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
 import { useNotices } from "../../parts/notices.js";
+import { focusedText } from "../../parts/text/focus.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../priority-table/lazy-table.js";
 import { BallotCard } from "./ballot-card.js";
@@ -19,12 +20,14 @@ import {
   currentItem,
   currentText,
   isOver,
+  isVoting,
   type Viewer,
   whyDelegationMayNotVote,
   whyPersonMayNotVote,
 } from "./viewer.js";
 
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/audience.js")));
+const Drafting = lazy(() => withMessages("comments", withMessages("drafting", import("../drafting/phone.js"))));
 
 interface NowProps {
   readonly viewer: Viewer;
@@ -46,11 +49,17 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const Notices = useNotices();
   const item = currentItem(roundTable);
   const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
-  const asking = breakoutItem(roundTable);
+  const drafted = isVoting(roundTable) ? undefined : focusedText(roundTable);
+  const asking = !drafted && breakoutItem(roundTable);
   const last = lastResult(roundTable);
   const isPresent = seat?.isPresent && !isOver(roundTable);
   const mustCheckIn = !isPresent && !isOver(roundTable);
   const mayAsk = item?.speakersList.isOpen && isPresent && !isOnList(viewer);
+  const cardOf = (id: string) => (
+    <ErrorBoundary key={id}>
+      <BallotCard id={id} viewer={viewer} read={read} />
+    </ErrorBoundary>
+  );
   return (
     <>
       {roundTable.resumesAt && (
@@ -59,18 +68,21 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
         </p>
       )}
       {mustCheckIn && <CheckIn viewer={viewer} />}
-      {ballots.map((id) => (
-        <ErrorBoundary key={id}>
-          <BallotCard id={id} viewer={viewer} read={read} />
+      {!drafted && ballots.map(cardOf)}
+      {drafted && (
+        <ErrorBoundary key={drafted.id}>
+          <Suspense fallback={<p>{t("page.loading")}</p>}>
+            <Drafting id={drafted.id} viewer={viewer} ballotId={ballots[0]} cardOf={cardOf} />
+          </Suspense>
         </ErrorBoundary>
-      ))}
+      )}
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
       {item?.showsPriorityTable && <PriorityTable heading="h2" />}
-      {ballots.length === 0 && !mustCheckIn && !asking && !item?.showsPriorityTable && (
+      {ballots.length === 0 && !mustCheckIn && !asking && !drafted && !item?.showsPriorityTable && (
         <Discussion viewer={viewer} read={read} />
       )}
       {asking && <Breakout viewer={viewer} item={asking} read={read} />}
-      {item?.presentation && !asking && (
+      {item?.presentation && !asking && !drafted && (
         <ErrorBoundary>
           <Suspense fallback={<p>{t("page.loading")}</p>}>
             <Presentation id={item.presentation.id} key={item.presentation.id} />
@@ -93,7 +105,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
             {enumLabel("intervention", waiting.kind)}
           </Line>
         )}
-        {last && !ballots.includes(last.id) && (
+        {last && (drafted || !ballots.includes(last.id)) && (
           <Line icon="check" title={t("delegate.now.lastResult")} onOpen={() => navigate(`/ballot/${last.id}`)}>
             {last.title}
           </Line>
@@ -110,7 +122,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
 function lastResult({ agendaItems }: Viewer["roundTable"]) {
   const declared = agendaItems.flatMap(({ recommendations }) =>
     recommendations.flatMap(({ ballots, title }) =>
-      ballots.filter(({ state }) => state === "DECLARED").map((ballot) => ({ ...ballot, title })),
+      ballots.filter((one) => one.state === "DECLARED" && !one.isAgreement).map((ballot) => ({ ...ballot, title })),
     ),
   );
   return declared.toSorted((a, b) => a.openedAt.localeCompare(b.openedAt)).at(-1);

@@ -70,7 +70,7 @@ export default function TextPanel({
         <RevisedText text={text} onClose={() => setRevising(false)} />
       </Suspense>
     );
-  const lastBallot = text.ballots.findLast(({ state }) => state === "DECLARED");
+  const lastBallot = text.ballots.findLast(({ state, isAgreement }) => state === "DECLARED" && !isAgreement);
   const isOpen = text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION";
   const isVoting = text.ballots.some(isTakingVotes);
   const mayPropose = isOpen && !isVoting && maySpeakForDelegation(viewer) && viewer.roundTable.state === "OPEN";
@@ -217,7 +217,7 @@ function Choose({ label, onClick }: { readonly label: string; readonly onClick: 
   );
 }
 
-function useText(id: string) {
+export function useText(id: string) {
   return useRoundTableQuery(
     DelegateTextDocument,
     { id, locale: locale() },

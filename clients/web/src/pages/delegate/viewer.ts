@@ -1,5 +1,6 @@
 import type { DelegateBallotQuery, DelegateRoundTableQuery } from "../../api/generated/types.js";
 import type { Key } from "../../messages/messages.js";
+import { focusedText } from "../../parts/text/focus.js";
 
 export type RoundTable = NonNullable<DelegateRoundTableQuery["roundTable"]>;
 export type Item = RoundTable["agendaItems"][number];
@@ -94,13 +95,14 @@ export function voteChangeMessage(viewer: Viewer, { mode }: Pick<Ballot, "mode">
   return changeUntil === "LOCK" ? "delegate.ballot.untilLock" : "delegate.ballot.untilClose";
 }
 
-/** Returns the ids of the open ballots, newest first. If none is open, returns the last one on the current item. */
+/** Returns the ids of the open ballots, newest first. If none is open, returns the last one on the current item, unless that is an agreement. */
 export function currentBallots(roundTable: RoundTable): readonly string[] {
   const open = roundTable.agendaItems.flatMap(ballotsOn).filter(isTakingVotes);
   const item = currentItem(roundTable);
-  const newestFirst = (ballots: ReturnType<typeof ballotsOn>): string[] =>
-    ballots.toSorted((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt)).map(({ id }) => id);
-  return open.length > 0 || !item ? newestFirst(open) : newestFirst(ballotsOn(item)).slice(0, 1);
+  const newestFirst = (ballots: ReturnType<typeof ballotsOn>) =>
+    ballots.toSorted((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt));
+  const current = open.length > 0 || !item ? newestFirst(open) : newestFirst(ballotsOn(item)).slice(0, 1);
+  return current.filter(({ isAgreement }) => !isAgreement).map(({ id }) => id);
 }
 
 const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ballots }) => ballots);
@@ -123,6 +125,8 @@ const TEXT_ORDER = ["UNDER_CONSIDERATION", "PROPOSED", "ADOPTED", "DRAFT"];
 
 /** Returns the id of the text that is most relevant now. */
 export function currentText(roundTable: RoundTable): string | undefined {
+  const focused = focusedText(roundTable);
+  if (focused) return focused.id;
   const all = roundTable.agendaItems.flatMap(({ recommendations }) => recommendations);
   const own = currentItem(roundTable)?.recommendations ?? [];
   const texts = own.length > 0 ? own : all;

@@ -26,6 +26,7 @@ export function Announcements() {
 }
 
 function announcementFor(event: RoundTableEvent): string | null {
+  if (isOfAgreement(event)) return null;
   switch (event.__typename) {
     case "BallotOpenedEvent":
       return t("said.opened");
@@ -41,4 +42,10 @@ function announcementFor(event: RoundTableEvent): string | null {
     default:
       return null;
   }
+}
+
+/** An agreed amendment causes the events of a ballot, although nobody votes. */
+function isOfAgreement(event: RoundTableEvent): boolean {
+  if (!("ballot" in event) || !("recommendation" in event.ballot)) return false;
+  return event.ballot.recommendation.ballots.some(({ id, isAgreement }) => isAgreement && id === event.ballot.id);
 }

@@ -100,7 +100,12 @@ function ChangeActions({ text, amendment }: Pick<ChangeProps, "text" | "amendmen
   );
 }
 
-function NotAdmissibleDialog({ amendment, onClose }: { readonly amendment: Amendment; readonly onClose: () => void }) {
+interface NotAdmissibleProps {
+  readonly amendment: Pick<Amendment, "id">;
+  readonly onClose: () => void;
+}
+
+export function NotAdmissibleDialog({ amendment, onClose }: NotAdmissibleProps) {
   const rule = useAction(FacilitatorRuleOnAmendmentDocument);
   const input = { amendmentId: amendment.id, isInOrder: false };
   return (

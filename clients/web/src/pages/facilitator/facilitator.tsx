@@ -8,7 +8,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
-import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
+import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../priority-table/lazy-table.js";
@@ -28,6 +28,11 @@ import { UndoProvider } from "./undo.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const loadBoard = () => withMessages("breakout", import("../breakout/board.js"));
+const loadDrafting = () =>
+  (["drafting", "breakout", "comments", "files"] as const).reduce(
+    (page, part) => withMessages(part, page),
+    import("../drafting/chair.js"),
+  );
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
 const loadText = () => withMessages("comments", import("./text-panel.js"));
 const LoadedText = lazy(loadText);
@@ -58,32 +63,41 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
 }
 
 function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
-  const { boardItem } = useRoundTable();
-  // Null after a failed download. The ordinary page then stays, also during the next try.
-  const [board, setBoard] = useState<Awaited<ReturnType<typeof loadBoard>> | null>();
-  const load = (): void => void loadBoard().then(setBoard, () => setBoard(null));
-  const needsDownload = boardItem && !board;
-  useEffect(() => void (needsDownload && load()), [needsDownload]);
+  const { boardItem, draftedId } = useRoundTable();
+  const [board, retryBoard] = useDownload(loadBoard, boardItem !== undefined);
+  const [drafting, retryDrafting] = useDownload(loadDrafting, draftedId !== undefined);
   useNewPresentations();
   useBreakoutChanges();
+  useFocusChanges();
   return (
     <UndoProvider>
       <Announcements />
       <Dialogs>
-        {boardItem && board !== null ? (
+        {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
           <ErrorBoundary>
-            {board ? (
+            {boardItem && board ? (
               <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
+            ) : draftedId && drafting ? (
+              <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
             ) : (
               <p className="first-words">{t("page.loading")}</p>
             )}
           </ErrorBoundary>
         ) : (
-          <Sitting roundTable={roundTable} retryBoard={boardItem && load} />
+          <Sitting roundTable={roundTable} retry={boardItem ? retryBoard : draftedId ? retryDrafting : undefined} />
         )}
       </Dialogs>
     </UndoProvider>
   );
+}
+
+/** Downloads a screen when it is needed. It is null after a failure: the ordinary page then stays, also during the next try. */
+function useDownload<Screen>(download: () => Promise<Screen>, isNeeded: boolean) {
+  const [screen, setScreen] = useState<Screen | null>();
+  const [load] = useState(() => (): void => void download().then(setScreen, () => setScreen(null)));
+  const isMissing = isNeeded && !screen;
+  useEffect(() => void (isMissing && load()), [isMissing, load]);
+  return [screen, load] as const;
 }
 
 /** On narrow screens, one part is shown at a time. The next step is always there. */
@@ -96,15 +110,15 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
 
 interface SittingProps {
   readonly roundTable: RoundTable;
-  /** Given if this page stands in for a board that could not be downloaded. */
-  readonly retryBoard: (() => void) | undefined;
+  /** Given if this page stands in for a board or a drafting screen that could not be downloaded. */
+  readonly retry: (() => void) | undefined;
 }
 
-function Sitting({ roundTable, retryBoard }: SittingProps) {
+function Sitting({ roundTable, retry }: SittingProps) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
-  const { liveBallotId } = useRoundTable();
+  const { liveBallotId, draftedId } = useRoundTable();
   const [tab, setTab] = useState<keyof typeof TABS>("now");
   const hasSpeakers = roundTable.state === "OPEN" && !liveBallotId;
   const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((one) => one !== "speakers" || hasSpeakers);
@@ -118,10 +132,10 @@ function Sitting({ roundTable, retryBoard }: SittingProps) {
         <Agenda roundTable={roundTable} onChoose={showNow} />
       </ErrorBoundary>
       <main className="facilitator-main" data-part="now">
-        {retryBoard && (
+        {retry && (
           <p className="notice is-wrong no-board" role="alert">
-            {t("facilitator.noBoard")}{" "}
-            <button type="button" className="button is-small" onClick={retryBoard}>
+            {t(draftedId ? "facilitator.noDrafting" : "facilitator.noBoard")}{" "}
+            <button type="button" className="button is-small" onClick={retry}>
               {t("page.tryAgain")}
             </button>
           </p>
@@ -141,7 +155,7 @@ function Sitting({ roundTable, retryBoard }: SittingProps) {
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
       </aside>
-      <Steps roundTable={roundTable} lacksBoard={!!retryBoard} />
+      <Steps roundTable={roundTable} lacksBoard={!!retry} />
       <nav className="tabs" aria-label={t("facilitator.tabs")}>
         {tabs.map((one) => (
           <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>

@@ -1,6 +1,7 @@
 import {
   FacilitatorCloseBreakoutDocument,
   FacilitatorDeferAgendaItemDocument,
+  FacilitatorFocusParagraphDocument,
   FacilitatorReopenAgendaItemDocument,
   FacilitatorShowPriorityTableDocument,
   FacilitatorTakeChairDocument,
@@ -24,7 +25,7 @@ import {
   SuspendDialog,
 } from "./lazy-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
-import type { RoundTable } from "./round-table-context.js";
+import { type RoundTable, useRoundTable } from "./round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 import type { Ballot, TextDetails } from "./types.js";
 import { useReportChange } from "./undo.js";
@@ -67,6 +68,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       t("steps.takeChair"),
       simple.takeChair,
     ],
+    useGoingThrough(isFree ? text : null),
     ...(isFree && text ? stepsOnText(roundTable, text, openDialog) : []),
     [
       isFree && item !== undefined && !item.breakout?.isOpen,
@@ -122,6 +124,20 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     ],
   ];
   return <StepsMenu steps={steps} problem={simple.problem} />;
+}
+
+/** The step that starts the drafting screens, or returns to them. */
+function useGoingThrough(text: TextDetails | null): OtherStep {
+  const { draftedId, chooseText } = useRoundTable();
+  const focus = useAction(FacilitatorFocusParagraphDocument);
+  const report = useReportChange();
+  const run = async (): Promise<void> => {
+    const outcome = await focus.run({ input: { recommendationId: text!.id, paragraphId: null } });
+    if (outcome?.kind === "done") chooseText(null);
+    else if (outcome) report(outcome.message, null);
+  };
+  const isOpen = text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION";
+  return [isOpen && !draftedId, t("other.goThrough"), run];
 }
 
 function stepsOnText(

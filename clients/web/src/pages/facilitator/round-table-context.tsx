@@ -1,4 +1,4 @@
-import { createContext, type ReactNode, use, useMemo, useState } from "react";
+import { createContext, type ReactNode, use, useEffect, useMemo, useRef, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import type { BallotState, FacilitatorRoundTableQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeedState } from "../../parts/app-context.js";
@@ -6,6 +6,7 @@ import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
+import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/notices.js";
 
 export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
@@ -33,6 +34,8 @@ interface RoundTableContextValue {
   readonly textId: string | null;
   /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
   readonly boardItem: Item | undefined;
+  /** The text that the room goes through paragraph by paragraph, unless a ballot or something that the user has chosen is shown. */
+  readonly draftedId: string | undefined;
   /** Takes the id of a text or of a breakout. Null returns to what the round table works on. */
   readonly chooseText: (id: string | null) => void;
 }
@@ -61,6 +64,13 @@ export function RoundTableProvider({
   const [chosen, choose] = useState<string | null>(textId ?? null);
   useTextLink(textId, choose);
   const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
+  const focusId = roundTable && (roundTable.focus?.recommendationId ?? null);
+  const lastFocusId = useRef(focusId);
+  useEffect(() => {
+    // A text that comes on all screens replaces what the user had chosen.
+    if (focusId && lastFocusId.current !== undefined && focusId !== lastFocusId.current) choose(null);
+    if (focusId !== undefined) lastFocusId.current = focusId;
+  }, [focusId]);
   const value = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
   if (!roundTable || !value)
     return (
@@ -97,10 +107,12 @@ function contextValue(
   const waiting = ballots.findLast(({ state }) => state === "CLOSED");
   const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
   const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
+  const focused = focusedText(roundTable);
   const currentTextId =
-    (voting ?? waiting)?.textId ?? (chosenHere ?? (item && textToDecide(item, roundTable.kind)))?.id ?? null;
+    (voting ?? waiting)?.textId ?? (chosenHere ?? focused ?? (item && textToDecide(item, roundTable.kind)))?.id ?? null;
   const chosenText = texts.find(({ id }) => id === chosen);
   const chosenBoard = roundTable.agendaItems.find(({ breakout }) => breakout?.id === chosen);
+  const isElsewhere = voting ?? waiting ?? chosenBoard ?? (chosenText !== focused && chosenText);
   return {
     roundTable,
     seats: new Map(roundTable.seats.map((seat) => [seat.delegation.id, seat])),
@@ -110,7 +122,10 @@ function contextValue(
     currentTextId,
     textId: chosenText?.id ?? currentTextId ?? item?.recommendations[0]?.id ?? null,
     boardItem:
-      voting || waiting || chosenText ? undefined : (chosenBoard ?? (item?.breakout?.isOpen ? item : undefined)),
+      voting || waiting || chosenText
+        ? undefined
+        : (chosenBoard ?? (item?.breakout?.isOpen && !focused ? item : undefined)),
+    draftedId: isElsewhere ? undefined : focused?.id,
     chooseText,
   };
 }

@@ -34,7 +34,9 @@ export default function TextPanel({ id }: { readonly id: string }) {
       </section>
     );
   const settled = text.amendments.filter((one) => !isOpen(one));
-  const lastBallot = text.ballots.findLast(({ state }) => state === "DECLARED" || state === "ANNULLED");
+  const lastBallot = text.ballots.findLast(
+    ({ state, isAgreement }) => (state === "DECLARED" || state === "ANNULLED") && !isAgreement,
+  );
   const earlier = text.ballots.filter((one) => one.state === "DECLARED" && one !== lastBallot);
   const own = roundTable.myAdmission.delegation;
   const user = {

@@ -30,5 +30,6 @@ export function ballotToRepeat(
   const last = text.ballots.findLast(
     ({ amendment, motion, state }) => !motion && (amendment?.id ?? null) === amendmentId && state !== "CANCELLED",
   );
+  if (last?.isAgreement) return undefined;
   return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
 }

@@ -2,11 +2,11 @@ import { useEffect, useRef, useState } from "react";
 import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
 import { ofBallot, ofText } from "../../live/event-subjects.js";
-import { TimesProvider, useApp, useFeedState } from "../../parts/app-context.js";
+import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { useBreakoutChanges } from "../../parts/use-breakout-changes.js";
+import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { Header } from "./header.js";
@@ -24,6 +24,7 @@ export function HallScreen({ leave }: { readonly leave: () => void }) {
   const roundTable = useRoundTable(leave);
   useNewPresentations();
   useBreakoutChanges();
+  useFocusChanges();
   const languages = useLoadedLanguages(roundTable?.conference.workingLanguages);
   const { content, contentError } = useHallContent(roundTable);
   const { ended, error = contentError } = useFeedState();
@@ -71,8 +72,9 @@ function useHallContent(roundTable: HallRoundTable | null): {
   readonly contentError: CombinedError | undefined;
 } {
   const now = useServerTime();
+  const draftedAt = useDraftedAt();
   const [declared, setDeclared] = useState<Readonly<Record<string, string>>>({});
-  const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now);
+  const scene = roundTable && sceneOf(roundTable, (id) => declared[id] ?? null, now, draftedAt);
   const ballotId = scene?.kind === "ballot" ? scene.ballotId : null;
   const textId = scene?.kind === "text" ? scene.textId : null;
   // With the visibility TURNOUT, the hall may see who has voted, but the event of a vote does not say it.
@@ -103,6 +105,18 @@ function useHallContent(roundTable: HallRoundTable | null): {
   const isWhole = scene && (ballotId === null || ballot?.id === ballotId) && (textId === null || text?.id === textId);
   if (isWhole) kept.current = { scene, roundTable, ballot: ballot ?? null, text: text ?? null };
   return { content: kept.current, contentError: ballotQuery.error ?? textQuery.error };
+}
+
+/** Returns when the chair last took up or marked a paragraph. */
+function useDraftedAt(): number {
+  const { clock } = useApp();
+  const feed = useFeed();
+  const [at, setAt] = useState(0);
+  useEffect(
+    () => feed.onEvent(({ __typename }) => __typename.startsWith("Paragraph") && setAt(clock.now())),
+    [feed, clock],
+  );
+  return at;
 }
 
 /** Returns the server's time, updated every 5 seconds. It decides when a result has been shown long enough. */

@@ -28,7 +28,7 @@ export function Header(content: HallContent) {
 function Fact({ scene, roundTable, ballot }: HallContent) {
   const times = useTimes();
   const { quorum, presentCount, speaker } = roundTable;
-  if ((scene.kind === "ballot" || scene.kind === "regions") && speaker)
+  if ((scene.kind === "ballot" || scene.kind === "regions" || scene.kind === "drafting") && speaker)
     return (
       <>
         {t(kindKey(speaker))}: <bdi>{speakerName(roundTable)}</bdi> <SpeakerClock speaker={speaker} />
@@ -38,7 +38,7 @@ function Fact({ scene, roundTable, ballot }: HallContent) {
   if (scene.kind === "welcome" || scene.kind === "suspended") return <TimeOfDay />;
   if (scene.kind === "closed" || scene.kind === "cancelled") return null;
   const item = roundTable.agendaItems.findLast(({ state }) => state === "UNDER_DISCUSSION");
-  if (scene.kind !== "ballot" && quorum.isMet) return item ? <bdi>{item.title}</bdi> : null;
+  if (scene.kind !== "ballot" && quorum.isMet) return <bdi>{(scene.kind === "drafting" ? scene : item)?.title}</bdi>;
   return (
     <span data-met={quorum.isMet}>
       {t(quorum.isMet ? "hall.quorumMet" : "hall.quorumNotMet", {

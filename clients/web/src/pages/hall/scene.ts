@@ -1,4 +1,5 @@
 import type { HallBallotQuery, HallRoundTableQuery } from "../../api/generated/types.js";
+import { focusedText, RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 
 export type HallRoundTable = NonNullable<HallRoundTableQuery["roundTable"]>;
 export type HallBallot = NonNullable<HallBallotQuery["ballot"]>;
@@ -11,6 +12,7 @@ export type Scene =
   | { readonly kind: "item"; readonly item: Item }
   | { readonly kind: "breakout"; readonly item: Item }
   | { readonly kind: "text"; readonly textId: string }
+  | { readonly kind: "drafting"; readonly textId: string; readonly title: string }
   | { readonly kind: "presentation"; readonly presentationId: string }
   | { readonly kind: "ballot"; readonly ballotId: string };
 
@@ -23,11 +25,15 @@ export const RESULT_DURATION = 120_000;
 const TAKES_VOTES = ["OPEN", "LOCKING"];
 const IS_OPEN_TEXT = ["PROPOSED", "UNDER_CONSIDERATION"];
 
-/** Chooses the scene. `declaredAt` returns when a ballot was declared, or null if that is not known yet. */
+/**
+ * Chooses the scene. `declaredAt` returns when a ballot was declared, or null if that is not known yet. `draftedAt` is when the
+ * chair last took up or marked a paragraph, which ends a result.
+ */
 export function sceneOf(
   roundTable: HallRoundTable,
   declaredAt: (ballotId: string) => string | null,
   now: number,
+  draftedAt = 0,
 ): Scene {
   const items = roundTable.agendaItems;
   const open = latest(items.flatMap(ballotsOf).filter(({ state }) => TAKES_VOTES.includes(state)));
@@ -37,10 +43,14 @@ export function sceneOf(
   if (roundTable.state === "CANCELLED") return { kind: "cancelled" };
   if (roundTable.state === "SUSPENDED") return { kind: "suspended" };
   const item = items.findLast(({ state }) => state === "UNDER_DISCUSSION");
-  const over = item && latest(ballotsOf(item).filter(({ state }) => state === "CLOSED" || state === "DECLARED"));
+  const last = item && latest(ballotsOf(item).filter(({ state }) => state === "CLOSED" || state === "DECLARED"));
+  const over = last?.isAgreement ? undefined : last;
+  const drafted = focusedText(roundTable);
+  const since = drafted ? Math.max(now - RESULT_WHILE_DRAFTING, draftedAt) : now - RESULT_DURATION;
   const declared = over?.state === "DECLARED" ? declaredAt(over.id) : null;
-  const isNew = over && (declared === null || now - Date.parse(declared) < RESULT_DURATION);
+  const isNew = over && (declared === null || Date.parse(declared) > since);
   if (isNew) return { kind: "ballot", ballotId: over.id };
+  if (drafted) return { kind: "drafting", textId: drafted.id, title: drafted.title };
   if (item?.showsPriorityTable) return { kind: "regions" };
   if (item?.breakout?.isOpen) return { kind: "breakout", item };
   if (item?.presentation) return { kind: "presentation", presentationId: item.presentation.id };

@@ -16,6 +16,7 @@ import { TextScene } from "./text-scene.js";
 const StrawPollScene = lazy(() => withMessages("strawPoll", import("../straw-poll/scene.js")));
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
+const DraftingScene = lazy(() => withMessages("drafting", import("../drafting/scene.js")));
 const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
 
 /** A scene with all data that it needs. */
@@ -75,6 +76,12 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       return (
         <Suspense>
           <BreakoutScene item={scene.item} roundTable={roundTable} key={scene.item.id} />
+        </Suspense>
+      );
+    case "drafting":
+      return (
+        <Suspense>
+          <DraftingScene id={scene.textId} roundTable={roundTable} key={scene.textId} />
         </Suspense>
       );
     case "regions":

@@ -2,12 +2,11 @@ import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { lazy } from "../../parts/lazy.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
-import type { TextDetails } from "../facilitator/types.js";
 
 const AskDialog = lazy(() => withMessages("strawPoll", import("./ask-dialog.js")));
 
 interface AskAboutParagraphProps {
-  readonly text: TextDetails;
+  readonly text: { readonly id: string; readonly currentVersion: { readonly number: number } };
   readonly paragraphId: string;
   /** Null in the preamble. */
   readonly number: string | null;

@@ -1,0 +1,17 @@
+import { createContext, use } from "react";
+import type { DraftingFeed } from "./drafting-feed.js";
+import type { Outline } from "./outline.js";
+
+/** What the parts and the dialogs of the chair's drafting screen share. */
+export interface Desk {
+  readonly outline: Outline;
+  readonly feed: DraftingFeed;
+}
+
+export const DeskContext = createContext<Desk | null>(null);
+
+export function useDesk(): Desk {
+  const desk = use(DeskContext);
+  if (!desk) throw new Error("useDesk() needs a loaded text.");
+  return desk;
+}

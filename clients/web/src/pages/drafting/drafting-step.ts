@@ -1,0 +1,39 @@
+import type { Change, Outline, Passage } from "./outline.js";
+
+export type DraftingStep =
+  | { readonly kind: "agree" | "vote"; readonly change: Change }
+  | { readonly kind: "mark" | "takeUp"; readonly passage: Passage }
+  | { readonly kind: "voteOnText" };
+
+/** The place of each step in the bar, as `PLACES` of the facilitator page. */
+export const PLACES = { takeUp: 1, vote: 1, voteOnText: 1, agree: 2, mark: 3 } as const;
+
+/** Returns the step of the chair that comes next. Paragraphs that were passed over come at the end. */
+export function draftingStep({ passages, focus }: Outline): DraftingStep {
+  const changes = focus?.changes.toSorted((a, b) => a.rank - b.rank) ?? [];
+  if (changes[0]) {
+    const change = changes.find((one) => mayAgree(one) && !hasUnopposedRival(one, changes));
+    return change ? { kind: "agree", change } : { kind: "vote", change: changes[0] };
+  }
+  if (focus && !focus.isAgreed) return { kind: "mark", passage: focus };
+  const open = passages.filter(({ isAgreed }) => !isAgreed);
+  const passage = open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
+  return passage ? { kind: "takeUp", passage } : { kind: "voteOnText" };
+}
+
+/** `canBeAgreed` is as old as the last query, and the opponents are current. */
+export const mayAgree = ({ amendment }: Change): boolean => amendment.canBeAgreed && amendment.opponentIds.length === 0;
+
+/** Silence does not choose between two wordings for the same place. An amendment is no rival of one that amends it. */
+function hasUnopposedRival(change: Change, changes: readonly Change[]): boolean {
+  const related = [change.amendment.id, change.amendment.parent?.id];
+  return changes.some(
+    (other) =>
+      !related.includes(other.amendment.id) && other.amendment.opponentIds.length === 0 && collide(change, other),
+  );
+}
+
+const collide = (one: Change, other: Change): boolean =>
+  one.edits.some((a) =>
+    other.edits.some((b) => a.line === b.line && (a.place === null || b.place === null || a.place === b.place)),
+  );

@@ -1,0 +1,70 @@
+import { list } from "../../messages/formats.js";
+import { type Key, t, type Values } from "../../messages/messages.js";
+import { nameOf } from "../../parts/names.js";
+import { numberOf } from "../../parts/text/voting-order.js";
+import type { Amendment } from "./drafting-state.js";
+import { type Change, type Edit, type Passage, wordingOf } from "./outline.js";
+
+/** The most characters of a wording that a button quotes, and that a row of positions shows. */
+const FITS_BUTTON = 24;
+const FITS_ROW = 80;
+
+/** Returns what follows the word "paragraph": its number, its place in the preamble, or its first words. */
+export function numberIn({ own, index }: Passage, say: (key: Key, values: Values) => string = t): string {
+  if (own.paragraph?.number) return own.paragraph.number;
+  if (own.paragraph?.kind === "PREAMBULAR") return say("drafting.ofPreamble", { number: index + 1 });
+  return say("drafting.quoted", { words: shortened(wordingOf(own), FITS_BUTTON) });
+}
+
+/** Returns the name of a change in a sentence: its words if they are short, or else who proposed it. */
+export function nameOfChange({ amendment, edits, goesFurther }: Change): string {
+  const words = edits.length === 1 && !goesFurther && edits[0]!.kind === "words" ? edits[0]!.after.trim() : "";
+  return words !== "" && words.length <= FITS_BUTTON
+    ? t("drafting.quoted", { words })
+    : t("drafting.changeOf", { name: nameOf(amendment.proposedBy) });
+}
+
+/** Returns the two lines that head the positions on a change. */
+export function headingOf({ amendment, edits, goesFurther }: Change): { words: string; note: string } {
+  const described = edits.map(describe);
+  const joined = (part: 0 | 1, separator: string): string =>
+    [...new Set(described.map((one) => one[part]))].filter(Boolean).join(separator);
+  const notes = [
+    shortened(joined(1, " · "), FITS_ROW),
+    amendment.parent && t("drafting.edit.subAmendment"),
+    goesFurther && t("drafting.edit.further"),
+  ];
+  return {
+    words: shortened(joined(0, " … "), FITS_ROW) || numberOf(amendment),
+    note: notes.filter(Boolean).join(" · "),
+  };
+}
+
+function describe({ kind, before, after }: Edit): readonly [words: string, note: string] {
+  const [old, words] = [shortened(before.trim(), FITS_ROW / 2), after.trim()];
+  if (kind === "deleted" || kind === "moved") return [t(`drafting.edit.${kind}`), ""];
+  const shown = words || (old ? t("drafting.edit.without", { words: old }) : "");
+  const note = kind === "words" ? "" : t(`drafting.edit.${kind}`);
+  const instead = words && old ? t("drafting.edit.instead", { words: old }) : "";
+  return [shown, [note, instead].filter(Boolean).join(" · ") || (words && t("drafting.edit.inserted"))];
+}
+
+/** Returns the names of the delegations that proposed these amendments, each once. */
+export function proposersOf(ids: readonly { readonly id: string }[], open: ReadonlyMap<string, Amendment>): string[] {
+  return [...new Set(ids.flatMap(({ id }) => (open.has(id) ? nameOf(open.get(id)!.proposedBy) : [])))];
+}
+
+/** Returns for example "Mali, Senegal and 19 more". */
+export function someOf(names: readonly string[]): string {
+  if (names.length <= 3) return list(names);
+  return t("drafting.andMore", { first: names[0]!, second: names[1]!, count: names.length - 2 });
+}
+
+function shortened(text: string, length: number): string {
+  const characters = [...text.slice(0, 2 * length + 2)];
+  if (characters.length <= length) return text;
+  return `${characters
+    .slice(0, length)
+    .join("")
+    .replace(/\s+\S*$/u, "")} …`;
+}

@@ -1,0 +1,136 @@
+import { describe, expect, it } from "@jest/globals";
+import { draftingOf, type Text, withPosition } from "../../clients/web/src/pages/drafting/drafting-state.js";
+import { draftingStep } from "../../clients/web/src/pages/drafting/drafting-step.js";
+import { outlineOf } from "../../clients/web/src/pages/drafting/outline.js";
+
+const ids = (...all: string[]) => all.map((id) => ({ id }));
+const line = (id: string, more: object = {}) => ({
+  key: id,
+  kind: "CURRENT",
+  anchorId: id,
+  pieces: [{ text: "Urges", options: [] }],
+  alternatives: [],
+  proposedBy: [],
+  deletedBy: [],
+  movedBy: [],
+  untranslated: [],
+  ...more,
+});
+/** Each argument is a bracket, with the amendments of its options. */
+const brackets = (...all: string[][]) => ({
+  pieces: all.map((one) => ({ text: "old", options: one.map((id) => ({ text: id, amendments: ids(id) })) })),
+});
+const open = (id: string, more: object = {}) => ({
+  id,
+  supporterIds: [],
+  opponentIds: [],
+  canBeAgreed: true,
+  sameAs: null,
+  parent: null,
+  subAmendments: [],
+  ...more,
+});
+const opposed = (id: string) => open(id, { opponentIds: ["Mali"], canBeAgreed: false });
+
+interface Situation {
+  readonly lines?: readonly object[];
+  readonly title?: object;
+  readonly amendments?: readonly object[];
+  readonly agreed?: readonly string[];
+  readonly focus?: string | null;
+}
+
+function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amendments = [], ...more }: Situation) {
+  const text = {
+    agreedParagraphIds: more.agreed ?? [],
+    votingOrder: amendments.map((amendment) => ({ amendment })),
+    negotiatingText: { title: line("title", { kind: "TITLE", anchorId: "1", ...title }), paragraphs: lines },
+  };
+  return draftingOf(text as unknown as Text, more.focus === undefined ? "1" : more.focus);
+}
+
+function stepOf(drafting: ReturnType<typeof draftingIn>): string {
+  const step = draftingStep(outlineOf(drafting));
+  if ("change" in step) return `${step.kind} ${step.change.amendment.id}`;
+  return "passage" in step ? `${step.kind} ${step.passage.id}` : step.kind;
+}
+
+describe("the next step while the room goes through a text", () => {
+  it.each<[string, Situation, string]>([
+    ["no paragraph is in focus", { focus: null, agreed: ["1"] }, "takeUp 2"],
+    ["the paragraph has no change", {}, "mark 1"],
+    ["the paragraph is agreed", { focus: "2", agreed: ["2"] }, "takeUp 3"],
+    ["only an earlier paragraph is open", { focus: "3", agreed: ["1", "3"] }, "takeUp 2"],
+    ["all paragraphs are agreed", { agreed: ["1", "2", "3"] }, "voteOnText"],
+    [
+      "another paragraph has a change",
+      { lines: [line("1"), line("2", brackets(["a"]))], amendments: [open("a")] },
+      "mark 1",
+    ],
+    [
+      "an unopposed change comes after an opposed one",
+      { lines: [line("1", brackets(["a", "b"]))], amendments: [opposed("a"), open("b")] },
+      "agree b",
+    ],
+    [
+      "all changes are opposed",
+      { lines: [line("1", brackets(["a"], ["b"]))], amendments: [opposed("b"), opposed("a")] },
+      "vote b",
+    ],
+    [
+      "the rules allow no consensus",
+      { lines: [line("1", brackets(["a"]))], amendments: [open("a", { canBeAgreed: false })] },
+      "vote a",
+    ],
+    [
+      "two unopposed options share a bracket",
+      { lines: [line("1", brackets(["a", "b"]))], amendments: [open("a"), open("b")] },
+      "vote a",
+    ],
+    [
+      "a third change has a bracket of its own",
+      { lines: [line("1", brackets(["a", "b"], ["c"]))], amendments: [open("a"), open("b"), open("c")] },
+      "agree c",
+    ],
+    [
+      "two delegations propose the same",
+      { lines: [line("1", brackets(["a", "b"]))], amendments: [open("b", { sameAs: { id: "a" } }), open("a")] },
+      "agree a",
+    ],
+    [
+      "nobody opposes a change of words or the deletion of their paragraph",
+      { lines: [line("1", { ...brackets(["a"]), deletedBy: ids("b") })], amendments: [open("b"), open("a")] },
+      "vote b",
+    ],
+    [
+      "an amendment is amended",
+      {
+        lines: [line("1", brackets(["a", "b"]))],
+        amendments: [open("b", { parent: { id: "a" } }), open("a", { canBeAgreed: false })],
+      },
+      "agree b",
+    ],
+    [
+      "a paragraph is proposed after an agreed one",
+      {
+        lines: [line("1"), line("2"), line("new", { kind: "ADDED", anchorId: "2", proposedBy: ids("a") })],
+        amendments: [open("a")],
+        agreed: ["1", "2"],
+      },
+      "takeUp 2",
+    ],
+    ["the title has a change", { title: brackets(["a"]), amendments: [open("a")], agreed: ["1"] }, "agree a"],
+    ["an amendment has no bracket", { amendments: [opposed("a")], agreed: ["1", "2", "3"], focus: "3" }, "takeUp 1"],
+  ])("if %s", (_what, situation, expected) => {
+    expect(stepOf(draftingIn(situation))).toBe(expected);
+  });
+
+  it("follows the positions, also if one arrives twice", () => {
+    const position = { amendmentIds: ["a"], delegationId: "Niger", stance: "OPPOSE" } as const;
+    const before = draftingIn({ lines: [line("1", brackets(["a"]))], amendments: [open("a")] });
+    const against = withPosition(withPosition(before, position), position);
+    expect([stepOf(against), against.amendments[0]!.opponentIds]).toEqual(["vote a", ["Niger"]]);
+    const inFavour = withPosition(against, { ...position, stance: "SUPPORT" });
+    expect([stepOf(inFavour), inFavour.amendments[0]!.supporterIds]).toEqual(["agree a", ["Niger"]]);
+  });
+});

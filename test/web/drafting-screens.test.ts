@@ -1,0 +1,226 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { messagesOf } from "../support/web-catalogues.js";
+import { expectUsable } from "./breakout-round-table.js";
+import {
+  button,
+  changeOn,
+  DraftingRoundTable,
+  HALL,
+  LAPTOP,
+  nextStep,
+  PARAGRAPHS,
+  PHONE,
+  PRESENT,
+  takeStep,
+} from "./drafting-round-table.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  expectValue,
+  openEnvironment,
+  takePicture,
+  type TestEnvironment,
+  type Visit,
+} from "./environment.js";
+
+const ARABIC = messagesOf("drafting", "ar");
+
+describeInBrowser("the drafting screens", () => {
+  let environment: TestEnvironment;
+  let room: DraftingRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    room = await DraftingRoundTable.open(environment);
+  });
+  afterAll(async () => {
+    await environment?.close();
+    expect(environment.errors).toEqual([]);
+  });
+
+  const open = async (code: string, visit: Visit): Promise<Page> => (await room.table.visit(code, visit)).page;
+  const openChair = () => open("demo-facilitator-africa", LAPTOP);
+  const undo = async (page: Page, words: string): Promise<void> => {
+    await button(page.locator(".last-change").filter({ hasText: words }), "Undo").click();
+  };
+  const otherStep = async (page: Page, name: string): Promise<void> => {
+    await page.getByText("Other steps").click();
+    await button(page, name).click();
+  };
+
+  it("let the chair undo each step, reopen a paragraph, download the text and leave", async () => {
+    await room.nextText();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.focus(1);
+    const chair = await openChair();
+    await button(chair.getByRole("main"), "Take up paragraph 6").click();
+    await undo(chair, "Paragraph 6 is on all screens.");
+    await takeStep(chair, "Mark paragraph 1 as agreed");
+    await undo(chair, "Paragraph 1 is agreed.");
+    await takeStep(chair, "Mark paragraph 1 as agreed");
+    await button(chair, "Reopen the paragraph").click();
+    await chair.getByText("Paragraph 1 is open again.").waitFor();
+    await button(chair.getByRole("main"), "Take up paragraph 6").click();
+
+    await button(chair, "Note a position").click();
+    await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Nige");
+    await chair.getByText("Several names begin like this.").waitFor();
+    await chair.keyboard.type("r");
+    await chair.keyboard.press("Enter");
+    await expectText(nextStep(chair), "Vote on “Invites”");
+    await undo(chair, "Noted: Niger opposes “Invites”.");
+    await takeStep(chair, "Agree on “Invites”");
+    await undo(chair, "Agreed: “Invites”.");
+    await takeStep(chair, "Agree on “Invites”");
+    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+    await otherStep(chair, "Undo the last agreed change");
+    await expectText(nextStep(chair), "Agree on “Invites”");
+
+    await otherStep(chair, "Leave the drafting");
+    await expectText(nextStep(chair), "Vote on amendment A.1");
+    await undo(chair, "The screens no longer follow");
+    await expectText(nextStep(chair), "Agree on “Invites”");
+  });
+
+  it("lead from a contradicted amendment to the ruling, and keep a wording that was typed over an older one", async () => {
+    await room.nextText();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.takePositions(await room.replace("gh", 6, "Urges", "Requests"), "OPPOSE", ["ml"]);
+    await room.focus(6);
+    const [chair, rapporteur] = [await openChair(), await open("demo-rapporteur-africa", LAPTOP)];
+    await button(rapporteur, "Enter a change said aloud").click();
+    const wording = rapporteur.getByLabel("Paragraph 6 as it should read");
+    await wording.fill(PARAGRAPHS[5]!.replace("six", "nine"));
+    await takeStep(chair, "Agree on “Invites”");
+    await expectText(rapporteur.getByRole("dialog").getByRole("alert"), /has changed[^]*Invites bureaus/);
+    expect(await wording.inputValue()).toContain("nine");
+    await button(rapporteur, "Start from this wording").click();
+    await expectValue(() => wording.inputValue(), PARAGRAPHS[5]!.replace("Urges", "Invites"));
+    await button(rapporteur, "Cancel").click();
+    await expectCount(rapporteur.getByRole("button", { name: /Take up|Agree on|Ask the room/ }), 0);
+    await takeStep(chair, "Decide on “Requests”");
+    await chair.getByRole("dialog").getByRole("radio").first().check();
+    await chair.getByRole("dialog").locator("[type=submit]").click();
+    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+  });
+
+  it("record a position only when the server has it, and let a delegate read on, comment and disown", async () => {
+    await room.nextText();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.focus(6);
+    const phone = await open("demo-delegate-zm", { width: 360, height: 740 });
+    const support = button(changeOn(phone, "Invites"), "Support");
+    const isPressed = () => support.getAttribute("aria-pressed");
+    await support.waitFor();
+    await phone.route("**/graphql", (route) => route.abort());
+    await support.click();
+    await phone.locator(".drafting-changes .problem").waitFor();
+    expect(await isPressed()).toBe("false");
+    await phone.unroute("**/graphql");
+    await support.click();
+    await phone.getByText("1 position recorded.").waitFor();
+    await support.click();
+    await expectValue(isPressed, "false");
+    expect((await room.read("amendments { supporterIds }")).amendments[0].supporterIds).toHaveLength(1);
+
+    await phone.evaluate(`getSelection().selectAllChildren(document.querySelector(".drafting-passage"))`);
+    await button(phone, "Comment").click();
+    await phone.locator(".remark-form textarea").fill("Is a mobile kit enough?");
+    await room.focus(7);
+    await phone.getByRole("heading", { name: "Paragraph 7" }).waitFor();
+    await phone.locator(".remark-form [type=submit]").click();
+    const quotes = async () => (await room.read("comments { edges { node { quote } } }")).comments.edges;
+    await expectValue(quotes, [{ node: { quote: PARAGRAPHS[5] } }]);
+
+    await button(phone, "Read the whole text").click();
+    await button(phone, "Paragraph 6 1 change").click();
+    await button(phone, /^1 comment/).waitFor();
+    await button(phone, "Back to paragraph 7").click();
+    const { paragraphId, expectedVersion } = await room.paragraph(7);
+    const { data } = await (
+      await room.table.demo.delegate("zm")
+    ).send("{ viewer { participations { delegation { id } } } }");
+    const onBehalfOfId = data.viewer.participations[0].delegation.id;
+    const input = { recommendationId: room.textId, expectedVersion, kind: "DELETE", paragraphId, onBehalfOfId };
+    await room.table.asChair("proposeAmendment", input);
+    await phone.getByText(/^Typed for Zambia by/).waitFor();
+    await button(phone, "We did not propose this").click();
+    await button(phone.locator(".notice"), "We did not propose this").click();
+    await expectCount(phone.locator(".bracket"), 0);
+    await room.table.asChair("endFocus", { roundTableId: room.table.demo.id });
+    await button(phone, "Read the text").click();
+    await phone.getByText("Zambia says that it did not propose this.").waitFor();
+  });
+
+  it("show brackets of all kinds, also in Arabic", async () => {
+    await room.nextText();
+    const idOf = async (number: number) => (await room.paragraph(number)).paragraphId;
+    await room.amend("ao", { title: "Connecting all border posts" });
+    await room.replace("ml", 1, "Notes", "Regrets");
+    await room.replace("sn", 1, "Notes", "Regrets");
+    await room.replace("bw", 1, "many ", "");
+    await room.replace("gh", 1, PARAGRAPHS[0]!, "Wants every officer to have access;");
+    await room.amend("bi", { kind: "ADD", afterParagraphId: await idOf(1), text: "Recalls its earlier advice;" });
+    await room.amend("cm", { kind: "MOVE", paragraphId: await idOf(3), afterParagraphId: await idOf(1) });
+    await room.amend("et", { kind: "DELETE", paragraphId: await idOf(2) });
+    await room.focus(1);
+    const chair = await openChair();
+    await expectCount(chair.locator(".positions tbody tr"), 6);
+    const shown = (await chair.locator(".drafted").innerText()).replaceAll("\u00a0", " ");
+    for (const brackets of [
+      "Connecting [all (Angola)] border posts",
+      "[Notes][Regrets (Mali, Senegal)] that [many (delete · Botswana)] border",
+      "[Wants every officer to have access; (alternative · Ghana)]",
+      "[Recalls its earlier advice; (new paragraph · Burundi)]",
+      `[${PARAGRAPHS[2]} (moved here · Cameroon)]`,
+      `[${PARAGRAPHS[2]} (move · Cameroon)]`,
+      `[${PARAGRAPHS[1]} (delete · Ethiopia)]`,
+    ])
+      expect(shown).toContain(brackets);
+    await takePicture(chair, "drafting-kinds");
+    const pages = {
+      chair: await open("demo-facilitator-africa", { width: 1024, height: 768, language: "ar" }),
+      phone: await open("demo-delegate-zm", { ...PHONE, width: 360, language: "ar" }),
+      hall: await room.openHall({ ...HALL, language: "ar" }),
+    };
+    for (const [name, page] of Object.entries(pages)) {
+      await page.getByText(ARABIC["drafting.nobodyOpposes"]!).first().waitFor();
+      const direction = `getComputedStyle(document.querySelector(".brackets .paragraph-line")).direction`;
+      expect([name, await page.evaluate(direction)]).toEqual([name, "ltr"]);
+      await takePicture(page, `drafting-kinds-${name}-ar`);
+      await expectUsable(page, name);
+    }
+    await pages.hall.context().close();
+  });
+
+  it("fit many changes and a long paragraph on the hall screen", async () => {
+    const words = Array.from({ length: 30 }, (_, index) => `post${index} and`).join(" ");
+    await room.nextText([`Lists ${words} others;`, `Recalls ${"the needs of remote border posts, ".repeat(90)}too.`]);
+    for (const [index, country] of PRESENT.slice(0, 10).entries())
+      await room.replace(country, 1, `post${3 * index} `, `station${index} `);
+    await room.replace("ml", 2, "Recalls", "Notes");
+    await room.focus(1);
+    const hall = await room.openHall();
+    const overflow = `[".hall", ".hall-stage", ".hall-text-columns"].map((name) => document.querySelector(name))
+      .map((one) => Math.max(one.scrollHeight - one.clientHeight, one.scrollWidth - one.clientWidth) > 1)`;
+    await hall.getByText("3 more changes").waitFor();
+    await takePicture(hall, "drafting-hall-many");
+    await expectValue(() => hall.evaluate(overflow), [false, false, false]);
+    await room.focus(2);
+    await expectText(hall.locator(".hall-page"), /1.+2/);
+    await expectCount(hall.locator(".drafting-positions"), 0);
+    await takePicture(hall, "drafting-hall-long");
+    await hall.context().close();
+  });
+
+  it("leave the chair the ordinary page if they cannot be downloaded", async () => {
+    await room.nextText();
+    const chair = await openChair();
+    await expectText(nextStep(chair), "Vote on the text");
+    await chair.route("**/assets/messages.drafting.*", (route) => route.abort());
+    await room.focus(1);
+    await chair.getByText("The drafting screen could not be downloaded.").waitFor();
+    await expectText(nextStep(chair), "Vote on the text");
+  });
+});

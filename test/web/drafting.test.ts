@@ -1,0 +1,218 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { step } from "../support/step.js";
+import { expectUsable } from "./breakout-round-table.js";
+import {
+  button,
+  changeOn,
+  DraftingRoundTable,
+  LAPTOP,
+  nextStep,
+  PARAGRAPHS,
+  PHONE,
+  PRESENT,
+  takeStep,
+} from "./drafting-round-table.js";
+import {
+  describeInBrowser,
+  expectCount,
+  expectText,
+  openEnvironment,
+  takePicture,
+  type TestEnvironment,
+} from "./environment.js";
+
+const ADDED = "Offers the help of bureaus that are already connected;";
+
+/** Counts the clicks and vibrations of a page, and how often it has begun to show a vote or a result. */
+const WATCH = `{
+  const seen = (window.seen = { clicks: 0, vibrations: 0, ballots: 0 });
+  addEventListener("click", () => (seen.clicks += 1), true);
+  navigator.vibrate = () => (seen.vibrations += 1);
+  let was = false;
+  new MutationObserver(() => {
+    const is = !document.querySelector(".drafting, .drafting-phone, .drafting-head");
+    if (is && !was) seen.ballots += 1;
+    was = is;
+  }).observe(document.body, { childList: true, subtree: true });
+}`;
+const seenOn = async (page: Page) =>
+  (await page.evaluate("seen")) as Record<"clicks" | "vibrations" | "ballots", number>;
+
+async function clicksOf(page: Page, work: () => Promise<void>): Promise<number> {
+  const before = (await seenOn(page)).clicks;
+  await work();
+  return (await seenOn(page)).clicks - before;
+}
+
+/** Without `name`, the change is that of the speaker. */
+async function enterAloud(page: Page, before: string, after: string, name?: string): Promise<void> {
+  await button(page, "Enter a change said aloud").click();
+  const wording = page.getByRole("dialog").locator("textarea:focus");
+  await wording.fill((await wording.inputValue()).replace(before, after));
+  if (name) await page.keyboard.press("Tab").then(() => page.keyboard.type(name));
+  await button(page, "Enter the change").click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+}
+
+describeInBrowser("drafting on the screen", () => {
+  let environment: TestEnvironment;
+  let room: DraftingRoundTable;
+  let chair: Page, rapporteur: Page, phone: Page, hall: Page;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    room = await DraftingRoundTable.open(environment);
+  });
+  afterAll(() => environment?.close());
+
+  const takeUp = async (number: number): Promise<void> => {
+    await takeStep(chair, `Take up paragraph ${number}`);
+    await rapporteur.getByRole("region", { name: `Paragraph ${number}`, exact: true }).waitFor();
+  };
+  const mark = (number: number) => takeStep(chair, `Mark paragraph ${number} as agreed`);
+  const pass = async (...numbers: number[]): Promise<void> => {
+    for (const number of numbers) await takeUp(number).then(() => mark(number));
+  };
+
+  async function vote(choice: string): Promise<void> {
+    await button(chair.getByRole("dialog"), "Open the vote").click();
+    await phone.locator('.ballot[data-state="OPEN"]').waitFor();
+    await expectCount(hall.locator(".drafting-head"), 0);
+    const { ballots } = await room.read("ballots { id }");
+    await room.table.demo.castVotes(ballots.at(-1).id, PRESENT, choice);
+    await room.table.demo.closeBallot(ballots.at(-1).id);
+    await takeStep(chair, "Announce the result");
+    await phone.locator('.ballot[data-state="DECLARED"]').waitFor();
+  }
+
+  it("goes from a ranked topic to an adopted text, with twelve paragraphs, eight changes and one ballot", async () => {
+    const { table } = room;
+    await room.nextText();
+    chair = (await table.visit("demo-facilitator-africa", LAPTOP)).page;
+    rapporteur = (await table.visit("demo-rapporteur-africa", LAPTOP)).page;
+    const zambia = await table.visit("demo-delegate-zm", PHONE);
+    [phone, hall] = [zambia.page, await room.openHall()];
+
+    await step("the text comes on all screens", async () => {
+      await expectText(nextStep(chair), "Vote on the text");
+      await chair.getByText("Other steps").click();
+      await button(chair, "Go through the text paragraph by paragraph").click();
+      for (const page of [chair, rapporteur, phone, hall]) {
+        await page.getByText("0 of 12 paragraphs agreed").waitFor();
+        await page.getByText(PARAGRAPHS[0]!).waitFor();
+        await page.evaluate(WATCH);
+      }
+    });
+
+    await step("a change said aloud takes two clicks, and agreeing it one", async () => {
+      await pass(1);
+      await takeUp(2);
+      expect(await clicksOf(rapporteur, () => enterAloud(rapporteur, "two", "three", "ango"))).toBe(2);
+      await expectText(hall.locator(".brackets"), /\[two\]\[three\s\(Angola\)\] years/);
+      await expectText(changeOn(phone, "three"), "1 supports · Nobody opposes");
+      expect(await clicksOf(chair, () => takeStep(chair, "Agree on “three”"))).toBe(1);
+      await expectText(phone.locator(".brackets"), "the last three years");
+      await mark(2);
+    });
+
+    await step("the chair enters the change of the speaker", async () => {
+      await takeUp(3);
+      await table.asChair("openSpeakersList", { agendaItemId: table.itemId });
+      await table.asDelegate("bw", "requestFloor", { agendaItemId: table.itemId, kind: "STATEMENT" });
+      await table.asChair("callSpeaker", { agendaItemId: table.itemId });
+      await chair.getByText("Botswana speaks").waitFor();
+      expect(await clicksOf(chair, () => enterAloud(chair, "its busiest", "its five busiest"))).toBe(2);
+      await expectText(hall.locator(".brackets"), /its \[five\s\(Botswana\)\] busiest/);
+      await takeStep(chair, "Agree on “five”");
+      await mark(3);
+    });
+
+    await step("a delegate proposes a change on the phone", async () => {
+      await takeUp(4);
+      await phone.getByRole("heading", { name: "Paragraph 4" }).waitFor();
+      await button(phone, "Propose a change").click();
+      await phone.locator(".amendment-form textarea").fill(PARAGRAPHS[3]!.replace("Encourages", "Asks"));
+      await phone.locator(".amendment-form [type=submit]").click();
+      await takeStep(chair, "Agree on “Asks”");
+      await mark(4);
+      await pass(5);
+    });
+
+    await step("positions reach all screens without a query", async () => {
+      await takeUp(6);
+      const invites = await room.replace("ml", 6, "Urges", "Invites");
+      const months = await room.replace("ke", 6, "six months", "three months");
+      await changeOn(phone, "three").waitFor();
+      await changeOn(phone, "Invites").waitFor();
+      await phone.waitForTimeout(1_500); // until the phone has loaded the text after the last amendment
+      const loads = () => zambia.queries.filter((name) => name === "DraftingText").length;
+      const before = loads();
+      await room.takePositions(invites, "SUPPORT", PRESENT.slice(0, 19));
+      await room.takePositions(months, "OPPOSE", ["ml", "ne", "bf", "bj", "cm"]);
+      await button(changeOn(phone, "Invites"), "Support").click();
+      await button(changeOn(phone, "three"), "Oppose").click();
+      await phone.getByText("2 positions recorded.").waitFor();
+      for (const page of [chair, phone, hall])
+        await expectText(page.locator("main"), /21 support[^]*6 oppose|6 oppose[^]*21 support/);
+      expect(loads()).toBe(before);
+      for (const [name, page] of Object.entries({ chair, phone, hall })) {
+        await takePicture(page, `drafting-${name}`);
+        await expectUsable(page, name);
+      }
+      await takeStep(chair, "Agree on “Invites”");
+    });
+
+    await step("only the opposed change goes to a ballot", async () => {
+      await expectText(phone.locator(".brackets"), /^Invites bureaus/);
+      for (const page of [chair, hall]) expect(await seenOn(page)).toMatchObject({ ballots: 0 });
+      // The phone has left the paragraph once, for the form of its amendment.
+      expect(await seenOn(phone)).toMatchObject({ ballots: 1, vibrations: 0 });
+      await takeStep(chair, /^Vote on “three/);
+      await vote("AGAINST");
+      expect(await seenOn(phone)).toMatchObject({ vibrations: 1 });
+      await button(phone, "Back to paragraph 6").waitFor();
+      await mark(6);
+      for (const page of [phone, hall]) await page.getByText("6 of 12 paragraphs agreed").waitFor();
+    });
+
+    await step("the rapporteur enters a rewording, a deletion and an addition", async () => {
+      await pass(7);
+      await takeUp(8);
+      await enterAloud(rapporteur, "national budgets", "a regional fund", "Burundi");
+      await takeStep(chair, "Agree on “a regional fund”");
+      await mark(8);
+      await pass(9, 10);
+      await takeUp(11);
+      for (const [kind, name] of [
+        ["Add a paragraph", "Ghana"],
+        ["Delete the paragraph", "Malawi"],
+      ] as const) {
+        await button(rapporteur, "Enter a change said aloud").click();
+        await button(rapporteur, kind).click();
+        if (name === "Ghana") await rapporteur.getByLabel("New paragraph after paragraph 11").fill(ADDED);
+        await rapporteur.getByRole("dialog").getByLabel("Delegation").fill(name);
+        await button(rapporteur, "Enter the change").click();
+        await expectText(hall.locator(".brackets"), new RegExp(`\\((new paragraph|delete) · ${name}\\)`));
+        await takeStep(chair, `Agree on ${name}’s change`);
+        await expectCount(rapporteur.locator(".bracket"), 0);
+      }
+      await pass(11, 12);
+    });
+
+    await step("the room adopts the text", async () => {
+      await hall.getByText("12 of 12 paragraphs agreed").waitFor();
+      await takeStep(chair, "Vote on the text");
+      await vote("FOR");
+      await expectCount(chair.locator(".drafting"), 0);
+      const text = await room.read(
+        "state currentVersion { paragraphs { text } } amendments { state } ballots { isAgreement amendment { id } }",
+      );
+      const wordings = text.currentVersion.paragraphs.map((one: any) => one.text);
+      expect([text.state, wordings.length, text.amendments.length]).toEqual(["ADOPTED", 12, 8]);
+      expect([wordings[5], wordings[10]]).toEqual([PARAGRAPHS[5]!.replace("Urges", "Invites"), ADDED]);
+      expect(text.ballots.filter((one: any) => one.amendment && !one.isAgreement)).toHaveLength(1);
+      expect(text.ballots.filter((one: any) => one.isAgreement)).toHaveLength(7);
+    });
+    expect(environment.errors).toEqual([]);
+  }, 300_000);
+});
