@@ -118,7 +118,7 @@ describe("the result of an action", () => {
     expect(outcomeOf(done, undefined, paris)).toEqual({ kind: "done", success: done.openBallot });
     expect(
       outcomeOf(rejected({ code: "QUORUM_NOT_MET", presentCount: 9, requiredCount: 11 }), undefined, paris),
-    ).toEqual({
+    ).toMatchObject({
       kind: "refused",
       reason: "QUORUM_NOT_MET",
       message: "No quorum: 9 present, 11 needed.",

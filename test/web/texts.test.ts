@@ -123,16 +123,16 @@ describeInBrowser("texts on the delegate page", () => {
 
     await step("a colleague changes the other paragraph, which does not concern the amendment", async () => {
       await revise(1, `${first}\n\n${second.replace("year", "month")}`);
-      await notice(kenya).waitFor();
-      await expectTexts(notice(kenya).locator("del, ins"), ["year", "month"]);
+      const saved = kenya.getByRole("status").filter({ hasText: "A colleague has saved this change." });
+      await expectTexts(saved.locator("del, ins"), ["year", "month"]);
       await expectCount(notice(ghana), 0);
     });
 
-    await step("nothing is sent before Kenya has seen the change", async () => {
+    await step("nothing is saved before Kenya has chosen a wording", async () => {
       await kenya.getByRole("button", { name: "Save the new version" }).click();
+      await kenya.getByRole("radio", { name: /^Your wording/ }).check();
       await expectAccessible(kenya, "a text that was revised meanwhile");
       await expectValue(() => text.inputValue(), `${first}\n\n${second} Thanks them.`);
-      await kenya.getByRole("button", { name: "Continue with my wording" }).click();
       await kenya.getByRole("button", { name: "Save the new version" }).click();
       await kenya.locator("article").getByText("Thanks them.").waitFor();
     });
@@ -162,8 +162,8 @@ describeInBrowser("texts on the delegate page", () => {
     await page.getByRole("textbox", { name: "Text" }).fill("Recommends to wait.");
     await state("resumeRoundTable");
     await page.getByText("As soon as a vote opens, it appears here.").waitFor();
-    await page.getByRole("button", { name: "Save as a draft" }).click();
-    await page.getByText("Your draft is saved.", { exact: false }).waitFor();
+    await page.getByRole("button", { name: "Save as a private draft" }).click();
+    await page.getByText("Only your delegation can see it.").waitFor();
     await page.getByRole("button", { name: "Propose the text" }).click();
     await page.getByText("Your text was proposed.", { exact: false }).waitFor();
   });

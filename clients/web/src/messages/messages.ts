@@ -27,6 +27,7 @@ import type references from "../../messages/references/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
 import type texts from "../../messages/texts/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
+import type writing from "../../messages/writing/en.json";
 import { CATALOGUES } from "./catalogues.js";
 
 /**
@@ -50,6 +51,7 @@ export type Part =
   | "texts"
   | "tokens"
   | "webhooks"
+  | "writing"
   | "breakout"
   | "comments"
   | "conclusions"
@@ -79,6 +81,7 @@ export type Key = keyof (typeof shell &
   typeof texts &
   typeof tokens &
   typeof webhooks &
+  typeof writing &
   typeof breakout &
   typeof comments &
   typeof conclusions &

@@ -9,7 +9,7 @@ import { codeOf } from "./failure.js";
 /** The result of a mutation. */
 export type Outcome<Success> =
   | { readonly kind: "done"; readonly success: Success }
-  | { readonly kind: "refused"; readonly reason: string; readonly message: string }
+  | { readonly kind: "refused"; readonly reason: string; readonly message: string; readonly details?: object }
   /** There was no usable response, so the mutation may or may not have been executed. */
   | { readonly kind: "unanswered"; readonly message: string };
 
@@ -77,7 +77,7 @@ export function outcomeOf<Data>(
   // Operations do not select `__typename` or `code` on success, so only errors have a code.
   if (result.code === undefined) return { kind: "done", success: result as SuccessOf<Data> };
   const { code, reason = code } = result;
-  return { kind: "refused", reason, message: errorMessage(code, result, times, result.message) };
+  return { kind: "refused", reason, message: errorMessage(code, result, times, result.message), details: result };
 }
 
 type ErrorDetails = Readonly<Record<string, unknown>>;

@@ -17,6 +17,7 @@ import { useRoundTable } from "../facilitator/round-table-context.js";
 import { useReportChange } from "../facilitator/undo.js";
 import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
+import { firstPriorities, useDraftFromPriority } from "./first-priority.js";
 import type { Closable } from "./form-dialog.js";
 import { CloseRankingDialog, EndDialog, OpenRankingDialog, QuestionDialog } from "./step-dialogs.js";
 import { useGrouping } from "./use-grouping.js";
@@ -24,14 +25,16 @@ import { useSend } from "./use-send.js";
 
 /** The bar at the bottom, with the steps of the breakout of the item under discussion. */
 export function BoardSteps({ page }: WithPageParts) {
-  const { breakout } = useBoard();
+  const { breakout, item } = useBoard();
   const { roundTable } = useRoundTable();
   const { ideas, topics, ranking } = breakout;
+  const needsText =
+    firstPriorities(breakout).length > 0 && item.recommendations.every(({ state }) => state === "WITHDRAWN");
   return (
     <page.Steps
       roundTable={roundTable}
       breakout={{
-        situation: { ideaCount: ideas.size, topicCount: topics.length, ranking },
+        situation: { ideaCount: ideas.size, topicCount: topics.length, ranking, needsText },
         track: (step, place) => <Track page={page} step={step} place={place} key={step} />,
         otherSteps: useOtherSteps(),
       }}
@@ -52,7 +55,7 @@ function Track({ page, step, place }: WithPageParts & { readonly step: BreakoutS
           <Icon name="check" /> {done[index]}
         </>
       )}
-      {index + 1 > place && !isEnd && <span className="later">{other}</span>}
+      {index + 1 > place && !isEnd && step !== "draftFromPriority" && <span className="later">{other}</span>}
       {index + 1 === place && (
         <>
           {run ? (
@@ -76,6 +79,7 @@ function useStep(step: BreakoutStep) {
   const closeRanking = useAction(BoardCloseRankingDocument);
   const report = useAction(BoardReportPrioritiesDocument);
   const end = useEnd();
+  const draft = useDraftFromPriority();
   const rankingId = ranking?.id ?? "";
   const steps: Readonly<Record<BreakoutStep, (() => unknown) | null>> = {
     waitForIdeas: null,
@@ -88,12 +92,13 @@ function useStep(step: BreakoutStep) {
     reportPriorities: async () => {
       if ((await report.run({ input: { rankingId } }))?.kind === "done") say(t("breakout.result.reported"), null);
     },
+    draftFromPriority: draft.run,
     endBreakout: end,
   };
   return {
     run: steps[step],
-    isBusy: closeRanking.isBusy || report.isBusy,
-    problem: closeRanking.problem ?? report.problem,
+    isBusy: closeRanking.isBusy || report.isBusy || draft.isBusy,
+    problem: closeRanking.problem ?? report.problem ?? draft.problem,
   };
 }
 

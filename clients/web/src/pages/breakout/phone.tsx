@@ -1,10 +1,10 @@
-import { useState } from "react";
+import { Suspense, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { useMarkIdeasRead } from "../../parts/unread/use-mark-read.js";
-import { NewText } from "../delegate/text-form.js";
+import { NewText } from "../delegate/lazy-writing.js";
 import type { Item, Viewer } from "../delegate/viewer.js";
 import type { Topic } from "./breakout-state.js";
 import { titleOf } from "./idea-parts.js";
@@ -35,7 +35,9 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onC
   };
   if (source)
     return (
-      <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={onSent} />
+      <Suspense fallback={<p>{t("page.loading")}</p>}>
+        <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={onSent} />
+      </Suspense>
     );
   const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
   const isOpen = !isItemOver && breakout?.isOpen === true;

@@ -1,16 +1,15 @@
 import { type ComponentProps, Suspense, useState } from "react";
 import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { enumLabel } from "../../parts/action.js";
 import { ItemOrigin } from "../../parts/item-origin.js";
-import { lazy } from "../../parts/lazy.js";
 import { UnreadCount } from "../../parts/unread/unread-count.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./lazy-breakout.js";
+import { NewText, OwnDraft } from "./lazy-writing.js";
 import { breakoutItem, isOver, type Item, maySpeakForDelegation, type Viewer } from "./viewer.js";
-
-/** Loaded only when somebody writes a text. */
-const NewText = lazy(async () => ({ default: (await import("./text-form.js")).NewText }));
 
 interface AgendaProps {
   readonly viewer: Viewer;
@@ -24,7 +23,8 @@ interface AgendaProps {
 /** The agenda. The item under discussion is marked, and each item lists its texts. Delegations can propose texts. */
 export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
-  const [itemId, setItemId] = useState<string | null>(null);
+  /** The item for which the user writes, and the private draft unless the text is new. */
+  const [writing, write] = useState<{ readonly itemId: string; readonly draftId: string | null } | null>(null);
   /** The id of the breakout that the user reads. */
   const [breakoutId, setBreakoutId] = useState(linkedId ?? null);
   const [{ data }] = useQuery({
@@ -33,18 +33,21 @@ export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
     requestPolicy: "cache-and-network",
   });
   const origins = new Map(data?.roundTable?.agendaItems.map((item) => [item.id, item]));
-  const written = roundTable.agendaItems.find(({ id }) => id === itemId);
+  const written = roundTable.agendaItems.find(({ id }) => id === writing?.itemId);
   const mayPropose = maySpeakForDelegation(viewer) && !isOver(roundTable);
+  const own = usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, mayPropose && !written ? 10 : 0);
   // The tab "Now" shows the breakout that is under way.
   const readable = roundTable.agendaItems.filter((item) => item.breakout && item !== breakoutItem(roundTable));
   const opened = readable.find(({ breakout }) => breakout!.id === breakoutId);
   if (opened) return <Breakout viewer={viewer} item={opened} read={read} onClose={() => setBreakoutId(null)} />;
-  if (written)
+  if (written) {
+    const form = { roundTable, item: written, onClose: () => write(null), onSent };
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <NewText roundTable={roundTable} item={written} onClose={() => setItemId(null)} onSent={onSent} />
+        {writing!.draftId ? <OwnDraft {...form} id={writing!.draftId} /> : <NewText {...form} />}
       </Suspense>
     );
+  }
   return (
     <section className="panel stack" aria-labelledby="agenda">
       <h2 id="agenda">{t("delegate.tab.agenda")}</h2>
@@ -56,7 +59,8 @@ export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
             origin={origins.get(item.id)}
             read={read}
             readBreakout={readable.includes(item) ? () => setBreakoutId(item.breakout!.id) : null}
-            propose={mayPropose ? () => setItemId(item.id) : null}
+            drafts={own.data?.privateDrafts.filter((one) => one.agendaItemId === item.id && !one.isChairsText) ?? []}
+            write={mayPropose ? (draftId) => write({ itemId: item.id, draftId }) : null}
           />
         ))}
       </ol>
@@ -70,11 +74,12 @@ interface EntryProps {
   readonly origin: ComponentProps<typeof ItemOrigin>["item"] | undefined;
   readonly read: (id: string) => void;
   readonly readBreakout: (() => void) | null;
-  /** Begins a new text. Null if the user cannot propose one. */
-  readonly propose: (() => void) | null;
+  readonly drafts: readonly { readonly id: string; readonly title: string }[];
+  /** Opens a private draft, or begins a new text. Null if the user cannot propose one. */
+  readonly write: ((draftId: string | null) => void) | null;
 }
 
-function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
+function Entry({ item, origin, read, readBreakout, drafts, write }: EntryProps) {
   const isItemOver = item.state === "CLOSED" || item.state === "DEFERRED";
   return (
     <li aria-current={item.state === "UNDER_DISCUSSION" ? "true" : undefined}>
@@ -88,8 +93,8 @@ function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
         </span>{" "}
         <UnreadCount of={[item, ...item.recommendations]} /> {origin && <ItemOrigin item={origin} />}
       </p>
-      {propose && !isItemOver && (
-        <button type="button" className="button is-small" onClick={propose}>
+      {write && !isItemOver && (
+        <button type="button" className="button is-small" onClick={() => write(null)}>
           {t("delegate.write.new")}
         </button>
       )}
@@ -109,6 +114,15 @@ function Entry({ item, origin, read, readBreakout, propose }: EntryProps) {
             </button>
           </li>
         ))}
+        {write &&
+          drafts.map(({ id, title }) => (
+            <li key={id}>
+              <button type="button" className="text-link" onClick={() => write(id)}>
+                <span dir="auto">{title}</span>
+                <span className="quiet">{t("delegate.write.private")}</span>
+              </button>
+            </li>
+          ))}
       </ul>
     </li>
   );

@@ -82,7 +82,9 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
   const { state, parent, acceptances, proposedBy } = amendment;
   if (state !== "PROPOSED" && state !== "IN_ORDER") return null;
   const hasAccepted = acceptances.some(({ delegation }) => delegation.id === id);
-  const isAsked = parent ? parent.proposedBy.id === id : text.sponsors.some(({ delegation }) => delegation.id === id);
+  const isAsked = parent
+    ? parent.proposedBy.id === id
+    : !text.isChairsText && text.sponsors.some(({ delegation }) => delegation.id === id);
   const mayAct = maySpeakForDelegation(viewer);
   const action = asked === "accept" ? accept : withdraw;
   if (asked && !(asked === "accept" && hasAccepted))

@@ -34,7 +34,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
   const input = { recommendationId: text.id };
   const isProposer = text.proposedBy.id === delegation.id;
   const isSponsor = text.sponsors.some((one) => one.delegation.id === delegation.id);
-  const hasOthers = text.sponsors.some((one) => one.delegation.id !== delegation.id);
+  const hasOthers = text.isChairsText || text.sponsors.some((one) => one.delegation.id !== delegation.id);
   if (asked)
     return (
       <Confirmation
@@ -56,7 +56,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
             {t("delegate.write.revise")}
           </button>
         )}
-        {!isSponsor && (
+        {!isSponsor && !text.isChairsText && (
           <button
             type="button"
             className="button is-small"

@@ -1,24 +1,21 @@
-import { type FormEvent, Suspense, useId, useState } from "react";
-import {
-  DelegateDraftTextDocument,
-  DelegateProposeTextDocument,
-  DelegateReviseTextDocument,
-} from "../../api/generated/delegate.js";
-import type { Locale } from "../../api/generated/types.js";
-import { locale, t, withMessages } from "../../messages/messages.js";
+import { type FormEvent, useState } from "react";
+import { WritingCreateDraftDocument, WritingProposeTextDocument } from "../../api/generated/writing.js";
+import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
-import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
-import { lazy } from "../../parts/lazy.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft, useIsWriting } from "../../parts/use-draft.js";
-import { type CorrectedText, useCorrectedText } from "../reading/use-corrected-text.js";
-import { RevisedMeanwhile, showRevision } from "./revised-meanwhile.js";
+import { StepButton } from "../facilitator/step-button.js";
+import { useCorrectedText } from "../reading/use-corrected-text.js";
+import { ColleaguesEdits } from "../writing/colleagues-edits.js";
+import { DraftEditor } from "../writing/draft-editor.js";
+import { isComplete, TextFields } from "../writing/text-fields.js";
+import { inputOf } from "../writing/use-edit.js";
+import { useRevision } from "../writing/use-revision.js";
 import type { Text } from "./types.js";
 import type { Item, RoundTable } from "./viewer.js";
 
-const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
+export { EnteredText } from "../writing/entered-text.js";
 
 interface SourceTopic {
   readonly id: string;
@@ -35,45 +32,86 @@ interface NewTextProps {
   readonly onSent: (id: string) => void;
 }
 
-/** Proposes a text under an agenda item. Before the sitting and during a break, the text becomes a draft. */
-export function NewText({ roundTable, item, topic, onClose, onSent }: NewTextProps) {
-  const { title, text, source, remove } = useNewText(item, topic);
-  const propose = useAction(DelegateProposeTextDocument);
-  const draft = useAction(DelegateDraftTextDocument);
-  /** Does not change while the form is open, so that nobody proposes a text who wants to save it, or the other way round. */
-  const [isOpen] = useState(roundTable.state === "OPEN");
-  const action = isOpen ? propose : draft;
-  const send = async (): Promise<void> => {
-    // The end of an id is random. The whole id would make the key too long.
-    const idempotencyKey = `${title.key} ${text.key}${source?.id.slice(-12) ?? ""}`;
-    const input = {
-      agendaItemId: item.id,
-      title: title.text.trim(),
-      locale: locale(),
-      ...inputOf(text),
-      idempotencyKey,
-    };
-    const outcome = await action.run({ input: { ...input, ...(source && { topicId: source.id }) } });
+/** Proposes a text under an agenda item, or saves it as a private draft, which then takes the place of this form. */
+export function NewText(props: NewTextProps) {
+  const [draftId, setDraftId] = useState<string | null>(null);
+  return draftId ? <OwnDraft {...props} id={draftId} /> : <FirstWording {...props} onSaved={setDraftId} />;
+}
+
+function FirstWording(props: NewTextProps & { readonly onSaved: (draftId: string) => void }) {
+  const { item } = props;
+  const { title, text, source, remove } = useNewText(item, props.topic);
+  const propose = useAction(WritingProposeTextDocument);
+  const save = useAction(WritingCreateDraftDocument);
+  /** Does not change while the form is open, so that nobody proposes a text who wants to save it. */
+  const [isOpen] = useState(props.roundTable.state === "OPEN");
+  const send = async (isPrivate: boolean): Promise<void> => {
+    // The end of an id is random. The whole id would make the key too long. A title from a topic has no key.
+    const idempotencyKey = `${title.key || (text.key ? "" : save.key())} ${text.key}${source?.id.slice(-12) ?? ""}`;
+    const wording = { title: title.text.trim(), locale: locale(), ...inputOf(text) };
+    const input = { agendaItemId: item.id, topicId: source?.id ?? null, ...wording, idempotencyKey };
+    (isPrivate ? propose : save).reset();
+    const outcome = await (isPrivate ? save.run({ input }) : propose.run({ input }));
     if (outcome?.kind !== "done") return;
     remove();
-    onSent(outcome.success.recommendation.id);
+    if ("draft" in outcome.success) props.onSaved(outcome.success.draft.id);
+    else props.onSent(outcome.success.recommendation.id);
   };
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    void send(!isOpen);
+  };
+  const isBusy = propose.isBusy || save.isBusy;
   return (
-    <TextForm
-      heading={t("delegate.write.new")}
-      back={item.title}
-      onClose={onClose}
-      title={title}
-      text={text}
-      locale={locale()}
-      recommendationId={null}
-      action={action}
-      label={t(isOpen ? "delegate.write.propose" : "delegate.write.draft")}
-      onSend={send}
-    >
-      <p className="small quiet">{t("delegate.write.language", { language: enumLabel("language", locale()) })}</p>
-      {source && <p className="small quiet">{t("delegate.write.topic", { title: source.title })}</p>}
-    </TextForm>
+    <form className="stack amendment-form writing" onSubmit={submit}>
+      <Head back={item.title} heading={t("delegate.write.new")} onClose={props.onClose} />
+      <p className="small quiet">{t("writing.language", { language: enumLabel("language", locale()) })}</p>
+      {source && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
+      <TextFields title={title} text={text} locale={locale()} />
+      <div className="slip">
+        <p className="small quiet">{t("writing.privateWords")}</p>
+        <Problem message={propose.problem ?? save.problem} />
+        <div className="writing-buttons">
+          <button
+            type="button"
+            className={isOpen ? "button" : "button is-main"}
+            disabled={isBusy || title.text.trim() === ""}
+            onClick={() => void send(true)}
+          >
+            {t("writing.savePrivately")}
+          </button>
+          {isOpen && (
+            <button type="submit" className="button is-main" disabled={isBusy || !isComplete({ title, text })}>
+              {t("writing.propose")}
+            </button>
+          )}
+        </div>
+      </div>
+    </form>
+  );
+}
+
+/** A private draft of the delegation. While the round table is not open, it can be shared, so that others can sponsor it. */
+export function OwnDraft({ id, roundTable, item, onClose, onSent }: NewTextProps & { readonly id: string }) {
+  const isOpen = roundTable.state === "OPEN";
+  return (
+    <DraftEditor
+      id={id}
+      onDiscarded={onClose}
+      head={() => (
+        <>
+          <Head back={item.title} heading={t("writing.privateDraft")} onClose={onClose} />
+          <p className="small quiet">{t("writing.delegationOnly")}</p>
+        </>
+      )}
+      action={(work) => (
+        <StepButton
+          label={t(isOpen ? "writing.propose" : "writing.share")}
+          isBusy={work.isBusy}
+          onPress={() => void work.propose(!isOpen).then((textId) => textId && onSent(textId))}
+        />
+      )}
+    />
   );
 }
 
@@ -89,8 +127,6 @@ function useNewText(item: Item, topic: SourceTopic | undefined) {
   const title = useDraft(`title ${item.id}`, source?.title);
   const withTopic = <Field extends DraftField>(field: Field): Field => ({
     ...field,
-    // The title of another topic is no revision.
-    before: field.present,
     write: (next: string) => {
       field.write(next);
       const json = source ? JSON.stringify(source) : "";
@@ -108,119 +144,36 @@ interface RevisedTextProps {
 
 /** Writes another version of a text of the delegation, in its original language. */
 export function RevisedText({ text, onClose }: RevisedTextProps) {
-  const version = text.currentVersion;
-  const title = useDraft(`title ${text.id}`, version.title);
-  const wording = useCorrectedText(useDraft(`text ${text.id}`, version.original.map((one) => one.text).join("\n\n")));
-  const revise = useAction(DelegateReviseTextDocument);
-  const send = async (): Promise<void> => {
-    // If the page does not show the newest version yet, the server refuses this one.
-    const input = {
-      recommendationId: text.id,
-      expectedVersion: version.number,
-      title: title.text.trim(),
-      ...inputOf(wording),
-    };
-    const outcome = await revise.run({ input });
-    if (outcome?.kind !== "done") return;
-    title.remove();
-    wording.remove();
-    onClose();
-  };
-  return (
-    <TextForm
-      heading={t("delegate.write.revise")}
-      back={text.title}
-      onClose={onClose}
-      title={title}
-      text={wording}
-      locale={version.originalLocale}
-      recommendationId={text.id}
-      action={revise}
-      label={t("delegate.write.save")}
-      onSend={send}
-    />
-  );
-}
-
-const inputOf = ({ text, corrections }: CorrectedText) => ({ text, corrections: [...corrections] });
-
-interface TextFormProps {
-  readonly heading: string;
-  readonly back: string;
-  readonly onClose: () => void;
-  readonly title: DraftField;
-  readonly text: CorrectedText;
-  readonly locale: Locale;
-  /** The text that is revised. */
-  readonly recommendationId: string | null;
-  readonly action: { readonly problem: string | null; readonly isBusy: boolean };
-  readonly label: string;
-  readonly onSend: () => Promise<void>;
-  readonly children?: React.ReactNode;
-}
-
-function TextForm({ heading, back, onClose, title, text, ...rest }: TextFormProps) {
-  const lang = rest.locale.toLowerCase();
-  const isEmpty = text.text.trim() === "";
-  const [titleField, textField] = [useId(), useId()];
-  const submit = (event: FormEvent<HTMLFormElement>): void => {
+  const { number, title, original, originalLocale } = text.currentVersion;
+  const saved = { version: number, title, text: original.map((one) => one.text).join("\n\n") };
+  const { edit, action, save } = useRevision(text.id, saved);
+  const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!showRevision(event.currentTarget)) void rest.onSend();
+    void save().then((outcome) => outcome?.kind === "done" && onClose());
   };
   return (
-    <form className="stack amendment-form" onSubmit={submit}>
-      <button type="button" className="button is-plain is-small" onClick={onClose}>
-        <Icon name="back" /> <span dir="auto">{back}</span>
-      </button>
-      <h2>{heading}</h2>
-      {rest.children}
-      <RevisedMeanwhile field={title} lang={lang} />
-      <RevisedMeanwhile field={text} lang={lang} />
-      <label htmlFor={titleField}>{t("delegate.write.title")}</label>
-      <LimitedInput
-        id={titleField}
-        name={title.name}
-        limit={300}
-        dir="auto"
-        lang={lang}
-        autoComplete="off"
-        autoFocus
-        value={title.text}
-        onChange={({ target }) => title.write(target.value)}
-      />
-      <label htmlFor={textField}>{t("delegate.write.text")}</label>
-      <LimitedTextarea
-        id={textField}
-        name={text.name}
-        rows={9}
-        limit={300_000}
-        dir="auto"
-        lang={lang}
-        aria-describedby={`${textField}-hint`}
-        value={text.text}
-        onChange={({ target }) => text.write(target.value)}
-      />
-      <p className="small quiet" id={`${textField}-hint`}>
-        {t("delegate.write.hint")}
-      </p>
-      {!isEmpty && (
-        <ErrorBoundary>
-          <Suspense fallback={null}>
-            <TextReading field={text} locale={rest.locale} recommendationId={rest.recommendationId} />
-          </Suspense>
-        </ErrorBoundary>
-      )}
+    <form className="stack amendment-form writing" onSubmit={submit}>
+      <Head back={text.title} heading={t("delegate.write.revise")} onClose={onClose} />
+      <ColleaguesEdits edit={edit} locale={originalLocale} />
+      <TextFields title={edit.title} text={edit.text} locale={originalLocale} recommendationId={text.id} />
       <div className="slip">
         <p className="small quiet">{t("delegate.propose.private")}</p>
-        <Problem message={rest.action.problem} />
-        <button
-          type="submit"
-          className="button is-main is-wide is-tall"
-          disabled={rest.action.isBusy || title.text.trim() === "" || isEmpty}
-        >
-          {rest.label}
+        <Problem message={action.problem} />
+        <button type="submit" className="button is-main is-wide is-tall" disabled={action.isBusy || !isComplete(edit)}>
+          {t("writing.saveVersion")}
         </button>
       </div>
     </form>
+  );
+}
+
+function Head(props: { readonly back: string; readonly heading: string; readonly onClose: () => void }) {
+  return (
+    <>
+      <button type="button" className="button is-plain is-small" onClick={props.onClose}>
+        <Icon name="back" /> <span dir="auto">{props.back}</span>
+      </button>
+      <h2>{props.heading}</h2>
+    </>
   );
 }

@@ -19,13 +19,13 @@ import { Loading } from "../../parts/loading.js";
 import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
+import { EnteredText, RevisedText } from "./lazy-writing.js";
 import { TextActions } from "./text-actions.js";
 import type { Text } from "./types.js";
 import { isTakingVotes, maySpeakForDelegation, type Viewer } from "./viewer.js";
 
 /** Loaded only when somebody writes an amendment. */
 const AmendmentForm = lazy(() => import("./amendment-form.js"));
-const RevisedText = lazy(async () => ({ default: (await import("./text-form.js")).RevisedText }));
 
 type Version = Text["currentVersion"];
 
@@ -93,8 +93,13 @@ export default function TextPanel({
         <p className="quiet">
           <bdi dir="ltr">{text.symbol}</bdi> · {enumLabel("textState", text.state)} ·{" "}
           {t("delegate.text.version", { number: text.currentVersion.number })} ·{" "}
-          {t("delegate.text.by", { name: nameOf(text.proposedBy) })}
+          {text.isChairsText ? t("delegate.text.chairs") : t("delegate.text.by", { name: nameOf(text.proposedBy) })}
         </p>
+        {text.enteredFor && (
+          <Suspense>
+            <EnteredText text={text} delegationId={maySpeakForDelegation(viewer) ? viewer.delegation.id : null} />
+          </Suspense>
+        )}
         <DraftingGroups text={text} mayPreside={false} />
         <Paragraphs textId={id} version={text.currentVersion} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />

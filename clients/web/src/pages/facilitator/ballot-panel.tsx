@@ -92,7 +92,7 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
     ? `${t(`motion.${ballot.motion.kind}`)} · ${ballot.recommendation.title}`
     : amendment
       ? t("ballot.amendment", { number: numberOf(amendment), name: nameOf(amendment.proposedBy) })
-      : text && t("text.proposedBy", { name: nameOf(text.proposedBy) });
+      : text && (text.isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(text.proposedBy) }));
   return (
     <>
       <div className="question">

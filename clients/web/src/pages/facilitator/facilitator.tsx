@@ -25,6 +25,7 @@ import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from ".
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "./undo.js";
+import { StaffDraft } from "./writing-steps.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const loadBoard = () => withMessages("breakout", import("../breakout/board.js"));
@@ -199,7 +200,7 @@ function OtherItem({ roundTable, textId, current }: OtherItemProps) {
 
 /** The open ballot, the chosen text, or what to check before the sitting. */
 function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
-  const { liveBallotId, textId, currentTextId, mayPreside } = useRoundTable();
+  const { liveBallotId, textId, currentTextId, mayPreside, draftId } = useRoundTable();
   const openDialog = useDialogs();
   // While people vote, another text is shown only below the ballot.
   const isReadingOn = textId !== currentTextId;
@@ -209,6 +210,12 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
         <BallotPanel id={liveBallotId} key={liveBallotId} />
         {isReadingOn && textId && <TextPanel id={textId} key={textId} />}
       </>
+    );
+  if (draftId)
+    return (
+      <Suspense fallback={<p>{t("page.loading")}</p>}>
+        <StaffDraft id={draftId} key={draftId} />
+      </Suspense>
     );
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
   const arrangeIn = roundTable.conference.myParticipation?.isSecretariat ? roundTable.conference.id : undefined;

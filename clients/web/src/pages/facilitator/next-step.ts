@@ -11,6 +11,8 @@ export interface Situation {
   readonly isCalling: boolean;
   /** The open breakout of the item under discussion. "HIDDEN": the page shows something else than its board. */
   readonly breakout?: BreakoutSituation | "HIDDEN" | "LOADING" | undefined;
+  /** A private draft of the staff for the item under discussion. "OPEN": the page shows it. */
+  readonly draft?: "OPEN" | "WAITING" | undefined;
   /** What the round table can vote on now. "AGAIN": the last vote had no quorum or was a tie. */
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the adopted text can go to the plenary. */
@@ -22,6 +24,8 @@ export interface BreakoutSituation {
   readonly ideaCount: number;
   readonly topicCount: number;
   readonly ranking: { readonly isOpen: boolean; readonly isReported: boolean } | null;
+  /** Whether a topic has the first rank, and the item has no text yet. */
+  readonly needsText?: boolean;
 }
 
 const BREAKOUT_PLACES = {
@@ -30,6 +34,7 @@ const BREAKOUT_PLACES = {
   askForPriorities: 1,
   closeRanking: 2,
   reportPriorities: 3,
+  draftFromPriority: 1,
   endBreakout: 2,
 } as const;
 
@@ -49,6 +54,7 @@ export const PLACES = {
   forward: 1,
   nextItem: 1,
   backToBoard: 1,
+  showText: 1,
   adoptByConsensus: 2,
   closeVote: 2,
   countdown: 2,
@@ -64,7 +70,7 @@ export const isBreakoutStep = (step: Step): step is BreakoutStep => step in BREA
 
 /** Returns the one step that comes next; null after the end of the sitting, and while the board loads. */
 export function nextStep(situation: Situation): Step | null {
-  const { sitting, ballot, breakout } = situation;
+  const { sitting, ballot, breakout, draft } = situation;
   if (sitting === "CLOSED" || sitting === "CANCELLED") return null;
   // The chair cannot change while a ballot is open.
   if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
@@ -74,9 +80,10 @@ export function nextStep(situation: Situation): Step | null {
   if (ballot?.state === "CLOSED") return "announce";
   if (ballot?.mode === "CONSENSUS") return "adoptByConsensus";
   if (ballot) return situation.isCalling ? "callNext" : "closeVote";
+  if (draft === "OPEN") return "showText";
   if (breakout === "LOADING") return null;
-  if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout);
-  return textStep(situation) ?? (situation.hasNextItem ? "nextItem" : "closeSitting");
+  if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout, draft !== undefined);
+  return textStep(situation) ?? (draft ? "showText" : situation.hasNextItem ? "nextItem" : "closeSitting");
 }
 
 /** Returns what can be done with the text. During a breakout, it is one of the other steps. */
@@ -87,8 +94,10 @@ export function textStep({ question, mayForward }: Situation): Step | null {
 }
 
 /** The ranking decides first, because the chair can skip the steps before it. */
-function breakoutStep({ ideaCount, topicCount, ranking }: BreakoutSituation): BreakoutStep {
-  if (ranking) return ranking.isOpen ? "closeRanking" : ranking.isReported ? "endBreakout" : "reportPriorities";
+function breakoutStep({ ideaCount, topicCount, ranking, needsText }: BreakoutSituation, hasDraft: boolean): Step {
+  if (ranking?.isOpen) return "closeRanking";
+  if (ranking?.isReported) return hasDraft ? "showText" : needsText ? "draftFromPriority" : "endBreakout";
+  if (ranking) return "reportPriorities";
   if (ideaCount === 0) return "waitForIdeas";
   return topicCount < 2 ? "newTopic" : "askForPriorities";
 }

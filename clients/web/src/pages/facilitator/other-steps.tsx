@@ -29,6 +29,7 @@ import { type RoundTable, useRoundTable } from "./round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 import type { Ballot, TextDetails } from "./types.js";
 import { useReportChange } from "./undo.js";
+import { useWritingSteps } from "./writing-steps.js";
 
 export type OtherStep = readonly [isPossible: boolean, label: string, run: () => unknown];
 
@@ -47,6 +48,7 @@ interface OtherStepsProps {
 export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {
   const openDialog = useDialogs();
   const simple = useSimpleSteps(roundTable);
+  const writing = useWritingSteps(text);
   useShortcuts();
   const { presidingOfficer, myAdmission } = roundTable;
   const { mayTakeChair, isPresiding } = myAdmission;
@@ -70,6 +72,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     ],
     useGoingThrough(isFree ? text : null),
     ...(isFree && text ? stepsOnText(roundTable, text, openDialog) : []),
+    ...writing,
     [
       isFree && item !== undefined && !item.breakout?.isOpen,
       t("other.askForIdeas"),
@@ -140,6 +143,12 @@ function useGoingThrough(text: TextDetails | null): OtherStep {
   return [isOpen && !draftedId, t("other.goThrough"), run];
 }
 
+/** What staff who do not preside can do. */
+export function RapporteurSteps({ text }: Pick<OtherStepsProps, "text">) {
+  const steps = useWritingSteps(text);
+  return steps.some(([isPossible]) => isPossible) ? <StepsMenu steps={steps} problem={null} /> : <div />;
+}
+
 function stepsOnText(
   roundTable: RoundTable,
   text: TextDetails,
@@ -177,8 +186,13 @@ function StepsMenu({ steps, problem }: { readonly steps: readonly OtherStep[]; r
       <Menu label={t("other.title")}>
         {steps
           .filter(([isPossible]) => isPossible)
-          .map(([, label, run]) => (
-            <button key={label} type="button" className="button is-plain" onClick={() => void run()}>
+          .map(([, label, run], index, all) => (
+            <button
+              key={all.findIndex((one) => one[1] === label) === index ? label : index}
+              type="button"
+              className="button is-plain"
+              onClick={() => void run()}
+            >
               {label}
             </button>
           ))}

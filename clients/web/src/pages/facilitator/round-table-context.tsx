@@ -1,10 +1,12 @@
 import { createContext, type ReactNode, use, useEffect, useMemo, useRef, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
-import type { BallotState, FacilitatorRoundTableQuery } from "../../api/generated/types.js";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
+import type { BallotState, FacilitatorRoundTableQuery, PrivateDraftsQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/notices.js";
@@ -40,9 +42,18 @@ interface RoundTableContextValue {
   readonly chooseText: (id: string | null) => void;
 }
 
-const RoundTableContext = createContext<RoundTableContextValue | null>(null);
+interface StaffDrafts {
+  /** The private drafts of the staff. */
+  readonly drafts: PrivateDraftsQuery["privateDrafts"];
+  /** The one that is shown instead of a text, a board or the drafting screen. */
+  readonly draftId: string | null;
+  /** Opens a draft. Null closes it, and then `textId` is shown. */
+  readonly chooseDraft: (id: string | null, textId?: string) => void;
+}
 
-export function useRoundTable(): RoundTableContextValue {
+const RoundTableContext = createContext<(RoundTableContextValue & StaffDrafts) | null>(null);
+
+export function useRoundTable(): RoundTableContextValue & StaffDrafts {
   const roundTable = use(RoundTableContext);
   if (!roundTable) throw new Error("useRoundTable() needs a RoundTableProvider.");
   return roundTable;
@@ -67,11 +78,13 @@ export function RoundTableProvider({
   const focusId = roundTable && (roundTable.focus?.recommendationId ?? null);
   const lastFocusId = useRef(focusId);
   useEffect(() => {
-    // A text that comes on all screens replaces what the user had chosen.
-    if (focusId && lastFocusId.current !== undefined && focusId !== lastFocusId.current) choose(null);
+    // A text that comes on all screens replaces what the user had chosen, except a draft that they write.
+    if (focusId && lastFocusId.current !== undefined && focusId !== lastFocusId.current)
+      choose((last) => (last?.startsWith(DRAFT) ? last : null));
     if (focusId !== undefined) lastFocusId.current = focusId;
   }, [focusId]);
-  const value = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
+  const shown = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
+  const value = useWithDrafts(shown, chosen);
   if (!roundTable || !value)
     return (
       <main className="page">
@@ -86,6 +99,26 @@ export function RoundTableProvider({
       <RoundTableContext value={value}>{children(roundTable)}</RoundTableContext>
     </TimesProvider>
   );
+}
+
+/** Begins the choice of a private draft, which can be in no list of the page. */
+const DRAFT = "draft ";
+
+function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | null) {
+  const isAsking = shown && !shown.liveBallotId && shown.roundTable.state !== "CLOSED";
+  const { data, reload } = usePolledQuery(PrivateDraftsDocument, { id: shown?.roundTable.id ?? "" }, isAsking ? 5 : 0);
+  const drafts = data?.privateDrafts;
+  return useMemo(() => {
+    if (!shown) return null;
+    const draftId = chosen?.startsWith(DRAFT) ? chosen.slice(DRAFT.length) : null;
+    const chooseDraft = (id: string | null, textId?: string): void => {
+      shown.chooseText(id ? DRAFT + id : (textId ?? null));
+      reload();
+    };
+    const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
+    const hidden = draftId ? { boardItem: undefined, draftedId: undefined } : {};
+    return { ...shown, ...hidden, drafts: own, draftId, chooseDraft };
+  }, [shown, chosen, drafts]);
 }
 
 /** The API returns the seats in the order of the conference, which can follow another language than this page. */

@@ -8,7 +8,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { type OtherStep, OtherSteps } from "./other-steps.js";
+import { type OtherStep, OtherSteps, RapporteurSteps } from "./other-steps.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
 import { VoteDialog } from "./vote-dialog.js";
 import {
@@ -31,6 +31,8 @@ import { ballotToRepeat, openAmendments, numberOf, useText } from "./text-query.
 import type { Ballot, TextDetails } from "./types.js";
 import { LastChange, useReportChange } from "./undo.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
+import { ShowTextDialog, useItemDraft } from "./writing-steps.js";
+import { currentItem, useNextItem } from "./use-next-item.js";
 
 interface StepsProps {
   readonly roundTable: RoundTable;
@@ -46,15 +48,17 @@ interface StepsProps {
 
 /** The bar at the bottom: what is done, the one button that comes next, and what follows. Its height never changes. */
 export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
-  const { liveBallotId, currentTextId, mayPreside, seats, boardItem } = useRoundTable();
+  const { liveBallotId, currentTextId, mayPreside, seats, boardItem, draftId } = useRoundTable();
+  const draft = useItemDraft();
   const ballot = useBallot(liveBallotId);
   const { text } = useText(currentTextId);
   const { label, run } = useStep(roundTable, ballot, text);
   if (!mayPreside)
     return (
       <footer className="steps" aria-label={t("steps.title")}>
+        <RapporteurSteps text={text} />
         <p className="steps-follow">{t(roundTable.state === "CLOSED" ? "steps.over" : "steps.follow")}</p>
-        {boardItem && <LastChange />}
+        <LastChange />
       </footer>
     );
   // The steps of a ballot do not need its text, so they work even if the text cannot be loaded.
@@ -63,10 +67,12 @@ export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
   const hasBreakout = item?.breakout?.isOpen && !lacksBoard;
   const situation: Situation = {
     ...situationOf(roundTable, ballot, text, seats),
+    draft: draft ? (draft === draftId ? "OPEN" : "WAITING") : undefined,
     breakout: hasBreakout ? (breakout?.situation ?? (boardItem === item ? "LOADING" : "HIDDEN")) : undefined,
   };
   const step = isLoading ? null : nextStep(situation);
-  const onText = hasBreakout && roundTable.state === "OPEN" && !liveBallotId && textStep(situation);
+  const onText =
+    (hasBreakout || step === "showText") && roundTable.state === "OPEN" && !liveBallotId && textStep(situation);
   const first: readonly OtherStep[] = onText ? [[true, label(onText), () => run(onText)]] : [];
   const place = step ? PLACES[step] : 0;
   return (
@@ -122,9 +128,6 @@ function questionOn(text: TextDetails): Situation["question"] {
   if (!isVotable) return null;
   return amendment ? "AMENDMENT" : "TEXT";
 }
-
-const currentItem = (roundTable: RoundTable): Item | undefined =>
-  roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
 
 /** Returns the item that opens with the sitting: that of the text which the chair has opened, or else the first one. */
 const firstItem = ({ agendaItems }: RoundTable, textId: string | null): Item | undefined =>
@@ -192,6 +195,7 @@ function OtherPlace({
 function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetails | null) {
   const { seats, chooseText, textId } = useRoundTable();
   const openDialog = useDialogs();
+  const draft = useItemDraft();
   const changeItem = useNextItem(roundTable);
   const takeChair = useAction(mutations.FacilitatorTakeChairDocument);
   const open = useAction(mutations.FacilitatorOpenRoundTableDocument);
@@ -237,6 +241,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     motion: () => openDialog((close) => <MotionDialog text={text!} onClose={close} />),
     forward: () => openDialog((close) => <ForwardDialog text={text!} onClose={close} />),
     nextItem: changeItem.run,
+    showText: () => openDialog((close) => <ShowTextDialog id={draft!} onClose={close} />),
     backToBoard: () => chooseText(null),
     adoptByConsensus: () => closeVote(ballot!),
     closeVote: () => closeVote(ballot!),
@@ -267,28 +272,5 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     run: (step: Step): unknown => (step === "countdown" || isBreakoutStep(step) ? undefined : steps[step]()),
     problem: all.map(({ problem }) => problem).find((one) => one !== null) ?? changeItem.problem,
     isBusy: all.some(({ isBusy }) => isBusy) || changeItem.isBusy,
-  };
-}
-
-/** Ends the current agenda item and takes up the next one. This can be undone. */
-function useNextItem(roundTable: RoundTable) {
-  const close = useAction(mutations.FacilitatorCloseAgendaItemDocument);
-  const takeUp = useAction(mutations.FacilitatorTakeUpAgendaItemDocument);
-  const reopen = useAction(mutations.FacilitatorReopenAgendaItemDocument);
-  const suspend = useAction(mutations.FacilitatorSuspendAgendaItemDocument);
-  const report = useReportChange();
-  return {
-    run: async (): Promise<void> => {
-      const [current, next] = [currentItem(roundTable), nextItem(roundTable.agendaItems)!];
-      if (current && (await close.run({ input: { agendaItemId: current.id } }))?.kind !== "done") return;
-      if ((await takeUp.run({ input: { agendaItemId: next.id } }))?.kind !== "done") return;
-      report(t("steps.itemIsOpen", { number: next.position }), () =>
-        current
-          ? reopen.run({ input: { agendaItemId: current.id } })
-          : suspend.run({ input: { agendaItemId: next.id } }),
-      );
-    },
-    problem: close.problem ?? takeUp.problem,
-    isBusy: close.isBusy || takeUp.isBusy,
   };
 }

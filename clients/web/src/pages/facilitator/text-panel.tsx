@@ -47,7 +47,9 @@ export default function TextPanel({ id }: { readonly id: string }) {
   return (
     <section className="text-panel" aria-labelledby="text-title">
       <p className="above small">
-        {t("text.proposedBy", { name: nameOf(text.proposedBy) })}
+        {text.isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(text.proposedBy) })}
+        {text.enteredBy && <> · {t("text.enteredBy", { name: text.enteredBy })}</>}
+        {text.disownedAt && <> · {t("text.disowned", { name: nameOf(text.enteredFor!) })}</>}
         {text.sponsors.length > 1 && (
           <> · {t("text.sponsors", { names: list(text.sponsors.map(({ delegation }) => nameOf(delegation))) })}</>
         )}

@@ -14,12 +14,13 @@ interface TextReadingProps {
   readonly field: CorrectedText;
   readonly locale: Locale;
   readonly recommendationId: string | null;
+  readonly privateDraftId: string | null;
 }
 
 /** Shows how the server reads the text that the user types, and lets them correct each paragraph. */
-export default function TextReading({ field, locale, recommendationId }: TextReadingProps) {
+export default function TextReading({ field, locale, ...revised }: TextReadingProps) {
   const { text, corrections } = field;
-  const { reading, failure, retry, text: readText } = useReading({ text, corrections, locale, recommendationId });
+  const { reading, failure, retry, text: readText } = useReading({ text, corrections, locale, ...revised });
   const [heading, times] = [useId(), useTimes()];
   // Lines of an earlier text may have moved, so nothing can be corrected until the present one is read.
   const isCurrent = readText === text;

@@ -16,6 +16,7 @@ export interface Source {
   readonly locale: Locale;
   /** The text that is revised. */
   readonly recommendationId: string | null;
+  readonly privateDraftId: string | null;
 }
 
 interface State {
@@ -30,7 +31,8 @@ interface State {
 const PAUSE = 250;
 
 /** Asks the server how it reads a text, whenever the user pauses. */
-export function useReading({ text, corrections, locale, recommendationId }: Source): State & { retry: () => void } {
+export function useReading(source: Source): State & { retry: () => void } {
+  const { text, corrections, locale, recommendationId, privateDraftId } = source;
   const { session } = useApp();
   // Without the cache, which would keep every state of the text.
   const client = useMemo(
@@ -44,7 +46,7 @@ export function useReading({ text, corrections, locale, recommendationId }: Sour
     let request: { unsubscribe(): void } | undefined;
     const send = (): void => {
       sentText.current = text;
-      const variables = { text, corrections: [...corrections], locale, recommendationId };
+      const variables = { text, corrections: [...corrections], locale, recommendationId, privateDraftId };
       request = client.query(ReadTextDocument, variables).subscribe(({ data, error }) => {
         const reading = data?.readText;
         if (!reading) return setState((last) => ({ ...last, failure: causeOf(error) }));
@@ -60,6 +62,6 @@ export function useReading({ text, corrections, locale, recommendationId }: Sour
       clearTimeout(timer);
       request?.unsubscribe();
     };
-  }, [client, text, corrections, locale, recommendationId, attempt]);
+  }, [client, text, corrections, locale, recommendationId, privateDraftId, attempt]);
   return { ...state, retry: () => setAttempt(attempt + 1) };
 }

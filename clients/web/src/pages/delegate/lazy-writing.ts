@@ -1,0 +1,10 @@
+/** Loaded only when somebody writes a text, or reads one that staff have entered. */
+import { withMessages } from "../../messages/messages.js";
+import { lazy } from "../../parts/lazy.js";
+
+const load = () => withMessages("writing", import("./text-form.js"));
+
+export const NewText = lazy(async () => ({ default: (await load()).NewText }));
+export const OwnDraft = lazy(async () => ({ default: (await load()).OwnDraft }));
+export const RevisedText = lazy(async () => ({ default: (await load()).RevisedText }));
+export const EnteredText = lazy(async () => ({ default: (await load()).EnteredText }));

@@ -1,0 +1,32 @@
+import * as mutations from "../../api/generated/facilitator-actions.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { nextItem } from "./next-step.js";
+import type { Item, RoundTable } from "./round-table-context.js";
+import { useReportChange } from "./undo.js";
+
+/** Ends the current agenda item and takes up the next one. This can be undone. */
+export function useNextItem(roundTable: RoundTable) {
+  const close = useAction(mutations.FacilitatorCloseAgendaItemDocument);
+  const takeUp = useAction(mutations.FacilitatorTakeUpAgendaItemDocument);
+  const reopen = useAction(mutations.FacilitatorReopenAgendaItemDocument);
+  const suspend = useAction(mutations.FacilitatorSuspendAgendaItemDocument);
+  const report = useReportChange();
+  return {
+    run: async (): Promise<void> => {
+      const [current, next] = [currentItem(roundTable), nextItem(roundTable.agendaItems)!];
+      if (current && (await close.run({ input: { agendaItemId: current.id } }))?.kind !== "done") return;
+      if ((await takeUp.run({ input: { agendaItemId: next.id } }))?.kind !== "done") return;
+      report(t("steps.itemIsOpen", { number: next.position }), () =>
+        current
+          ? reopen.run({ input: { agendaItemId: current.id } })
+          : suspend.run({ input: { agendaItemId: next.id } }),
+      );
+    },
+    problem: close.problem ?? takeUp.problem,
+    isBusy: close.isBusy || takeUp.isBusy,
+  };
+}
+
+export const currentItem = (roundTable: RoundTable): Item | undefined =>
+  roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");

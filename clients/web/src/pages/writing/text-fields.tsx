@@ -1,0 +1,72 @@
+import "./writing.css";
+import { Suspense, useId } from "react";
+import type { Locale } from "../../api/generated/types.js";
+import { t, withMessages } from "../../messages/messages.js";
+import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { lazy } from "../../parts/lazy.js";
+import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
+import type { DraftField } from "../../parts/use-draft.js";
+import type { CorrectedText } from "../reading/use-corrected-text.js";
+
+const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
+
+interface TextFieldsProps {
+  readonly title: DraftField;
+  readonly text: CorrectedText;
+  readonly locale: Locale;
+  /** The text or the private draft that is revised. */
+  readonly recommendationId?: string;
+  readonly privateDraftId?: string;
+}
+
+/** The title and the text of every text form, and how the server reads the text. */
+export function TextFields({ title, text, locale, recommendationId, privateDraftId }: TextFieldsProps) {
+  const lang = locale.toLowerCase();
+  const [titleField, textField] = [useId(), useId()];
+  return (
+    <>
+      <label htmlFor={titleField}>{t("writing.title")}</label>
+      <LimitedInput
+        id={titleField}
+        name={title.name}
+        limit={300}
+        dir="auto"
+        lang={lang}
+        autoComplete="off"
+        autoFocus
+        value={title.text}
+        onChange={({ target }) => title.write(target.value)}
+      />
+      <label htmlFor={textField}>{t("writing.text")}</label>
+      <LimitedTextarea
+        id={textField}
+        name={text.name}
+        rows={9}
+        limit={300_000}
+        dir="auto"
+        lang={lang}
+        aria-describedby={`${textField}-hint`}
+        value={text.text}
+        onChange={({ target }) => text.write(target.value)}
+      />
+      <p className="small quiet" id={`${textField}-hint`}>
+        {t("writing.hint")}
+      </p>
+      {text.text.trim() !== "" && (
+        <ErrorBoundary>
+          <Suspense fallback={null}>
+            <TextReading
+              field={text}
+              locale={locale}
+              recommendationId={recommendationId ?? null}
+              privateDraftId={privateDraftId ?? null}
+            />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}
+
+export const isComplete = ({ title, text }: Pick<TextFieldsProps, "title" | "text">): boolean =>
+  title.text.trim() !== "" && text.text.trim() !== "";

@@ -1,0 +1,158 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from "@jest/globals";
+import type { Locator, Page } from "playwright-core";
+import { openRanking, readNode } from "../support/breakout.js";
+import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
+import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
+import { describeInBrowser, expectText, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
+
+const DESK = { width: 1440, height: 900 };
+const PHONE = { width: 360, height: 740 };
+const FIRST = "Urges bureaus to connect their border posts within six months.";
+const SECOND = "Requests a report at the next conference.";
+
+const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
+const nextStep = (page: Page, name: string) => button(page.locator(".track [data-now]"), name);
+const field = (page: Page) => page.getByRole("textbox", { name: "Text", exact: true });
+
+async function chooseOther(page: Page, name: string): Promise<void> {
+  await page.getByText("Other steps").click();
+  await button(page.locator(".other-steps"), name).click();
+}
+
+async function save(page: Page): Promise<void> {
+  await button(page, "Save the draft").click();
+  await page.getByText("Last saved by").waitFor();
+}
+
+describeInBrowser("writing a text", () => {
+  let environment: TestEnvironment;
+  let table: BreakoutRoundTable;
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    table = await BreakoutRoundTable.open(environment, AFRICAN_COUNTRIES.slice(0, 3));
+  });
+  beforeEach(() => table.nextItem());
+  afterAll(() => environment?.close());
+
+  const texts = async (fields: string): Promise<any[]> =>
+    (await readNode(table.demo.chair, table.itemId, "AgendaItem", `recommendations { ${fields} }`)).recommendations;
+
+  /** Ranks the topics Borders and Training, which one delegation each names if `isTie`. */
+  async function rank(isTie: boolean): Promise<string[]> {
+    await table.openBreakout();
+    const topicIds = [await table.createTopic("Borders"), await table.createTopic("Training")];
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await table.asDelegate("ke", "namePriorities", { rankingId, topicIds: topicIds.slice(0, 1) });
+    if (isTie) await table.asDelegate("zm", "namePriorities", { rankingId, topicIds: topicIds.slice(1) });
+    for (const name of ["closeRanking", "reportPriorities"]) await table.asChair(name, { rankingId });
+    return topicIds;
+  }
+
+  it("leads from the first priority over a draft of chair and rapporteur to the screens", async () => {
+    const [topicId] = await rank(false);
+    const { page: chair } = await table.visit("demo-facilitator-africa", DESK);
+    const { page: rapporteur } = await table.visit("demo-rapporteur-africa", DESK);
+    await nextStep(chair, "Draft from the first priority").click();
+    await field(chair).fill(`${FIRST}\n\n${SECOND}`);
+    await save(chair);
+    await chooseOther(rapporteur, "Open the draft “Borders”");
+    await expectValue(() => field(rapporteur).inputValue(), `${FIRST}\n\n${SECOND}`);
+
+    await field(chair).fill(`${FIRST.replace("six", "three")}\n\n${SECOND}\n\nThanks the host.`);
+    await field(rapporteur).fill(`${FIRST.replace("months", "weeks")}\n\n${SECOND.replace("a ", "a short ")}`);
+    await save(rapporteur);
+    await button(chair, "Save the draft").click();
+    await chair.getByRole("radio", { name: /Your colleague’s wording.*weeks/ }).check();
+    await expectUsable(chair, "two wordings of a paragraph");
+    await save(chair);
+    const merged = `${FIRST.replace("months", "weeks")}\n\n${SECOND.replace("a ", "a short ")}\n\nThanks the host.`;
+    await expectValue(() => field(rapporteur).inputValue(), merged);
+    expect(await texts("id")).toEqual([]);
+
+    await field(chair).fill(`${merged}\n\nCloses the matter.`);
+    await nextStep(chair, "Show the text to the room").click();
+    await button(chair.getByRole("dialog"), "Show the text to the room").click();
+    await expectValue(() => table.read("isOpen"), { isOpen: false });
+    const [{ id, ...text }] = await texts("id isChairsText topic { id } currentVersion { text }");
+    expect(text).toEqual({
+      isChairsText: true,
+      topic: { id: topicId },
+      currentVersion: { text: `${merged}\n\nCloses the matter.` },
+    });
+    const { focus } = await readNode(table.demo.chair, table.demo.id, "RoundTable", "focus { recommendationId }");
+    expect(focus).toEqual({ recommendationId: id });
+    expect(environment.errors).toEqual([]);
+  });
+
+  it("asks for the topic if two share the first rank, and can undo the draft", async () => {
+    await rank(true);
+    const { page } = await table.visit("demo-facilitator-africa", DESK);
+    await nextStep(page, "Draft from the first priority").click();
+    await page.getByRole("radio", { name: "Training" }).check();
+    await button(page.getByRole("dialog"), "Draft from the first priority").click();
+    await expectValue(() => page.getByLabel("Title").inputValue(), "Training");
+    await button(page, "Undo").click();
+    await nextStep(page, "Draft from the first priority").waitFor();
+  });
+
+  it("lets the rapporteur propose, revise and withdraw a chair's text", async () => {
+    const { page } = await table.visit("demo-rapporteur-africa", PHONE);
+    const dialog = page.getByRole("dialog");
+    await chooseOther(page, "Write a chair’s text …");
+    await dialog.getByLabel("Title").fill("Posts");
+    await button(dialog, "Begin the draft").click();
+    await field(page).fill(FIRST);
+    await expectUsable(page, "a draft of the staff on a phone");
+    await button(page, "Propose the text …").click();
+    await button(dialog, "Propose the text").click();
+    await expectText(page.locator(".text-panel .above"), "Chair’s text");
+    await chooseOther(page, "Revise the chair’s text …");
+    await field(page).fill(SECOND);
+    await button(dialog, "Save the new version").click();
+    await expectText(page.locator(".text-panel"), SECOND);
+    await chooseOther(page, "Withdraw the chair’s text …");
+    await button(dialog, "Withdraw the chair’s text").click();
+    await expectValue(() => texts("title state"), [{ title: "Posts", state: "WITHDRAWN" }]);
+    expect(environment.errors).toEqual([]);
+  });
+
+  it("shows a delegation who typed the text that it said aloud, and lets it disown it", async () => {
+    const { page } = await table.visit("demo-facilitator-africa", DESK);
+    await chooseOther(page, "Enter a text said aloud …");
+    await page.getByLabel("Delegation that said it").selectOption({ label: "Kenya" });
+    await page.getByLabel("Title").fill("Posts");
+    await field(page).fill(FIRST);
+    await expectUsable(page, "a text said aloud");
+    await button(page.getByRole("dialog"), "Propose the text").click();
+    await expectText(page.locator(".text-panel .above"), "typed by");
+
+    const { page: kenya } = await table.visit("demo-delegate-ke", { width: 1280 });
+    await kenya.getByText(/said this text aloud/).waitFor();
+    await button(kenya, "Disown the text …").click();
+    await button(kenya, "Disown the text").click();
+    await expectText(page.locator(".text-panel .above"), "disowned by");
+    expect(await texts("state")).toEqual([{ state: "WITHDRAWN" }]);
+    expect(environment.errors).toEqual([]);
+  });
+
+  it("keeps the draft of a delegation private until it is proposed", async () => {
+    const { page } = await table.visit("demo-delegate-zm", PHONE);
+    const item = page.locator(".agenda > li[aria-current]");
+    await button(page, "Agenda").click();
+    await button(item, "Propose a text").click();
+    await page.getByLabel("Title").fill("Ours");
+    await field(page).fill(FIRST);
+    await button(page, "Save as a private draft").click();
+    await page.getByText("Last saved by").waitFor();
+    expect(await texts("id")).toEqual([]);
+    await page.reload();
+    await button(page, "Agenda").click();
+    await item.getByRole("button", { name: /Ours.*Private draft/ }).click();
+    await field(page).fill(`${FIRST}\n\n${SECOND}`);
+    await expectUsable(page, "a private draft on a phone");
+    await button(page, "Propose the text").click();
+    await page.getByText("Your text was proposed.").waitFor();
+    expect(await texts("currentVersion { text }")).toEqual([{ currentVersion: { text: `${FIRST}\n\n${SECOND}` } }]);
+    expect(environment.errors).toEqual([]);
+  });
+});
