@@ -16,6 +16,7 @@ const TITLES = {
   ],
   "straw-polls": ["Straw polls", "Questions of the chair to the room, which are neither secret nor binding."],
   ballot: ["Ballots and votes", "Opening a ballot, voting in every mode, the decision and its recount."],
+  drafting: ["Drafting", "Going through a text paragraph by paragraph, agreeing changes, and drafting groups."],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],
   "speakers-list": ["Speakers", "Requests for the floor, speaking time and points of order."],

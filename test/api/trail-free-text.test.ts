@@ -14,7 +14,8 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.getFields();
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
-const COMPARED = /\.(accessCode|refreshToken|expectedText|expectedTitle|majorityName|country|idempotencyKey)$/;
+const COMPARED =
+  /\.(accessCode|refreshToken|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
 
 /** In an input, each of these becomes a text that names its field, such as `Mark 7 of cancelBallot.reason;`. */
 const TEXT = "@text";

@@ -27,7 +27,7 @@ export class FocusEndedEvent extends DraftingEvent {}
 @roundTableEvent("PARAGRAPH_MARKED", actorForEveryone, "The chair has marked a paragraph as agreed, or reopened it.")
 export class ParagraphMarkedEvent extends DraftingEvent<{ paragraphId: string; isAgreed: boolean; version: number }> {
   @Field(() => ID, { description: "The paragraph." })
-  paragraphId(): string {
+  markedParagraphId(): string {
     return this.payload.paragraphId;
   }
 

@@ -113,7 +113,7 @@ export class DraftingFeed {
     if (!after) return this.loadAfter(UPDATE_INTERVAL + Math.random() * this.subject.spread);
     this.drafting = after;
     if (event.__typename === "PositionTakenEvent") {
-      this.eventCounts.set(event.delegationId, (this.eventCounts.get(event.delegationId) ?? 0) + 1);
+      this.eventCounts.set(event.delegation.id, (this.eventCounts.get(event.delegation.id) ?? 0) + 1);
       if (this.subject.spread === 0 && losesLastOpponent(before, after)) this.loadAfter(UPDATE_INTERVAL);
     }
     this.updateTimer ??= setTimeout(() => this.publish(this.state.error), UPDATE_INTERVAL);

@@ -30,11 +30,11 @@ export function draftingOf(text: Text, focusId: string | null): Drafting {
 export function withEvent(drafting: Drafting, event: DraftingEvent): Drafting | null {
   switch (event.__typename) {
     case "PositionTakenEvent":
-      return withPosition(drafting, event);
+      return withPosition(drafting, { ...event, delegationId: event.delegation.id });
     case "ParagraphFocusedEvent":
       return { ...drafting, focusId: event.paragraphId };
     case "ParagraphMarkedEvent":
-      return { ...drafting, agreedIds: listed(drafting.agreedIds, event.markedId, event.isAgreed) };
+      return { ...drafting, agreedIds: listed(drafting.agreedIds, event.markedParagraphId, event.isAgreed) };
     default:
       return null;
   }

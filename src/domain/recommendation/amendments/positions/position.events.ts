@@ -1,4 +1,7 @@
-import { Field, ID } from "type-graphql";
+import { Ctx, Field, ID } from "type-graphql";
+import type { Context } from "../../../../platform/graphql/context.js";
+import { Delegation } from "../../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../../conference/delegations/delegation.loaders.js";
 import type { ActorPolicy } from "../../../round-table/actor.policy.js";
 import { RoundTableEvent, roundTableEvent } from "../../../round-table/round-table-event.js";
 import { Stance } from "./position.enums.js";
@@ -23,9 +26,9 @@ export class PositionTakenEvent extends RoundTableEvent<{
     return this.payload.amendmentIds;
   }
 
-  @Field(() => ID, { description: "The delegation." })
-  delegationId(): string {
-    return this.payload.delegationId;
+  @Field(() => Delegation, { description: "The delegation." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
   }
 
   @Field(() => Stance, { nullable: true, description: "Its position; null if it has none any more." })
