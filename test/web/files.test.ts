@@ -30,6 +30,12 @@ describeInBrowser("files and the summary record", () => {
       const link = page.getByRole("region", { name: "Africa" }).getByRole("link");
       await link.waitFor();
       await expectAccessible(page, "the files");
+      await expectNoSidewaysScroll(page, "the files");
+      const [file] = await Promise.all([
+        page.waitForEvent("download"),
+        press("Download as DOCX: Cybercrime units that"),
+      ]);
+      expect(file.suggestedFilename()).toMatch(/^negotiating-text-HNCB-15-AFR-R-\d+-en\.docx$/);
       await link.click();
     });
 

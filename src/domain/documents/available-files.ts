@@ -10,7 +10,8 @@ export const PDF_MISSING =
 /** Returns the formats in which this server offers a kind of file. */
 export function formatsOf(kind: FileKind): FileFormat[] {
   if (kind === FileKind.FOLLOW_UP || kind === FileKind.CONSULTATION) return [FileFormat.CSV];
-  return Object.values(FileFormat).filter((format) => format !== FileFormat.PDF || PDF_FONTS);
+  const formats = kind === FileKind.NEGOTIATING_TEXT ? [FileFormat.PDF, FileFormat.DOCX] : Object.values(FileFormat);
+  return formats.filter((format) => format !== FileFormat.PDF || PDF_FONTS);
 }
 
 /** Returns a kind, language or format as it is written in paths, such as `ballot-result`. */

@@ -4,8 +4,10 @@ export interface Document {
   readonly reference: string;
   /** What PDF and DOCX show. Documents that exist only as CSV have none. */
   readonly pages?: Pages;
-  /** What CSV contains. */
-  readonly data: DataTable;
+  /** What DOCX shows instead of `pages`. */
+  readonly trackedPages?: Pages;
+  /** What CSV contains, if the document exists in that format. */
+  readonly data?: DataTable;
 }
 
 export interface Pages {
@@ -26,6 +28,25 @@ export interface TextBlock {
   readonly label?: string | null;
   /** By how many steps the block is indented, with its label. */
   readonly indent?: number;
+  /** Only for DOCX, which shows the parts instead of `text`. The revisions are those of the paragraph and its label. */
+  readonly tracked?: Revisions & { readonly parts: readonly TrackedPart[] };
+}
+
+/** A blank line in an inserted part starts a new paragraph. */
+export interface TrackedPart extends Revisions {
+  readonly text: string;
+}
+
+/** Both are set if one author deletes what another one inserts. */
+export interface Revisions {
+  readonly inserted?: Revision | undefined;
+  readonly deleted?: Revision | undefined;
+}
+
+export interface Revision {
+  readonly author: string;
+  /** In ISO 8601. */
+  readonly date: string;
 }
 
 export interface TableBlock {

@@ -8,6 +8,7 @@ export enum FileKind {
   FOLLOW_UP = "FOLLOW_UP",
   CONSULTATION = "CONSULTATION",
   PRIORITIES = "PRIORITIES",
+  NEGOTIATING_TEXT = "NEGOTIATING_TEXT",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -20,6 +21,9 @@ registerEnumType(FileKind, {
     FOLLOW_UP: { description: "The actions of countries, each with its newest progress report. Only as CSV." },
     CONSULTATION: { description: "The answers, totals and themes of a consultation. Only as CSV." },
     PRIORITIES: { description: "The table of the priorities that the regions have reported to the plenary." },
+    NEGOTIATING_TEXT: {
+      description: "A text with its open amendments: as PDF with brackets, and as DOCX with tracked changes.",
+    },
   },
 });
 

@@ -10,6 +10,7 @@ import { participationIn } from "../conference/conference.loaders.js";
 import { Consultation } from "../consultation/consultation.entity.js";
 import { maySeeConclusions } from "../recommendation/conclusions/conclusions.fields.js";
 import { documentOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { formatsOf, pathSegment } from "./available-files.js";
 import { FileFormat, FileKind } from "./file.enums.js";
@@ -83,6 +84,15 @@ export class BallotFilesResolver {
   @FieldResolver(() => [DocumentFile], { description: "The result as files." })
   files(@Root() { id }: Ballot, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.BALLOT_RESULT], id, locale);
+  }
+}
+
+@Resolver(() => Recommendation)
+export class RecommendationFilesResolver {
+  @shareable
+  @FieldResolver(() => [DocumentFile], { description: "The negotiating text as files." })
+  files(@Root() { id }: Recommendation, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.NEGOTIATING_TEXT], id, locale);
   }
 }
 

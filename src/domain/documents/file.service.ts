@@ -16,6 +16,7 @@ import { readBallotResult } from "./contents/ballot-result.js";
 import { readConclusions } from "./contents/conclusions.js";
 import { readConsultation } from "./contents/consultation.js";
 import { readFollowUp } from "./contents/follow-up.js";
+import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
 import type { Query } from "./contents/query.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
@@ -31,6 +32,7 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   FOLLOW_UP: readFollowUp,
   CONSULTATION: readConsultation,
   PRIORITIES: readPriorities,
+  NEGOTIATING_TEXT: readNegotiatingText,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {
@@ -72,8 +74,9 @@ export class FileService {
     const format = requireSegment(parameters, "format", formatsOf(kind));
     const query = this.queryAs(principal!, { id: requireId(parameters["id"]!), locale });
     const document = await CONTENTS[kind](query, locale);
+    const pages = (format === FileFormat.DOCX && document.trackedPages) || document.pages;
     const content = await this.renderer.render(
-      format === FileFormat.CSV ? { format, data: document.data } : { format, pages: document.pages! },
+      format === FileFormat.CSV ? { format, data: document.data! } : { format, pages: pages! },
     );
     const name = [pathSegment(kind), document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
     response

@@ -3,6 +3,7 @@ import {
   BallotFilesResolver,
   ConferenceFilesResolver,
   ConsultationFilesResolver,
+  RecommendationFilesResolver,
   RoundTableFilesResolver,
 } from "./file.fields.js";
 import { FileService } from "./file.service.js";
@@ -22,6 +23,7 @@ export const documentsModule: DomainModule = {
       new ConferenceFilesResolver(),
       new RoundTableFilesResolver(),
       new BallotFilesResolver(),
+      new RecommendationFilesResolver(),
       new ConsultationFilesResolver(),
       new RoundTableRecordResolver(),
       new SummaryRecordResolver(),

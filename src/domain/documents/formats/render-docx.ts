@@ -1,6 +1,8 @@
 import {
+  DeletedTextRun,
   Document,
   Footer,
+  InsertedTextRun,
   type IParagraphOptions,
   type IRunOptions,
   Packer,
@@ -12,7 +14,7 @@ import {
   TableRow,
   TextRun,
 } from "docx";
-import type { Pages, TableBlock, TextBlock } from "../document.js";
+import type { Pages, Revision, Revisions, TableBlock, TextBlock, TrackedPart } from "../document.js";
 import { directionRuns, isolate, isRightToLeft } from "../text-direction.rules.js";
 import { printable } from "./printable.rules.js";
 
@@ -39,8 +41,9 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
     alignment: "center",
     children: [new TextRun({ children: [PageNumber.CURRENT] })],
   });
-  const children = blocks.map((block) =>
-    block.kind === "table" ? table(block, language) : paragraph(block, language),
+  const tracker = new Tracker();
+  const children = blocks.flatMap((block): (Table | Paragraph)[] =>
+    block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker),
   );
   const document = new Document({
     title,
@@ -83,17 +86,66 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
 }
 
 /** Numbers are text and not a list of Word, because people cite them: they must stay when somebody edits the file. */
-function paragraph({ kind, text, label, indent = 0 }: TextBlock, language: string): Paragraph {
+function paragraphs(
+  { kind, text, label, indent = 0, tracked }: TextBlock,
+  language: string,
+  tracker: Tracker,
+): Paragraph[] {
   const rightToLeft = isRightToLeft(text, language);
   const hanging = label ? Math.max(INDENT, (label.length - 1) * LETTER_WIDTH) : 0;
   const left = indent * INDENT + hanging;
-  return new Paragraph({
+  const options: IParagraphOptions = {
     ...STYLES[kind],
     ...(left > 0 ? { indent: { left, hanging } } : {}),
     tabStops: tabStops(text, left).map((position) => ({ type: "left", position })),
     bidirectional: rightToLeft,
-    children: runs(label ? `${label}\t${text}` : text, rightToLeft),
+  };
+  if (!tracked) return [new Paragraph({ ...options, children: runs(label ? `${label}\t${text}` : text, rightToLeft) })];
+  const { parts, ...own } = tracked;
+  const lines = splitAtInsertions([{ ...own, text: label ? `${label}\t` : "" }, ...parts], own, label ? "\t" : "");
+  return lines.map(({ parts: ofLine, end }) => {
+    const children = ofLine.flatMap((part) => tracker.runs(part, rightToLeft));
+    return new Paragraph({ ...options, run: tracker.paragraphMark(end), children });
   });
+}
+
+/** Word tracks a split as an inserted end of a paragraph. Each further paragraph begins with `start`. */
+function splitAtInsertions(parts: readonly TrackedPart[], end: Revisions, start: string) {
+  const lines = [{ parts: [] as TrackedPart[], end }];
+  for (const part of parts)
+    for (const [index, text] of (part.inserted ? part.text.split("\n\n") : [part.text]).entries()) {
+      if (index > 0) {
+        lines.at(-1)!.end = part;
+        lines.push({ parts: [], end });
+      }
+      lines.at(-1)!.parts.push({ ...part, text: index > 0 ? start + text : text });
+    }
+  return lines;
+}
+
+/** Writes tracked changes. Each needs an id that is unique in the file. */
+class Tracker {
+  private lastId = 0;
+
+  runs({ text, inserted, deleted }: TrackedPart, rightToLeft: boolean): (TextRun | InsertedTextRun | DeletedTextRun)[] {
+    return runOptions(text, rightToLeft).map((run) => {
+      if (!deleted) return inserted ? new InsertedTextRun({ ...run, ...this.change(inserted) }) : new TextRun(run);
+      const deletion = new DeletedTextRun({ ...run, ...this.change(deleted) });
+      return inserted ? new InsertedTextRun(this.change(inserted)).addChildElement(deletion) : deletion;
+    });
+  }
+
+  paragraphMark({ inserted, deleted }: Revisions): NonNullable<IParagraphOptions["run"]> {
+    return {
+      ...(inserted && { insertion: this.change(inserted) }),
+      ...(deleted && { deletion: this.change(deleted) }),
+    };
+  }
+
+  /** Word writes its own times without fractions of a second. */
+  private change({ author, date }: Revision): Revision & { id: number } {
+    return { id: (this.lastId += 1), author: printable(author), date: date.replace(/\.\d+/, "") };
+  }
 }
 
 /** Returns the positions at which the columns of lines with tabs start; none if they are wider than the page. */
@@ -132,11 +184,15 @@ function table({ widths, header, rows }: TableBlock, language: string): Table {
 }
 
 function runs(text: string, rightToLeft: boolean, style: IRunOptions = {}): TextRun[] {
+  return runOptions(text, rightToLeft, style).map((run) => new TextRun(run));
+}
+
+function runOptions(text: string, rightToLeft: boolean, style: IRunOptions = {}): IRunOptions[] {
   return printable(text)
     .split(/([\n\t])/)
-    .flatMap((part) => {
-      if (part === "\n") return new TextRun({ break: 1 });
-      if (part === "\t") return new TextRun({ rightToLeft, children: [new Tab()] });
-      return directionRuns(part, rightToLeft).map((run) => new TextRun({ ...style, ...run }));
+    .flatMap((part): IRunOptions | IRunOptions[] => {
+      if (part === "\n") return { break: 1 };
+      if (part === "\t") return { rightToLeft, children: [new Tab()] };
+      return directionRuns(part, rightToLeft).map((run) => ({ ...style, ...run }));
     });
 }

@@ -7,12 +7,14 @@ import { Problem } from "../../parts/problem.js";
 
 interface DownloadsProps {
   readonly kind: FileKind;
+  /** Stands instead of the name of the kind. */
+  readonly title?: string;
   /** Files of other kinds are ignored. */
   readonly files: readonly { readonly kind: FileKind; readonly format: FileFormat; readonly path: string }[];
 }
 
 /** One button for each format of a document. A link would not send the access token. */
-export function Downloads({ kind, files }: DownloadsProps) {
+export function Downloads({ kind, title, files }: DownloadsProps) {
   const { session } = useApp();
   const [running, setRunning] = useState<readonly string[]>([]);
   const [hasFailed, setFailed] = useState(false);
@@ -29,11 +31,11 @@ export function Downloads({ kind, files }: DownloadsProps) {
   };
   const formats = files.filter((file) => file.kind === kind);
   if (formats.length === 0) return null;
-  const name = t(`fileKind.${kind}`);
+  const name = title ?? t(`fileKind.${kind}`);
   return (
     <div className="downloads">
       <span>
-        {name}{" "}
+        <bdi>{name}</bdi>{" "}
         <span className="small quiet" role="status">
           {running.length > 0 && t("page.loading")}
         </span>

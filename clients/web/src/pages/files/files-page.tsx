@@ -1,5 +1,6 @@
 import { Link } from "wouter";
 import { FilesPageDocument } from "../../api/generated/files.js";
+import type { FilesPageQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { Languages } from "../../parts/languages.js";
 import { MissingPage } from "../../parts/missing-page.js";
@@ -46,6 +47,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
             </p>
           </section>
         ))}
+        <NegotiatingTexts texts={conference.recommendations} />
         {conference.consultations.map((consultation) => (
           <section key={consultation.id} className="panel" aria-labelledby={consultation.id}>
             <h2 id={consultation.id}>
@@ -56,5 +58,20 @@ export default function FilesPage({ id }: { readonly id: string }) {
         ))}
       </main>
     </div>
+  );
+}
+
+type Texts = NonNullable<FilesPageQuery["conference"]>["recommendations"];
+
+function NegotiatingTexts({ texts }: { readonly texts: Texts }) {
+  if (texts.nodes.length === 0) return null;
+  return (
+    <section className="panel" aria-labelledby="negotiating-texts">
+      <h2 id="negotiating-texts">{t("files.negotiating")}</h2>
+      {texts.nodes.map(({ id, symbol, title, files }) => (
+        <Downloads key={id} kind="NEGOTIATING_TEXT" title={`${title} (\u2066${symbol}\u2069)`} files={files} />
+      ))}
+      {texts.pageInfo.hasNextPage && <p className="small quiet">{t("files.newestOnly")}</p>}
+    </section>
   );
 }
