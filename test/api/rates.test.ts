@@ -5,6 +5,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { copiedId, copyRows, RATES } from "../support/quotas.js";
+import { replaceWords } from "../support/drafting.js";
 import { useServer } from "../support/server.js";
 import { proposeText } from "../support/texts.js";
 
@@ -116,6 +117,18 @@ describe("the rates", () => {
     await setCount("strawPollAnswers", rateOf("answers") - 1);
     for (const option of [2, 2]) await expectSuccess(answer(option));
     expect(await answer(1)).toMatchObject(TOO_FREQUENT);
+  });
+
+  it("count positions, and the chair's steps through a text", async () => {
+    const { id: recommendationId, paragraphIds } = await proposeText(head("gh"), roundTable.agendaItemId);
+    const amendmentId = await replaceWords(head("gh"), recommendationId, "every year", "monthly");
+    const take = (stance: string) => head("gh").mutate("takePosition", { amendmentId, stance });
+    const focus = (paragraphId?: string) =>
+      roundTable.chair.mutate("focusParagraph", { recommendationId, paragraphId });
+    for (const result of [take("OPPOSE"), focus(paragraphIds[0])]) await expectSuccess(result);
+    await setCount("positions", rateOf("positions"));
+    await setCount("paragraphSteps", rateOf("paragraphs"));
+    for (const result of [take("SUPPORT"), focus()]) expect(await result).toMatchObject(TOO_FREQUENT);
   });
 
   it("count requests for the floor, also those that were withdrawn", async () => {

@@ -164,8 +164,9 @@ describe("invalid input", () => {
         continue;
       }
       const returned = reply.data?.[root.name];
-      // Queries return null, except those that can return other domain errors.
-      if (root.kind === "query")
+      // Queries return null, except a list and those that can return other domain errors.
+      if (root.name === "privateDrafts") expect(returned).toEqual([]);
+      else if (root.kind === "query")
         expect([root.name, returned?.code ?? returned]).toEqual([root.name, returned === null ? null : "NOT_FOUND"]);
       if (root.kind === "mutation") expect([root.name, returned.code]).toEqual([root.name, "NOT_FOUND"]);
       if (root.kind === "subscription")

@@ -45,6 +45,7 @@ const ROUND_TABLE_IDS = [
   "rankingId",
   "strawPollId",
   "announcementId",
+  "draftId",
 ] as const;
 type RoundTableId = (typeof ROUND_TABLE_IDS)[number];
 /**
@@ -74,6 +75,8 @@ const INNER_IDS = [
   "intoTopicId",
   "answerPartId",
   "themeId",
+  "onBehalfOfId",
+  "chairId",
 ];
 /** priorities.test.ts and notices.test.ts test who may use these ids. */
 const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId"];
@@ -90,6 +93,8 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   ballot: "ballotId",
   conference: "conferenceId",
   presentation: "presentationId",
+  privateDraft: "draftId",
+  privateDrafts: "roundTableId",
   recommendation: "recommendationId",
   recount: "conferenceId",
   roundTable: "roundTableId",
@@ -155,6 +160,7 @@ describe("a round table that does not admit the viewer", () => {
         "roundTableEvents",
         `{ ${MOTION_EVENTS.map(({ name }) => `... on ${name} { ballotEvent { ballot { question } } }`).join(" ")} }`,
       ],
+      ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
       ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
@@ -264,6 +270,7 @@ describe("a round table that does not admit the viewer", () => {
     const request = { agendaItemId, kind: "STATEMENT" };
     const { intervention } = await expectSuccess(delegate.mutate("requestFloor", request, "intervention { id }"));
 
+    const { draft } = await expectSuccess(delegate.mutate("createPrivateDraft", propose, "draft { id }"));
     const open = await expectSuccess(delegate.execute("ProposeRecommendation", propose));
     const ballotId = await openBallot({ ...roundTable, recommendationId: open.recommendation.id });
     const { data } = await secretariat.send(
@@ -287,6 +294,7 @@ describe("a round table that does not admit the viewer", () => {
       appointmentId: data.roundTable.appointments[0].id,
       interventionId: intervention.id,
       amendmentId: amendment.id,
+      draftId: draft.id,
       readInId: readIn.id,
       presentationId,
       questionId: await ask(delegate, presentationId, `${CANARY} question`),
@@ -377,6 +385,7 @@ describe("a round table that does not admit the viewer", () => {
     async function queryEverything(person: Person): Promise<string[]> {
       const known: Partial<Record<RoundTableId | "conferenceId", readonly string[]>> = {
         amendmentId: [ids.amendmentId],
+        draftId: [ids.draftId],
         ballotId: [ids.ballotId, decidedBallotId],
         presentationId: [ids.presentationId],
         conferenceId: [viewers.conference.id, viewers.other.id],

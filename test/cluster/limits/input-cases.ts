@@ -80,6 +80,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     return { consultationId };
   },
   fileTranslation: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"], locale: "FR" }),
+  formDraftingGroup: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
   issueAccessCodes: async ({ head }) => ({ participationIds: [await participationOf(head)], replace: false }),
   linkIdentities: async ({ head }) => {
     const participationId = await participationOf(head);

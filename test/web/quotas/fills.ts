@@ -215,6 +215,17 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return open;
     },
   },
+  "drafting groups that chairs form at a conference": {
+    pages: ["overview", "programme", "texts"],
+    async fill({ chair, plenary: { recommendationId }, delegations }, limit) {
+      const delegationIds = ["zm", "ke"].map((country) => delegations.get(country)!.id);
+      return repeat(limit, async () => {
+        const result = await chair.mutate("formDraftingGroup", { recommendationId, delegationIds });
+        if (!result.code) await expectSuccess(chair.mutate("returnFromDraftingGroup", { recommendationId }));
+        return result;
+      });
+    },
+  },
   "ballots of a round table": {
     pages: [...ROOM, "overview", "record"],
     async fill({ server, plenary, chair, ids }, limit) {

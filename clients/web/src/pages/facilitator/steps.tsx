@@ -122,6 +122,7 @@ function situationOf(
 }
 
 function questionOn(text: TextDetails): Situation["question"] {
+  if (text.draftingGroups.some(({ returnedAt }) => returnedAt === null)) return null;
   const [amendment] = openAmendments(text);
   const isVotable = text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION";
   if (ballotToRepeat(text, amendment?.id ?? null)) return "AGAIN";
