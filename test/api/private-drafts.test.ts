@@ -53,7 +53,7 @@ describe("a private draft", () => {
   it("is seen only by its delegation, or only by the staff", async () => {
     const ids = [(await create(head)).draft.id, (await create(africa.chair, { isChairsText: true })).draft.id];
     const query = `query($ids: [ID!]!, $id: ID!, $roundTableId: ID!, $conferenceId: ID!) {
-      nodes(ids: $ids) { id } privateDrafts(roundTableId: $roundTableId) { id }
+      nodes(ids: $ids) { id } privateDraft(id: $id) { id } privateDrafts(roundTableId: $roundTableId) { id }
       readText(text: "A.", privateDraftId: $id) { __typename } search(conferenceId: $conferenceId, text: "Quokka") { hits { totalCount } } }`;
     const variables = { ids, id: ids[0], roundTableId: africa.id, conferenceId: conference.id };
     const readers = { "adviser1-zm": ids[0], "rapporteur-africa": ids[1], secretariat: ids[1] };
@@ -63,10 +63,12 @@ describe("a private draft", () => {
       const own = readers[ref as keyof typeof readers];
       expect(data.nodes).toEqual(ids.map((id) => (id === own ? { id } : null)));
       expect(data.privateDrafts.filter(({ id }: any) => ids.includes(id))).toEqual(own ? [{ id: own }] : []);
-      expect(data.readText !== null).toBe(own === ids[0]);
+      for (const found of [data.privateDraft, data.readText]) expect(found !== null).toBe(own === ids[0]);
       expect(data.search.hits.totalCount).toBe(0);
       const reason = ref === "adviser1-zm" ? "DELEGATIONS_ONLY" : "NOT_FOUND";
       expect(await save(client, ids[0], { title: "Taken" })).toEqual({ reason });
+      for (const name of ["proposePrivateDraft", "discardPrivateDraft"])
+        expect(await client.mutate(name, { draftId: ids[0], expectedVersion: 1 })).toMatchObject({ reason });
     }
     expect(await create(head, { isChairsText: true })).toMatchObject({ reason: "STAFF_ONLY" });
   });

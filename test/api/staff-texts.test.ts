@@ -106,6 +106,13 @@ describe("a chair's text", () => {
     expect((await act(zambia, "withdrawSponsorship", merged)).recommendation.sponsors).toEqual([]);
     await adopt(plenary, merged.id);
     expect(await recommendationOf(zambia, merged.id, "state")).toEqual({ state: "ENDORSED" });
+    const arrangement = {
+      conferenceId: conference.id,
+      preamble: [],
+      expectedVersion: 0,
+      recommendationIds: [merged.id],
+    };
+    await expectSuccess(secretariat.mutate("arrangeConclusions", arrangement));
   });
 });
 

@@ -32,7 +32,7 @@ import { RoundTableState } from "../round-table/round-table.entity.js";
 import { requireProposer } from "./chairs-text.js";
 import type { Sponsorship } from "./sponsorship.entity.js";
 import { isSameWording } from "./writing/merge-edits.rules.js";
-import { requireMerged } from "./writing/require-merged.js";
+import { requireChoices, requireMerged } from "./writing/require-merged.js";
 
 /** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
 const MAX_VERSIONS = 100;
@@ -43,6 +43,7 @@ export class RecommendationService {
 
   /** Replaces the text by a new version. Possible only until a ballot on the recommendation is opened. */
   async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<SubmittedText> {
+    const choices = requireChoices(input.resolutions);
     const newTitle = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
     let notes: SubmittedText["notes"] = [];
     const revised = await this.asProposer(
@@ -59,7 +60,7 @@ export class RecommendationService {
         const saved = wordingOf(before);
         const sent = { title: newTitle ?? base.version.title, paragraphs: read.paragraphs };
         const isBehind = base.version.number !== saved.number;
-        const merged = isBehind ? requireMerged(wordingOf(base), saved, sent, input.resolutions ?? []) : sent;
+        const merged = isBehind ? requireMerged(wordingOf(base), saved, sent, choices) : sent;
         if (input.merge && isSameWording(merged, saved)) return;
         await limitRate(tx, admission, "drafting", RATES.drafting);
         const paragraphs = matchParagraphs(before.paragraphs, merged.paragraphs, uuidv4);

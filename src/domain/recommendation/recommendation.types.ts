@@ -108,7 +108,7 @@ export abstract class RevisionInput {
 
   @Field(() => [ConflictResolutionInput], {
     nullable: true,
-    description: "After a `ConcurrentEdit`: which wording counts in each of its conflicts.",
+    description: "After a `ConcurrentEdit`: which wording counts in each of its conflicts. Up to 1,001.",
   })
   resolutions?: ConflictResolutionInput[] | null;
 }

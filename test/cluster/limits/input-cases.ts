@@ -58,6 +58,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   createApiToken: async () => ({ scopes: ["COMMENTS"] }),
   createIdeaTopic: inBreakout,
   createPriorityRow: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
+  createPrivateDraft: async (scene) => ({ ...(await atItem(scene)), isChairsText: true }),
   createWebhook: async () => ({ eventTypes: ["BALLOT_OPENED"] }),
   draftRecommendation: atItem,
   enrolDelegates: async () => ({ country: "ZM", function: "ADVISER", dryRun: false }),
@@ -103,6 +104,11 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),
   proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),
   proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
+  revisePrivateDraft: async (scene) => {
+    const input = { ...(await atItem(scene)), title: "Draft", isChairsText: true };
+    const { draft } = await expectSuccess(scene.secretariat.mutate("createPrivateDraft", input, "draft { id }"));
+    return { draftId: draft.id, baseVersion: 1 };
+  },
   reviseRecommendation: ownText,
   setAgendaItemSources: atItem,
   saveAnswerPart: async ({ head, secretariat, conference }) => ({

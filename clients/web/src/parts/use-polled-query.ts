@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useCallback, useEffect, useRef } from "react";
 import type { AnyVariables, TypedDocumentNode } from "urql";
 import { useQuery } from "./use-query.js";
 
@@ -16,10 +16,11 @@ export function usePolledQuery<Data, Variables extends AnyVariables>(
   });
   const reload = useRef(() => {});
   reload.current = () => execute({ requestPolicy: "network-only" });
+  const reloadNow = useCallback(() => reload.current(), []);
   useEffect(() => {
     if (seconds === 0) return;
     const timer = setInterval(() => document.hidden || reload.current(), seconds * 1000);
     return () => clearInterval(timer);
   }, [seconds]);
-  return { data: result.data, error: result.error, reload: () => reload.current() };
+  return { data: result.data, error: result.error, reload: reloadNow };
 }

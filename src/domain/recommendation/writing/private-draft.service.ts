@@ -22,7 +22,7 @@ import { isSameWording, type Wording } from "./merge-edits.rules.js";
 import { PrivateDraft, PrivateDraftVersion } from "./private-draft.entity.js";
 import type * as inputs from "./private-draft.mutations.js";
 import { isOwnDraft } from "./private-draft.policy.js";
-import { requireMerged } from "./require-merged.js";
+import { requireChoices, requireMerged } from "./require-merged.js";
 
 const KEPT_VERSIONS = 100;
 
@@ -59,6 +59,7 @@ export class PrivateDraftService {
   }
 
   async revise(viewer: Viewer, input: inputs.RevisePrivateDraftInput): Promise<PrivateDraft> {
+    const choices = requireChoices(input.resolutions);
     const title = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
     return this.transactions.run(viewer, async (tx) => {
       const { row: draft, roundTable, admission } = await lockDraft(tx, viewer, input.draftId);
@@ -68,7 +69,7 @@ export class PrivateDraftService {
       const base = await tx.findOneBy(PrivateDraftVersion, { draftId: draft.id, number: input.baseVersion });
       if (!base) return refuse(new StaleVersion(draft.version));
       const sent = { title: title ?? base.title, paragraphs: readDraftText(input, draft.locale, base.paragraphs) };
-      const merged = base.number === saved.number ? sent : requireMerged(base, saved, sent, input.resolutions ?? []);
+      const merged = base.number === saved.number ? sent : requireMerged(base, saved, sent, choices);
       if (isSameWording(merged, saved)) return draft;
       await limitRate(tx, admission, "drafting", RATES.drafting);
 

@@ -10,13 +10,19 @@ export function requireMerged(
   base: Wording,
   saved: Wording & { readonly number: number },
   sent: Wording,
-  resolutions: readonly ConflictResolutionInput[],
+  choices: ReadonlyMap<string, boolean>,
 ): Wording {
-  if (resolutions.length > MAX_PARAGRAPHS + 1)
-    refuseInput("VALUE_OUT_OF_RANGE", "resolutions", `Send at most ${MAX_PARAGRAPHS + 1} resolutions.`);
-  const choices = new Map(resolutions.map(({ key, keepsSaved }) => [key, keepsSaved]));
   const { title, paragraphs, conflicts } = mergeEdits(base, saved, sent, choices);
   if (conflicts.length > 0) refuse(new ConcurrentEdit(saved.number, conflicts));
   if (paragraphs.length > 0) requireWithinLimits("text", paragraphs);
   return { title, paragraphs };
+}
+
+/** Returns by the key of each conflict whether the saved wording stays. */
+export function requireChoices(
+  resolutions: readonly ConflictResolutionInput[] | null | undefined,
+): Map<string, boolean> {
+  if (resolutions && resolutions.length > MAX_PARAGRAPHS + 1)
+    refuseInput("VALUE_OUT_OF_RANGE", "resolutions", `Send at most ${MAX_PARAGRAPHS + 1} resolutions.`);
+  return new Map(resolutions?.map(({ key, keepsSaved }) => [key, keepsSaved]));
 }

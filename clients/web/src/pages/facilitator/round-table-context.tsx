@@ -118,7 +118,7 @@ function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | nu
     const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
     const hidden = draftId ? { boardItem: undefined, draftedId: undefined } : {};
     return { ...shown, ...hidden, drafts: own, draftId, chooseDraft };
-  }, [shown, chosen, drafts]);
+  }, [shown, chosen, drafts, reload]);
 }
 
 /** The API returns the seats in the order of the conference, which can follow another language than this page. */

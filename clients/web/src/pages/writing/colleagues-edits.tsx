@@ -9,8 +9,9 @@ export function ColleaguesEdits({ edit, locale }: { readonly edit: Edit; readonl
   const { base, saved, conflicts, isTooOld } = edit;
   const lang = locale.toLowerCase();
   const notice = useRef<HTMLDivElement>(null);
-  const asked = isTooOld || conflicts.length > 0 ? conflicts : null;
-  useEffect(() => void (asked && notice.current?.focus()), [conflicts[0], isTooOld]);
+  // Another object after each refusal.
+  const question = conflicts[0] ?? isTooOld;
+  useEffect(() => void (question && notice.current?.focus()), [question]);
   if (conflicts.length > 0)
     return (
       <div className="notice is-warning conflicts" tabIndex={-1} ref={notice}>
