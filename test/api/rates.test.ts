@@ -120,6 +120,7 @@ describe("the rates", () => {
   });
 
   it("count positions, and the chair's steps through a text", async () => {
+    await setCount("drafting", 0);
     const { id: recommendationId, paragraphIds } = await proposeText(head("gh"), roundTable.agendaItemId);
     const amendmentId = await replaceWords(head("gh"), recommendationId, "every year", "monthly");
     const take = (stance: string) => head("gh").mutate("takePosition", { amendmentId, stance });

@@ -416,7 +416,8 @@ describe("a round table that does not admit the viewer", () => {
     it.each(outsiders)("return to the %s the same bytes as for ids that do not exist", async (person) => {
       const names = Object.keys(QUERY_IDS).filter((name) => QUERY_IDS[name] !== "conferenceId");
       const declared = names.map((name) => `$${name}: ID!`);
-      const fields = names.map((name) => `${name}(id: $${name}) { __typename id }`);
+      const argumentOf = (name: string) => queries.find((root) => root.name === name)!.field.args[0]!.name;
+      const fields = names.map((name) => `${name}(${argumentOf(name)}: $${name}) { __typename id }`);
       const queryWith = (value: (id: RoundTableId) => string): Promise<string> =>
         rawResponse(
           viewers.as[person],
@@ -425,7 +426,7 @@ describe("a round table that does not admit the viewer", () => {
         );
       const answer = await queryWith((id) => ids[id]);
       expect(answer).toContain(
-        '{"data":{"amendment":null,"ballot":null,"presentation":null,"recommendation":null,"roundTable":null}}',
+        '{"data":{"amendment":null,"ballot":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null}}',
       );
       expect(await queryWith((id) => ids[id].toUpperCase())).toBe(answer);
       for (const unknown of [randomUUID(), SOME_UUID, "not-a-uuid"])

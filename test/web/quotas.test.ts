@@ -28,6 +28,9 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   hall: ["observer-plenary", table, "HallRoundTable"],
   "delegate's text": ["head-zm", text, "DelegateText"],
   "chair's text": ["facilitator-plenary", text, "FacilitatorAmendmentEffects"],
+  "chair's drafting": ["facilitator-plenary", table, "DraftingText"],
+  "delegate's drafting": ["head-zm", table, "DraftingText"],
+  "hall's drafting": ["observer-plenary", table, "DraftingText"],
   board: ["facilitator-plenary", table, "BreakoutIdeas"],
   ideas: ["head-zm", table, "BreakoutIdeas"],
   overview: ["secretariat", ofConference(""), "SecretariatRoundTable"],
@@ -97,6 +100,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
         expect(await create()).toMatchObject({ reason, message: expect.stringContaining(String(limit)) });
         await FILLS[what]!.check?.(scene);
         for (const name of FILLS[what]!.pages) await expectLoads(scene, name);
+        await FILLS[what]!.cleanUp?.(scene);
       });
     await vote(await visit(scene, "head-gh", table(scene)));
     expect(environment.errors).toEqual([]);

@@ -1,5 +1,6 @@
 import { expect } from "@jest/globals";
 import { prepareConsultation, QUESTIONS, timeIn } from "../../support/consultation.js";
+import { recommendationOf } from "../../support/texts.js";
 import { participationOf } from "../../support/delegations.js";
 import { planAction } from "../../support/follow-up.js";
 import { openBallot, openRoundTable } from "../../support/open-round-table.js";
@@ -19,6 +20,8 @@ export interface Fill {
   readonly check?: (scene: Scene) => Promise<unknown>;
   /** The pages that show these things; keys of PAGES in quotas.test.ts. */
   readonly pages: readonly string[];
+  /** Undoes what `check` did for these pages alone. */
+  readonly cleanUp?: (scene: Scene) => Promise<unknown>;
 }
 
 /** Calls `create` until `limit` has room for one more, and returns it. Each call gets its number. */
@@ -50,6 +53,19 @@ const amend = ({ head, ids }: Scene, country: string, n: number) =>
     paragraphId: ids["paragraph"],
     text: letters((index) => (index === 0 ? `n${n}` : "b")),
   });
+
+/** Shows the paragraph that has all amendments, with a position of each delegation on each of them. */
+async function putFullTextOnScreens({ server, chair, ids }: Scene): Promise<void> {
+  const { amendments } = await recommendationOf(chair, ids["text"]!, "amendments { id wordingHash }");
+  await server.sql(
+    `INSERT INTO amendment_position (amendment_id, wording_hash, delegation_id, stance, is_noted_by_staff)
+     SELECT a.id, w."wordingHash", s.delegation_id, 'OPPOSE', false
+     FROM json_to_recordset($1) AS w(id uuid, "wordingHash" text) JOIN amendment a USING (id) JOIN seat s USING (round_table_id)
+     ON CONFLICT DO NOTHING`,
+    [JSON.stringify(amendments)],
+  );
+  await expectSuccess(chair.mutate("focusParagraph", { recommendationId: ids["text"], paragraphId: ids["paragraph"] }));
+}
 
 const requestFloor = ({ head, itemIds }: Scene, country: string, n: number) =>
   head(country).mutate("requestFloor", { agendaItemId: itemIds[n], kind: "STATEMENT" }, "intervention { id }");
@@ -159,7 +175,9 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   "characters in the amendments of a delegation to a text, with settled ones": {
-    pages: [],
+    pages: ["chair's drafting", "delegate's drafting", "hall's drafting"],
+    check: putFullTextOnScreens,
+    cleanUp: ({ chair, plenary }) => expectSuccess(chair.mutate("endFocus", { roundTableId: plenary.id })),
     async fill({ head, plenary: { recommendationId } }, limit) {
       const addAndWithdraw = async (length: number) => {
         const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "x".repeat(length) };
