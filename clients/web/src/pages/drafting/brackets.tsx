@@ -2,7 +2,6 @@ import "./drafting.css";
 import { Fragment, type ReactNode } from "react";
 import { isRightToLeft, language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
-import { wordsId } from "../../parts/comments/selection.js";
 import { cutAt, type Span } from "../../parts/comments/threads.js";
 import { Icon } from "../../parts/icon.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
@@ -51,7 +50,7 @@ function Line({
     </ParagraphLine>
   );
   const words = (
-    <span id={kind === "CURRENT" ? wordsId(line.anchorId) : undefined}>
+    <span data-words={kind === "CURRENT" ? line.anchorId : undefined}>
       <Words line={line} quoted={quoted} names={names} />
     </span>
   );

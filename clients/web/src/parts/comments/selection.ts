@@ -9,10 +9,13 @@ export const wordsId = (paragraphId: string): string => `words-${paragraphId}`;
 
 /** Returns the part of the selection that lies in a paragraph; null if there is none. */
 export function selectedWords(paragraphId: string): Quotation | null {
-  const element = document.getElementById(wordsId(paragraphId));
   const selection = getSelection();
-  if (!element || !selection?.rangeCount) return null;
+  if (!selection?.rangeCount) return null;
   const range = selection.getRangeAt(0);
+  // A wide screen can show the paragraph twice: in the text, and with its brackets.
+  const shown = document.querySelectorAll(`#${wordsId(paragraphId)}, [data-words="${paragraphId}"]`);
+  const element = [...shown].find((one) => range.intersectsNode(one));
+  if (!element) return null;
   const all = new Range();
   all.selectNodeContents(element);
   const text = wordsIn(all);
