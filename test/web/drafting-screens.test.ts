@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { expectSuccess } from "../support/presentation.js";
 import { messagesOf } from "../support/web-catalogues.js";
 import { expectUsable } from "./breakout-round-table.js";
 import {
@@ -52,8 +53,11 @@ describeInBrowser("the drafting screens", () => {
   it("let the chair undo each step, reopen a paragraph, download the text and leave", async () => {
     await room.nextText();
     await room.replace("ml", 6, "Urges", "Invites");
-    await room.focus(1);
     const chair = await openChair();
+    await expectText(nextStep(chair), "Vote on amendment A.1");
+    await otherStep(chair, "Go through the text paragraph by paragraph");
+    await takeStep(chair, "Take up paragraph 1");
+    await expectText(nextStep(chair), "Mark paragraph 1 as agreed");
     await button(chair.getByRole("main"), "Take up paragraph 6").click();
     await undo(chair, "Paragraph 6 is on all screens.");
     await takeStep(chair, "Mark paragraph 1 as agreed");
@@ -77,6 +81,15 @@ describeInBrowser("the drafting screens", () => {
     await otherStep(chair, "Undo the last agreed change");
     await expectText(nextStep(chair), "Agree on “Invites”");
 
+    await chair.getByText("Download the text").click();
+    const download = chair.waitForEvent("download");
+    await button(chair, /^Download as DOCX/).click();
+    expect((await download).suggestedFilename()).toMatch(/\.docx$/);
+    await room.replace("gh", 6, "six", "sxi");
+    await otherStep(chair, "Rule “sxi” (A.2) not admissible …");
+    await chair.getByRole("dialog").getByRole("textbox").fill("A typing error");
+    await chair.getByRole("dialog").locator(".dialog-actions > :last-child").click();
+    await expectCount(chair.locator(".positions tbody tr"), 1);
     await otherStep(chair, "Leave the drafting");
     await expectText(nextStep(chair), "Vote on amendment A.1");
     await undo(chair, "The screens no longer follow");
@@ -192,6 +205,42 @@ describeInBrowser("the drafting screens", () => {
       await expectUsable(page, name);
     }
     await pages.hall.context().close();
+  });
+
+  it("show the brackets in the language of the reader, and a change without a translation below them", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 6));
+    const secretariat = await environment.client("demo-secretariat");
+    const text = "يحث المكاتب على ربط أكثر معابرها الحدودية ازدحاماً بالشبكة في غضون ستة أشهر؛";
+    const translation = { recommendationId: room.textId, expectedVersion: 1, locale: "AR", isConformed: true, text };
+    await expectSuccess(secretariat.mutate("fileTranslation", translation));
+    const amendmentId = await room.replace("ke", 1, "six", "three");
+    await room.replace("ml", 1, "Urges", "Invites");
+    await room.focus(1);
+    const phone = await open("demo-delegate-zm", { ...PHONE, language: "ar" });
+    const lines = phone.locator(".brackets .paragraph-line");
+    await expectCount(lines, 3);
+    const translated = { amendmentId, locale: "AR", text: text.replace("ستة", "ثلاثة") };
+    await expectSuccess(secretariat.mutate("fileAmendmentTranslation", translated));
+    await expectText(lines.first(), /\[ستة\]\[ثلاثة\s\(كينيا\)\] أشهر/);
+    await expectText(lines.last(), /Invites[^]+\(لم يُترجم بعد · مالي\)/);
+    const directions = `[...document.querySelectorAll(".brackets .paragraph-line")].map((one) => getComputedStyle(one).direction)`;
+    expect(await phone.evaluate(directions)).toEqual(["rtl", "ltr"]);
+    await changeOn(phone, "ثلاثة").waitFor();
+    await takePicture(phone, "drafting-phone-ar");
+  });
+
+  it("do not show an agreement as a result on the ordinary pages", async () => {
+    await room.nextText(PARAGRAPHS.slice(5, 6));
+    const amendmentId = await room.replace("ml", 1, "Urges", "Invites");
+    await room.table.asChair("agreeAmendment", { amendmentId });
+    const [chair, phone, hall] = [await openChair(), await open("demo-delegate-zm", PHONE), await room.openHall()];
+    await expectText(hall.locator(".hall-text-columns"), "Invites bureaus");
+    await phone.locator(".asked").waitFor();
+    await expectCount(phone.locator(".ballot"), 0);
+    await expectText(nextStep(chair), "Vote on the text");
+    await expectText(chair.locator(".resolution"), "Invites bureaus");
+    await expectCount(chair.getByText(messagesOf("facilitator", "en")["text.lastVote"]!), 0);
+    await hall.context().close();
   });
 
   it("fit many changes and a long paragraph on the hall screen", async () => {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
+import { openRanking, readNode } from "../support/breakout.js";
 import { step } from "../support/step.js";
 import { expectUsable } from "./breakout-round-table.js";
 import {
@@ -7,11 +8,11 @@ import {
   changeOn,
   DraftingRoundTable,
   LAPTOP,
-  nextStep,
   PARAGRAPHS,
   PHONE,
   PRESENT,
   takeStep,
+  TITLE,
 } from "./drafting-round-table.js";
 import {
   describeInBrowser,
@@ -87,21 +88,31 @@ describeInBrowser("drafting on the screen", () => {
 
   it("goes from a ranked topic to an adopted text, with twelve paragraphs, eight changes and one ballot", async () => {
     const { table } = room;
-    await room.nextText();
+    await table.nextItem();
+    await table.openBreakout();
+    const topicIds = [await table.createTopic(TITLE), await table.createTopic("Training")].slice(0, 1);
+    const rankingId = await openRanking(table.demo.chair, table.breakoutId);
+    await table.asDelegate("ke", "namePriorities", { rankingId, topicIds });
+    await table.asChair("closeRanking", { rankingId });
     chair = (await table.visit("demo-facilitator-africa", LAPTOP)).page;
     rapporteur = (await table.visit("demo-rapporteur-africa", LAPTOP)).page;
     const zambia = await table.visit("demo-delegate-zm", PHONE);
     [phone, hall] = [zambia.page, await room.openHall()];
 
     await step("the text comes on all screens", async () => {
-      await expectText(nextStep(chair), "Vote on the text");
-      await chair.getByText("Other steps").click();
-      await button(chair, "Go through the text paragraph by paragraph").click();
+      await takeStep(chair, "Report to the plenary");
+      await takeStep(chair, "Draft from the first priority");
+      await chair.getByRole("textbox", { name: "Text", exact: true }).fill(PARAGRAPHS.join("\n\n"));
+      await takeStep(chair, "Show the text to the room");
+      await button(chair.getByRole("dialog"), "Show the text to the room").click();
       for (const page of [chair, rapporteur, phone, hall]) {
         await page.getByText("0 of 12 paragraphs agreed").waitFor();
         await page.getByText(PARAGRAPHS[0]!).waitFor();
         await page.evaluate(WATCH);
       }
+      const item = await readNode(table.demo.chair, table.itemId, "AgendaItem", "recommendations { id topic { id } }");
+      expect(item.recommendations).toMatchObject([{ topic: { id: topicIds[0] } }]);
+      room.textId = item.recommendations[0].id;
     });
 
     await step("a change said aloud takes two clicks, and agreeing it one", async () => {
@@ -141,10 +152,12 @@ describeInBrowser("drafting on the screen", () => {
     await step("positions reach all screens without a query", async () => {
       await takeUp(6);
       const invites = await room.replace("ml", 6, "Urges", "Invites");
+      await changeOn(phone, "Invites").waitFor();
       const months = await room.replace("ke", 6, "six months", "three months");
       await changeOn(phone, "three").waitFor();
-      await changeOn(phone, "Invites").waitFor();
-      await phone.waitForTimeout(1_500); // until the phone has loaded the text after the last amendment
+      const { paragraphId } = await room.paragraph(6);
+      const comment = { paragraphId, quote: "busiest border posts", body: "Each country should name its own posts." };
+      await table.asDelegate("mw", "postComment", { recommendationId: room.textId, ...comment });
       const loads = () => zambia.queries.filter((name) => name === "DraftingText").length;
       const before = loads();
       await room.takePositions(invites, "SUPPORT", PRESENT.slice(0, 19));
@@ -155,6 +168,7 @@ describeInBrowser("drafting on the screen", () => {
       for (const page of [chair, phone, hall])
         await expectText(page.locator("main"), /21 support[^]*6 oppose|6 oppose[^]*21 support/);
       expect(loads()).toBe(before);
+      await expectText(chair.locator(".in-focus mark"), comment.quote);
       for (const [name, page] of Object.entries({ chair, phone, hall })) {
         await takePicture(page, `drafting-${name}`);
         await expectUsable(page, name);

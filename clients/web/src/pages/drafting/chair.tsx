@@ -1,15 +1,18 @@
 import "../breakout/board.css";
 import "./chair.css";
 import { type CSSProperties, useMemo, useState } from "react";
-import { t } from "../../messages/messages.js";
+import { DraftingFilesDocument } from "../../api/generated/drafting.js";
+import { locale, t } from "../../messages/messages.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { useFeedState } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { Panel, type Part, StripButtons } from "../breakout/board-panels.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
+import { Downloads } from "../files/downloads.js";
 import { PassageState, progressOf } from "./brackets.js";
 import { DeskContext, useDesk } from "./chair-context.js";
 import { DraftingSteps } from "./chair-steps.js";
@@ -63,7 +66,7 @@ export default function Chair({ id, page }: WithPageParts & { readonly id: strin
 /** The list only leads through the text on this page. It changes nothing on other screens. */
 function Paragraphs({ onChoose }: { readonly onChoose: () => void }) {
   const { outline } = useDesk();
-  const { passages, focus, agreedCount } = outline;
+  const { passages, focus, agreedCount, text } = outline;
   const choose = (id: string): void => {
     onChoose();
     requestAnimationFrame(() => showPassage(id)?.focus({ preventScroll: true }));
@@ -81,6 +84,22 @@ function Paragraphs({ onChoose }: { readonly onChoose: () => void }) {
           </li>
         ))}
       </ol>
+      <Download id={text.id} />
     </nav>
+  );
+}
+
+function Download({ id }: { readonly id: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const variables = { id, locale: locale() };
+  const { data, error, refetch } = useRoundTableQuery(DraftingFilesDocument, variables, { pause: !isOpen });
+  const files = data?.recommendation?.files;
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        {t("drafting.download")} <Icon name="down" />
+      </summary>
+      {files ? <Downloads kind="NEGOTIATING_TEXT" files={files} /> : <Loading error={error} retry={refetch} />}
+    </details>
   );
 }

@@ -131,10 +131,11 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
 
 /** The step that starts the drafting screens, or returns to them. */
 function useGoingThrough(text: TextDetails | null): OtherStep {
-  const { draftedId, chooseText } = useRoundTable();
+  const { roundTable, draftedId, chooseText } = useRoundTable();
   const focus = useAction(FacilitatorFocusParagraphDocument);
   const report = useReportChange();
   const run = async (): Promise<void> => {
+    if (roundTable.focus?.recommendationId === text!.id) return chooseText(null);
     const outcome = await focus.run({ input: { recommendationId: text!.id, paragraphId: null } });
     if (outcome?.kind === "done") chooseText(null);
     else if (outcome) report(outcome.message, null);
