@@ -49,15 +49,18 @@ const codeSplitting = {
     { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|pieces|voting-order|change-of|text\/focus|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
     },
     {
       name: "dialogs",
-      test: /\/parts\/(dialog|reason-dialog|select|announcer|absent)\.tsx?$/,
+      test: /\/(parts\/(dialog|reason-dialog|select|announcer|absent|use-polled-query)|generated\/private-drafts|lazy-table)\.tsx?$/,
     },
     { name: "scenes", test: /\/hall\/(pagination|hall-languages|speaker-scene)\.tsx$/ },
-    { name: "paragraphs", test: /\/text\/paragraphs\.tsx$/ },
-    { name: "chair", test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel)\.tsx?$/ },
+    // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
+    {
+      name: "chair",
+      test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel|step-button)\.tsx?$/,
+    },
   ],
 };
 
