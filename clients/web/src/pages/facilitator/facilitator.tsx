@@ -20,7 +20,6 @@ import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
 import { PAGE_PARTS } from "./page-parts.js";
-import { Preparation } from "./preparation.js";
 import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from "./round-table-context.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
@@ -34,6 +33,7 @@ const loadDrafting = () =>
     (page, part) => withMessages(part, page),
     import("../drafting/chair.js"),
   );
+const Preparation = lazy(async () => ({ default: (await import("./preparation.js")).Preparation }));
 const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
 const loadText = () => withMessages("comments", import("./text-panel.js"));
 const LoadedText = lazy(loadText);
@@ -231,7 +231,12 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
       </>
     );
   if (table) return table;
-  if (roundTable.state === "SCHEDULED") return <Preparation roundTable={roundTable} />;
+  if (roundTable.state === "SCHEDULED")
+    return (
+      <Suspense fallback={<p>{t("page.loading")}</p>}>
+        <Preparation roundTable={roundTable} />
+      </Suspense>
+    );
   if (current?.presentation)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
