@@ -78,8 +78,8 @@ const INNER_IDS = [
   "onBehalfOfId",
   "chairId",
 ];
-/** priorities.test.ts, notices.test.ts and private-drafts.test.ts test who may use these ids. */
-const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "draftId"];
+/** priorities.test.ts and notices.test.ts test who may use these ids. */
+const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId"];
 /** test/rehearsal tests who may use these ids. */
 const SERVER_IDS = ["rehearsalId"];
 /** follow-up.test.ts tests who may use these ids. */
@@ -107,9 +107,7 @@ const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(
 const takesId = ({ field }: RootField): boolean => field.args.some((one) => String(one.type) === "ID!");
 /** nodes.test.ts shows that these return only what the other queries return. */
 const NODE_QUERIES = ["node", "nodes"];
-/** private-drafts.test.ts shows that these return less than an admission allows. */
-const DRAFT_QUERIES = ["privateDraft", "privateDrafts"];
-const queries = rootsOf("query").filter(({ name }) => ![...NODE_QUERIES, ...DRAFT_QUERIES].includes(name));
+const queries = rootsOf("query").filter(({ name }) => !NODE_QUERIES.includes(name));
 /** `myNotices` takes no id that could be refused. notices.test.ts tests what it tells. */
 const subscriptions = rootsOf("subscription").filter(({ name }) => name !== "myNotices");
 const mutations = rootsOf("mutation").filter(({ name }) => !/^sign|^refresh/.test(name));
