@@ -108,6 +108,8 @@ describeInBrowser("the drafting screens", () => {
     await takeStep(chair, "Agree on “Invites”");
     await expectText(rapporteur.getByRole("dialog").getByRole("alert"), /has changed[^]*Invites bureaus/);
     expect(await wording.inputValue()).toContain("nine");
+    await takePicture(rapporteur, "drafting-aloud");
+    await expectUsable(rapporteur, "a change said aloud");
     await button(rapporteur, "Start from this wording").click();
     await expectValue(() => wording.inputValue(), PARAGRAPHS[5]!.replace("Urges", "Invites"));
     await button(rapporteur, "Cancel").click();
@@ -194,6 +196,7 @@ describeInBrowser("the drafting screens", () => {
     await takePicture(chair, "drafting-kinds");
     const pages = {
       chair: await open("demo-facilitator-africa", { width: 1024, height: 768, language: "ar" }),
+      narrow: await open("demo-facilitator-africa", { ...PHONE, width: 360, language: "ar" }),
       phone: await open("demo-delegate-zm", { ...PHONE, width: 360, language: "ar" }),
       hall: await room.openHall({ ...HALL, language: "ar" }),
     };

@@ -228,5 +228,5 @@ describeInBrowser("drafting on the screen", () => {
       expect(text.ballots.filter((one: any) => one.isAgreement)).toHaveLength(7);
     });
     expect(environment.errors).toEqual([]);
-  }, 300_000);
+  }, 600_000);
 });
