@@ -59,7 +59,7 @@ const codeSplitting = {
     // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
     {
       name: "chair",
-      test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel|step-button)\.tsx?$/,
+      test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel|use-go-to-item|step-button)\.tsx?$/,
     },
   ],
 };

@@ -59,7 +59,11 @@ describe("what a new conference starts from", () => {
       file.ruleSet.bodies.PANEL = file.ruleSet.bodies.PLENARY;
       await close((await importConference(server, file)).id);
     }
-    await close((await buildConference(server)).id);
+    const latest = await buildConference(server);
+    const { chair, agendaItemId } = await openRoundTable(latest, "africa", []);
+    const chairsText = { agendaItemId, title: "Posts", text: "Urges action.", isChairsText: true };
+    await expectSuccess(chair.mutate("proposeRecommendation", chairsText));
+    await close(latest.id);
     const files = (await lastEditions(administrator))!;
     const today = (await administrator.send("{ serverTime }")).data.serverTime.slice(0, 10);
     const moved = files.map(({ conference: { startsOn, number } }, index) => {
@@ -71,6 +75,7 @@ describe("what a new conference starts from", () => {
       [2, true, 0],
     ]);
     for (const file of files) await expectImportable(file);
+    expect(files[1].delegations.filter(({ organisation }: any) => organisation)).toEqual([]);
     const [rivers] = files;
     expect(rivers.conference.title).toBe("4th Meeting, after the 2nd flood");
     expect(rivers.roundTables[0].startsAt).toBe(`${rivers.conference.startsOn}T07:00:00.000Z`);

@@ -4,10 +4,11 @@ import { Icon } from "./icon.js";
 interface MenuProps {
   readonly label: ReactNode;
   readonly children: ReactNode;
+  readonly onOpen?: () => void;
 }
 
 /** A button that shows more choices. It closes after a choice, on Escape and on a click outside. */
-export function Menu({ label, children }: MenuProps) {
+export function Menu({ label, children, onOpen }: MenuProps) {
   const element = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
     const close = (isLeaving: boolean): void => {
@@ -30,7 +31,7 @@ export function Menu({ label, children }: MenuProps) {
     };
   }, []);
   return (
-    <details ref={element} className="menu">
+    <details ref={element} className="menu" onToggle={() => element.current?.open && onOpen?.()}>
       <summary>
         <bdi>{label}</bdi>
         <Icon name="down" />

@@ -79,7 +79,7 @@ function useStep(step: BreakoutStep) {
   const closeRanking = useAction(BoardCloseRankingDocument);
   const report = useAction(BoardReportPrioritiesDocument);
   const end = useEnd();
-  const draft = useDraftFromPriority();
+  const draft = useDraftFromPriority(step === "draftFromPriority");
   const rankingId = ranking?.id ?? "";
   const steps: Readonly<Record<BreakoutStep, (() => unknown) | null>> = {
     waitForIdeas: null,

@@ -1,6 +1,9 @@
 import { useState } from "react";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { useRoundTable } from "../facilitator/round-table-context.js";
 import { useNewDraft } from "../writing/use-new-draft.js";
 import { useBoard } from "./board-context.js";
 import type { Breakout, Topic } from "./breakout-state.js";
@@ -12,7 +15,9 @@ export const firstPriorities = ({ ranking }: Breakout): Topic[] =>
   ranking?.result?.flatMap(({ rank, count, topic }) => (rank === 1 && count > 0 ? [topic] : [])) ?? [];
 
 /** Begins a chair's text from the first priority. If topics share the rank, the chair chooses one. */
-export function useDraftFromPriority() {
+export function useDraftFromPriority(isNext: boolean) {
+  // If the rapporteur begins the draft, the next step is to show it.
+  usePolledQuery(PrivateDraftsDocument, { id: useRoundTable().roundTable.id }, isNext ? 5 : null);
   const { breakout, item } = useBoard();
   const openDialog = useDialogs();
   const { begin, isBusy, problem } = useNewDraft();

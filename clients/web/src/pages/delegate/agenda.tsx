@@ -35,7 +35,7 @@ export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
   const origins = new Map(data?.roundTable?.agendaItems.map((item) => [item.id, item]));
   const written = roundTable.agendaItems.find(({ id }) => id === writing?.itemId);
   const mayPropose = maySpeakForDelegation(viewer) && !isOver(roundTable);
-  const own = usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, mayPropose && !written ? 10 : 0);
+  const own = usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, mayPropose && !written ? 10 : null);
   // The tab "Now" shows the breakout that is under way.
   const readable = roundTable.agendaItems.filter((item) => item.breakout && item !== breakoutItem(roundTable));
   const opened = readable.find(({ breakout }) => breakout!.id === breakoutId);

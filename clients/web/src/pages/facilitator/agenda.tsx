@@ -5,7 +5,7 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { UnreadCount } from "../../parts/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
-import { ChooseItemDialog } from "./choose-dialogs.js";
+import { ChooseItemDialog } from "./lazy-dialogs.js";
 import { isDecided, type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
 import { decidedAmendments, openAmendments, numberOf, useText } from "./text-query.js";
 

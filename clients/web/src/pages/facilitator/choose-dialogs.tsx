@@ -1,8 +1,4 @@
-import {
-  FacilitatorReopenAgendaItemDocument,
-  FacilitatorTakeUpAgendaItemDocument,
-} from "../../api/generated/facilitator-actions.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { enumLabel } from "../../parts/action.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
@@ -11,6 +7,7 @@ import { VoteDialog } from "./vote-dialog.js";
 import type { Item, RoundTable } from "./round-table-context.js";
 import { openAmendments, numberOf } from "./text-query.js";
 import type { TextDetails } from "./types.js";
+import { useGoToItem } from "./use-go-to-item.js";
 
 interface ChooseQuestionDialogProps {
   readonly text: TextDetails;
@@ -88,18 +85,6 @@ function AmendmentsFirstDialog({ text, onClose }: ChooseQuestionDialogProps) {
       </ol>
     </Dialog>
   );
-}
-
-/** Returns a function that takes up any agenda item, also one that was closed or deferred. The current one becomes PENDING. */
-export function useGoToItem() {
-  const takeUp = useAction(FacilitatorTakeUpAgendaItemDocument);
-  const reopen = useAction(FacilitatorReopenAgendaItemDocument);
-  const go = async ({ id, state }: Item): Promise<boolean> => {
-    const variables = { input: { agendaItemId: id } };
-    const outcome = state === "PENDING" ? await takeUp.run(variables) : await reopen.run(variables);
-    return outcome?.kind === "done";
-  };
-  return { go, isBusy: takeUp.isBusy || reopen.isBusy, problem: takeUp.problem ?? reopen.problem };
 }
 
 export function ChooseItemDialog({

@@ -15,7 +15,7 @@ import { PriorityTable } from "../priority-table/lazy-table.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
 import { BallotPanel } from "./ballot-panel.js";
-import { useGoToItem } from "./choose-dialogs.js";
+import { useGoToItem } from "./use-go-to-item.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { StrawPolls } from "./lazy-straw-polls.js";

@@ -11,11 +11,12 @@ import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Menu } from "../../parts/menu.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { ChooseItemDialog, ChooseQuestionDialog } from "./choose-dialogs.js";
 import {
   AskForIdeasDialog,
   AllPresentDialog,
   CancelBallotDialog,
+  ChooseItemDialog,
+  ChooseQuestionDialog,
   CloseSittingDialog,
   HallScreenDialog,
   EndTodayDialog,
@@ -182,9 +183,10 @@ function stepsOnText(
 }
 
 function StepsMenu({ steps, problem }: { readonly steps: readonly OtherStep[]; readonly problem: string | null }) {
+  const { reloadDrafts } = useRoundTable();
   return (
     <div className="other-steps">
-      <Menu label={t("other.title")}>
+      <Menu label={t("other.title")} onOpen={reloadDrafts}>
         {steps
           .filter(([isPossible]) => isPossible)
           .map(([, label, run], index, all) => (

@@ -47,6 +47,8 @@ interface StaffDrafts {
   readonly drafts: PrivateDraftsQuery["privateDrafts"];
   /** The one that is shown instead of a text, a board or the drafting screen. */
   readonly draftId: string | null;
+  /** Drafts have no events, so whatever offers them asks again. */
+  readonly reloadDrafts: () => void;
   /** Opens a draft. Null closes it, and then `textId` is shown. */
   readonly chooseDraft: (id: string | null, textId?: string) => void;
 }
@@ -105,9 +107,11 @@ export function RoundTableProvider({
 const DRAFT = "draft ";
 
 function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | null) {
-  const isAsking = shown && !shown.liveBallotId && shown.roundTable.state !== "CLOSED";
-  const { data, reload } = usePolledQuery(PrivateDraftsDocument, { id: shown?.roundTable.id ?? "" }, isAsking ? 5 : 0);
+  const { data, reload } = usePolledQuery(PrivateDraftsDocument, { id: shown?.roundTable.id ?? "" }, shown && 0);
   const drafts = data?.privateDrafts;
+  // A new text may be a draft that a colleague has proposed.
+  const textCount = drafts?.length && shown?.roundTable.agendaItems.flatMap((item) => item.recommendations).length;
+  useEffect(() => void (textCount && reload()), [textCount, reload]);
   return useMemo(() => {
     if (!shown) return null;
     const draftId = chosen?.startsWith(DRAFT) ? chosen.slice(DRAFT.length) : null;
@@ -117,7 +121,7 @@ function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | nu
     };
     const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
     const hidden = draftId ? { boardItem: undefined, draftedId: undefined } : {};
-    return { ...shown, ...hidden, drafts: own, draftId, chooseDraft };
+    return { ...shown, ...hidden, drafts: own, draftId, chooseDraft, reloadDrafts: reload };
   }, [shown, chosen, drafts, reload]);
 }
 

@@ -1,3 +1,4 @@
+import { useEffect } from "react";
 import { BoardCloseBreakoutDocument } from "../../api/generated/breakout-board.js";
 import { WritingBreakoutDocument, WritingShowTextDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
@@ -52,6 +53,8 @@ export function StaffDraft({ id }: { readonly id: string }) {
 /** Asks before a draft of the staff is proposed. For the chair, it then appears on all screens. */
 export function ShowTextDialog({ id, onClose }: Closable & { readonly id: string }) {
   const { draft, hasEnded, error, reload } = usePrivateDraft(id);
+  const { reloadDrafts } = useRoundTable();
+  useEffect(() => void (hasEnded && reloadDrafts()), [hasEnded, reloadDrafts]);
   if (draft) return <Question draft={draft} onClose={onClose} />;
   const close = (
     <button type="button" className="button" onClick={onClose}>
