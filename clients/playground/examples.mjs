@@ -14,6 +14,7 @@ const GROUPS = {
   breakout: "Ideas and priorities",
   "straw-polls": "Straw polls",
   texts: "Texts and amendments",
+  drafting: "Drafting on the screen",
   comments: "Comments",
   search: "Search",
   delegations: "Delegations and quorum",

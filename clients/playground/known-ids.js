@@ -24,6 +24,7 @@ const SOURCES = {
   rows: "rowId",
   strawPoll: "strawPollId",
   amendment: "amendmentId",
+  draft: "draftId",
   ballots: "ballotId",
   ballot: "ballotId",
   options: "optionId",
@@ -68,6 +69,7 @@ export const SOURCE_OF = {
   otherRecommendationId: "Room",
   paragraphId: "Text",
   amendmentId: "ProposeAmendment or VotingOrder",
+  draftId: "CreatePrivateDraft",
   commentId: "PostComment or CommentThreads",
   breakoutId: "OpenBreakout or Breakouts",
   ideaId: "PostIdea or Breakouts",
@@ -84,6 +86,7 @@ export const SOURCE_OF = {
   readInId: "ProposeReadIn or BallotConduct",
   interventionId: "SpeakersLists or RequestFloor",
   delegationId: "Me (your own) or Room",
+  otherDelegationId: "Me (as two delegates in turn)",
   delegateId: "BallotConduct",
   alternateId: "BallotConduct or Accreditation",
   participationId: "Accreditation",
@@ -127,13 +130,16 @@ export function rememberIds(value) {
   }
 }
 
-/** The previous recommendation, question and topic are kept too, for operations that need two. */
+/** The previous recommendation, question, topic and delegation are kept too, for operations that need two. */
 function remember(name, id) {
   if (typeof id !== "string") return;
   const before = known.get(name);
-  const other = { recommendationId: "otherRecommendationId", questionId: "otherQuestionId", topicId: "otherTopicId" }[
-    name
-  ];
+  const other = {
+    recommendationId: "otherRecommendationId",
+    questionId: "otherQuestionId",
+    topicId: "otherTopicId",
+    delegationId: "otherDelegationId",
+  }[name];
   if (other && before && before !== id) known.set(other, before);
   known.set(name, id);
 }

@@ -228,6 +228,27 @@ describe("the examples of the playground, run in order", () => {
       expect((await run("zm", "ConclusionsDocument")).conclusionsDocument.items).toHaveLength(1);
       expect(await run("secretariat", "RecountConference")).toMatchObject({ isConsistent: true });
     });
+
+    await step("go through a chair's text with a change said aloud, and agree it", async () => {
+      for (const name of ["Me", "Room"]) await run(CHAIR, name);
+      for (const name of ["ProposeChairsText", "FocusParagraph"]) await succeed(CHAIR, name);
+      await run("ke", "Me");
+      await succeed(CHAIR, "EnterAmendment");
+      await succeed("ke", "DisownAmendment");
+      await succeed(CHAIR, "EnterAmendment");
+      const { pieces } = (await run("zm", "NegotiatingText")).negotiatingText.paragraphs[1];
+      expect(pieces[1]).toMatchObject({ text: "six", options: [{ text: "three" }] });
+      expect((await succeed("ng", "TakePosition")).amendment.positions).toHaveLength(2);
+      await succeed(CHAIR, "AgreeAmendment");
+      expect((await succeed(CHAIR, "MarkParagraph")).recommendation.agreedParagraphIds).toHaveLength(1);
+      for (const name of ["UndoAgreement", "EndFocus"]) await succeed(CHAIR, name);
+    });
+
+    await step("write a private draft, propose it, and hand it to a drafting group", async () => {
+      for (const name of ["CreatePrivateDraft", "RevisePrivateDraft", "ProposePrivateDraft"]) await succeed("ke", name);
+      for (const who of ["ng", "ke"]) await run(who, "Me");
+      for (const name of ["FormDraftingGroup", "ReturnFromDraftingGroup"]) await succeed(CHAIR, name);
+    });
   }, 60_000);
 });
 
