@@ -4,12 +4,12 @@ import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer({ DEMO: "on" });
 
-it("the demo has an open breakout, comments on paragraphs, and the reports of four regions", async () => {
+it("the demo has an open breakout, comments on paragraphs, positions, and the reports of four regions", async () => {
   const zambia = await server.signIn("demo-delegate-zm");
   const { data, errors } = await zambia.send(`{ conferences { nodes { id roundTables {
     priorityTable { reports { name answerCount } rows { title total } }
     agendaItems { showsPriorityTable breakout { isOpen ideas { nodes { supportCount } } topics { ideaCount } }
-      recommendations { comments { nodes { quote anchorState } } } } } } } }`);
+      recommendations { amendments { supporterIds opponentIds } comments { nodes { quote anchorState } } } } } } } }`);
   expect(errors).toBeUndefined();
   const [{ id, roundTables }] = data.conferences.nodes;
   const [africa, plenary] = roundTables;
@@ -19,6 +19,9 @@ it("the demo has an open breakout, comments on paragraphs, and the reports of fo
     quote: "at any hour",
     anchorState: "PRESENT",
   });
+  const { amendments } = africa.agendaItems[3].recommendations[0];
+  expect(amendments.map(({ supporterIds }: any) => supporterIds.length)).toEqual([11, 7, 9, 3]);
+  expect(amendments.map(({ opponentIds }: any) => opponentIds.length)).toEqual([0, 3, 0, 5]);
   expect(plenary.agendaItems[5].showsPriorityTable).toBe(true);
   expect(plenary.priorityTable.reports.map(({ answerCount }: any) => answerCount)).toEqual([30, 33, 42, 14]);
   expect(plenary.priorityTable.rows[0]).toEqual({ title: "Cybercrime units", total: 83 });

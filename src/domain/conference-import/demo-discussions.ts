@@ -11,6 +11,7 @@ import { Region } from "../conference/region.entity.js";
 import { Comment, CommentAudience } from "../recommendation/comments/comment.entity.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { type DemoPositions, insertPositions } from "./demo-positions.js";
 
 /** data/demo/hncb-15-discussions.json. Conference files prepare a conference, so they have no place for what is said at it. */
 export interface DemoDiscussions {
@@ -22,6 +23,7 @@ export interface DemoDiscussions {
   /** The title of the text that has the comments. */
   readonly commentedText: string;
   readonly comments: readonly (Words & { paragraph: number; quote?: string; isReply?: boolean })[];
+  readonly positions: DemoPositions;
 }
 
 type Titles = Required<Translations>;
@@ -55,7 +57,7 @@ interface Room {
   readonly topicIds: ReadonlyMap<string, string>;
 }
 
-/** Stores the breakouts, the plenary's table and the comments of a demo conference, without events, as an import does. */
+/** Stores the breakouts, the plenary's table, the comments and the positions of a demo conference, without events, as an import does. */
 export async function loadDemoDiscussions(
   tx: EntityManager,
   conferenceId: string,
@@ -74,6 +76,7 @@ export async function loadDemoDiscussions(
       await insertReport(tx, room, await insertRanking(tx, room, breakout), { ...data, plenaryId, rowIds });
   }
   await insertComments(tx, conferenceId, data);
+  await insertPositions(tx, conferenceId, data.positions);
 }
 
 const titleOf = ({ en, ...titleTranslations }: Titles) => ({ title: en, locale: Locale.EN, titleTranslations });
