@@ -29,6 +29,24 @@ query ParagraphsToDiscuss($recommendationId: ID!) {
 mutation RenamePriorityRow($input: RenamePriorityRowInput!) {
   renamePriorityRow(input: $input) { __typename ... on DomainError { code message } }
 }
+query RoomInFocus($roundTableId: ID!) {
+  roundTable(id: $roundTableId) { focus { recommendationId paragraphId } seats { isPresent delegation { id country { code } } } }
+}
+query TextOnScreen($recommendationId: ID!) {
+  recommendation(id: $recommendationId) {
+    agreedParagraphIds currentVersion { number paragraphs { paragraphId kind text } }
+    amendments { id symbol wordingHash canBeAgreed proposedBy { country { code } } }
+    negotiatingText { title { ...AmendmentsInRow } paragraphs { ...AmendmentsInRow } }
+  }
+}
+fragment AmendmentsInRow on BracketedParagraph {
+  anchorId pieces { options { amendments { id } } } alternatives { amendments { id } } proposedBy { id } deletedBy { id } movedBy { id }
+}
+subscription DraftingSteps($roundTableId: ID!, $after: String) {
+  roundTableEvents(roundTableId: $roundTableId, after: $after, filterBy: { kinds: [PARAGRAPH_FOCUSED, ANY_AMENDMENT, BALLOT_OPENED] }) {
+    __typename ... on ParagraphFocusedEvent { paragraphId } ... on BallotOpenedEvent { ballot { id mode amendment { id } } }
+  }
+}
 query RecommendationsOfRoundTable($roundTableId: ID!) {
   roundTable(id: $roundTableId) { agendaItems { id recommendations { id symbol state proposedBy { country { code } } } } }
 }

@@ -112,6 +112,13 @@ const OPERATIVE: readonly Translations[] = [
 /** These numbers all take the same form of the noun in Arabic. */
 const MONTHS = [12, 15, 18, 24, 36] as const;
 
+const PROVISO: Translations = {
+  en: ", as far as resources allow",
+  fr: ", dans la limite des ressources disponibles",
+  es: ", en la medida en que los recursos lo permitan",
+  ar: "، في حدود الموارد المتاحة",
+};
+
 const TITLE: Translations = {
   en: "Next steps: {s}",
   fr: "Prochaines étapes : {s}",
@@ -211,6 +218,12 @@ export function writeNewParagraph(
   const known = new Set(existing.map(({ words }) => words.en));
   const all = OPERATIVE.flatMap((one) => MONTHS.map((months) => fillTemplate(one, subject, String(months))));
   return random.pick(all.filter(({ en }) => !known.has(en)));
+}
+
+/** Returns an operative paragraph with a proviso before its last sign. */
+export function withProviso(words: Translations): Translations {
+  const add = (key: keyof Translations): string => words[key].replace(/\s?[.;؛]$/u, (end) => PROVISO[key] + end);
+  return { en: add("en"), fr: add("fr"), es: add("es"), ar: add("ar") };
 }
 
 function fillTemplate(pattern: Translations, subject: Translations, months: string): Translations {

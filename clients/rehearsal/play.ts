@@ -2,6 +2,7 @@ import { setMaxListeners } from "node:events";
 import { Api, ApiError } from "./api.js";
 import { arrangeMeetings, requestMeetings } from "./bilaterals.js";
 import { announcePlenary } from "./discussion.js";
+import { DraftingRoom } from "./drafting-room.js";
 import { publishConclusions } from "./conclusions.js";
 import { playConsultation } from "./consultation.js";
 import { playFollowUp } from "./follow-up.js";
@@ -89,7 +90,7 @@ class Rehearsal {
   private readonly pace: Pace;
   private readonly api: Api;
   private roundTables: readonly RoundTable[] = [];
-  private readonly watchers: EventWatcher[] = [];
+  private readonly watchers: (EventWatcher | DraftingRoom)[] = [];
   private last = { roundTable: "", message: "" };
   private reportedAt = 0;
   private readonly total: number;
@@ -170,9 +171,12 @@ class Rehearsal {
     }>("FacilitatedRoundTables");
     const { id, liveCursor, agendaVersion, agendaItems } = viewer.facilitatedRoundTables[0]!;
     const watcher = new EventWatcher(await chair.session(), { id, liveCursor }, this.statistics);
-    this.watchers.push(watcher);
+    const { seed, delegations } = this.script;
+    const simulated = new Set(delegations.filter(({ isFree }) => !isFree).map((one) => one.ref));
+    const room = new DraftingRoom(simulation, { id, code, liveCursor, chair, simulated, seed }, await chair.session());
+    this.watchers.push(watcher, room);
     const items = new Map(agendaItems.map((item) => [item.title, item.id]));
-    return { simulation, id, code, chair, watcher, items, agendaVersion };
+    return { simulation, id, code, chair, watcher, room, items, agendaVersion };
   }
 
   private async acceptCredentials(simulation: Simulation): Promise<void> {

@@ -54,9 +54,13 @@ function inPlenaryItem(item: AgendaItemScript, isAlone: boolean): number {
   return isAlone ? inRecommendation(item.text) : each * (item.isMerged ? 1 : 2);
 }
 
-function inRecommendation({ sponsors, comments, amendments, votes }: RecommendationScript): number {
-  const motions = amendments.map(({ isFriendly, vote }) => 2 + (isFriendly ? 2 : inBallots([vote])));
-  return 3 + sponsors.length + comments.length + inBallots(votes) + motions.reduce((a, b) => a + b, 0);
+function inRecommendation({ paragraphs, sponsors, comments, amendments, votes }: RecommendationScript): number {
+  const motions = amendments.map(
+    ({ isFriendly, vote }) => 2 + (isFriendly ? 2 : vote.ballots.length + inBallots([vote])),
+  );
+  // Each paragraph is taken up and marked, and most of the room answers the change that is said aloud.
+  const drafting = 2 * paragraphs.length + 3 + 0.7 * votes.at(-1)!.ballots.length;
+  return 3 + drafting + sponsors.length + comments.length + inBallots(votes) + motions.reduce((a, b) => a + b, 0);
 }
 
 function inBallots(votes: readonly BallotScript[]): number {

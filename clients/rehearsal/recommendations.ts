@@ -1,6 +1,7 @@
+import type { Stance } from "./drafting-room.js";
+import { playDrafting } from "./drafting.js";
 import { type Locale, type Paragraph, textIn } from "./phrases.js";
-import type { Translations } from "./regions.js";
-import type { AmendmentScript, RecommendationScript } from "./script-types.js";
+import type { AmendmentScript, BallotScript, RecommendationScript, VoteScript } from "./script-types.js";
 import type { RoundTable, Simulation } from "./simulation.js";
 import { describeDecision, playBallot } from "./votes.js";
 
@@ -38,7 +39,7 @@ export async function proposeText(
 ): Promise<TextReference | null> {
   const { simulation } = roundTable;
   const proposer = simulation.head(text.proposer);
-  for (const { words } of text.paragraphs) rememberTranslations(simulation, words);
+  for (const { words } of text.paragraphs) simulation.rememberTranslations(words);
   const paragraphs = text.paragraphs.map(({ kind, words }) => ({ kind, text: textIn(words, text.locale) }));
   const { locale } = text;
   const input = {
@@ -73,7 +74,7 @@ export async function proposeText(
   return { id: recommendationId, symbol };
 }
 
-/** Plays the amendments: they are proposed, ruled on, then accepted by the sponsors or put to the vote in the server's order. */
+/** Plays the amendments: they are proposed, ruled on, then accepted by the sponsors, or agreed or voted on paragraph by paragraph. */
 export async function playAmendments(
   roundTable: RoundTable,
   text: RecommendationScript,
@@ -90,8 +91,18 @@ export async function playAmendments(
     await simulation.mutate(chair, "RuleOnAmendment", { amendmentId, isInOrder, ...reason });
     if (isInOrder && isFriendly) await acceptAmendment(roundTable, recommendationId, amendmentId, text);
     votes.set(amendmentId, motion);
+    roundTable.room.stances.set(amendmentId, stancesOf(motion));
   }
+  await playDrafting(roundTable, text, recommendationId, (only) =>
+    voteOnAmendments(roundTable, text, recommendationId, votes, only),
+  );
   await voteOnAmendments(roundTable, text, recommendationId, votes);
+}
+
+/** Delegations take the position with which they would vote. */
+function stancesOf({ vote }: AmendmentScript): Map<string, Stance> {
+  const decided = vote.ballots.filter(({ choice }) => choice !== "ABSTAIN");
+  return new Map(decided.map(({ who, choice }) => [who, choice === "FOR" ? "SUPPORT" : "OPPOSE"]));
 }
 
 async function proposeAmendment(
@@ -106,7 +117,7 @@ async function proposeAmendment(
   const operative = version?.paragraphs.filter(({ kind }) => kind === "OPERATIVE") ?? [];
   const target = operative[motion.place % Math.max(1, operative.length)];
   if (!version || !target || (motion.kind === "DELETE" && operative.length < 2)) return null;
-  if (motion.words) rememberTranslations(simulation, motion.words);
+  if (motion.words) simulation.rememberTranslations(motion.words);
   const words = motion.words ? { text: textIn(motion.words, text.locale) } : {};
   const place =
     motion.kind === "ADD"
@@ -142,6 +153,7 @@ async function voteOnAmendments(
   text: RecommendationScript,
   recommendationId: string,
   motions: ReadonlyMap<string, AmendmentScript>,
+  only?: ReadonlySet<string>,
 ): Promise<void> {
   const { simulation, chair } = roundTable;
   const tried = new Set<string>();
@@ -150,10 +162,11 @@ async function voteOnAmendments(
     const result = await simulation.query<{
       recommendation: { votingOrder: { amendment: TextReference }[] } | null;
     }>(chair, "VotingOrder", { recommendationId });
-    const next = result?.recommendation?.votingOrder.find(({ amendment }) => !tried.has(amendment.id))?.amendment;
+    const order = result?.recommendation?.votingOrder.map(({ amendment }) => amendment) ?? [];
+    const next = order.find(({ id }) => !tried.has(id) && (only?.has(id) ?? true));
     if (!next) return;
     tried.add(next.id);
-    const vote = motions.get(next.id)?.vote ?? text.votes.at(-1)!;
+    const vote = motions.get(next.id)?.vote ?? votesFrom(roundTable.room.stances.get(next.id), text.votes.at(-1)!);
     const decision = await playBallot(
       roundTable,
       { recommendationId, amendmentId: next.id },
@@ -161,6 +174,20 @@ async function voteOnAmendments(
     );
     simulation.report(roundTable.code, `amendment ${next.symbol}: ${describeDecision(decision)}`);
   }
+}
+
+/** Returns the ballot on an amendment that the script does not have. Without positions, delegations vote as on the text. */
+function votesFrom(stances: ReadonlyMap<string, Stance> | undefined, onText: BallotScript): BallotScript {
+  if (!stances) return onText;
+  const ballots = [...stances].map(([who, stance], index): VoteScript => {
+    return {
+      who,
+      choice: stance === "SUPPORT" ? "FOR" : "AGAINST",
+      after: 2 + (20 * index) / stances.size,
+      then: null,
+    };
+  });
+  return { ...onText, ballots };
 }
 
 /** A person who tries out a free seat may have proposed an amendment. The chair rules it in order, and it is voted on. */
@@ -199,8 +226,4 @@ export async function fileTranslations(simulation: Simulation, recommendationId:
 
 async function loadText(simulation: Simulation, by: Parameters<Simulation["query"]>[0], recommendationId: string) {
   return (await simulation.query<TextResult>(by, "Text", { recommendationId }))?.recommendation ?? null;
-}
-
-function rememberTranslations(simulation: Simulation, words: Translations): void {
-  for (const text of Object.values(words) as string[]) simulation.translations.set(text, words);
 }

@@ -3,6 +3,7 @@ import type { Statistics } from "./statistics.js";
 import { type Pace, Stopped } from "./pace.js";
 import type { Person } from "./person.js";
 import type { Translations } from "./regions.js";
+import type { DraftingRoom } from "./drafting-room.js";
 import type { EventWatcher } from "./event-watcher.js";
 
 /** Domain errors that only a defect of the simulation can cause. A real client would not get them. */
@@ -19,6 +20,7 @@ export interface RoundTable {
   readonly code: string;
   readonly chair: Person;
   readonly watcher: EventWatcher;
+  readonly room: DraftingRoom;
   /** Ids of agenda items by title. */
   readonly items: ReadonlyMap<string, string>;
   /** The version of the agenda before the simulation changes it. */
@@ -29,6 +31,8 @@ export interface RoundTable {
 export class Simulation {
   /** The translations of each paragraph, by its text in any language. The secretariat uses them to file translations. */
   readonly translations = new Map<string, Translations>();
+  /** The ballots that the simulated chairs have opened. */
+  readonly ownBallotIds = new Set<string>();
 
   constructor(
     readonly api: Api,
@@ -48,6 +52,10 @@ export class Simulation {
 
   head(delegation: string): Person {
     return this.person(`head-${delegation}`);
+  }
+
+  rememberTranslations(words: Translations): void {
+    for (const text of Object.values(words) as string[]) this.translations.set(text, words);
   }
 
   /** Sends a mutation and counts it. Returns null if it failed or returned a domain error: the conference continues. */

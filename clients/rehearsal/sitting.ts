@@ -101,6 +101,7 @@ async function playSitting(
     // All delegations must have checked in before the first vote.
     await arriving;
     await play(agendaItemId, item);
+    await roundTable.room.waitForChair();
     await simulation.mutate(chair, "CloseAgendaItem", { agendaItemId });
     for (const who of item.leaving) await simulation.mutate(simulation.head(who), "CheckOut", { roundTableId });
   }

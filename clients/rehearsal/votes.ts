@@ -49,10 +49,12 @@ export async function playBallot(
   const visibility = mode === "RECORDED" || mode === "ROLL_CALL" ? { tallyVisibility } : {};
   const document = question.amendmentId ? "PutAmendmentToVote" : OPERATION_BY_MODE[mode];
   const input = { ...question, mode, ...visibility, idempotencyKey: chair.idempotencyKey() };
+  await roundTable.room.waitForChair();
   const opened = await simulation.mutate<OpenedBallot>(chair, document, input);
   if (!opened) return reportSkipped(roundTable, vote);
   simulation.statistics.ballots += 1;
   const ballotId = opened.ballot.id;
+  simulation.ownBallotIds.add(ballotId);
   if (mode === "ROLL_CALL") await callDelegations(roundTable, ballotId, vote);
   else if (mode !== "CONSENSUS") await castVotes(roundTable, ballotId, vote);
   // The server closes a ballot by consensus at the first objection.

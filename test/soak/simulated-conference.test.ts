@@ -65,6 +65,23 @@ describe("a simulated conference of ten delegations", () => {
     });
   });
 
+  it("goes through the texts paragraph by paragraph, and agrees changes that were said aloud", async () => {
+    const secretariat = await server.signIn(
+      first.reports.at(-1)!.access.find(({ role }) => role === "Secretariat")!.accessCode,
+    );
+    const { data, errors } = await secretariat.send(
+      `query ($id: ID!) { conference(id: $id) { recommendations(first: 20) { nodes { agreedParagraphIds
+        amendments { isEnteredByStaff state } ballots { isAgreement } } } } }`,
+      { id: first.outcome.conferenceId },
+    );
+    expect(errors).toBeUndefined();
+    const texts: any[] = data.conference.recommendations.nodes;
+    const amendments = texts.flatMap((text) => text.amendments);
+    expect(amendments).toContainEqual(expect.objectContaining({ isEnteredByStaff: true, state: "ADOPTED" }));
+    expect(texts.flatMap(({ ballots }) => ballots)).toContainEqual({ isAgreement: true });
+    expect(texts.filter(({ agreedParagraphIds }) => agreedParagraphIds.length >= 3)).toHaveLength(5);
+  });
+
   it("reports increasing progress and working access codes", async () => {
     const shares = first.reports.map(({ share }) => share);
     expect(shares).toEqual([...shares].sort((a, b) => a - b));
