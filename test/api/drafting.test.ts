@@ -61,6 +61,14 @@ describe("an amendment said aloud", () => {
     });
   });
 
+  it("can be withdrawn by staff, unlike one that the delegation sent", async () => {
+    const { id } = await propose();
+    const entered = await replaceWords(chair, id, "every year", "montly", { onBehalfOfId: KE });
+    await expectSuccess(rapporteur.mutate("withdrawAmendment", { amendmentId: entered }));
+    const amendmentId = await replaceWords(kenya, id, "every year", "monthly");
+    expect((await chair.mutate("withdrawAmendment", { amendmentId })).reason).toBe("PROPOSER_ONLY");
+  });
+
   it("is entered only by staff, and only for a delegation with a seat", async () => {
     const { id: recommendationId, paragraphIds } = await propose();
     const input = { recommendationId, expectedVersion: 1, kind: "DELETE", paragraphId: paragraphIds[0] };

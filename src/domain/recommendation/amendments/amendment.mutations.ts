@@ -190,7 +190,7 @@ export class AmendmentMutations {
 
   @mutation(
     WithdrawAmendment,
-    "Withdraws an amendment that has not been put to the vote. Only the delegation that proposed it may do this. Safe to repeat.",
+    "Withdraws an amendment that has not been put to the vote. The delegation that proposed it may do this, and staff if they entered it. Safe to repeat.",
   )
   async withdrawAmendment(
     @input(WithdrawAmendmentInput) { amendmentId }: WithdrawAmendmentInput,

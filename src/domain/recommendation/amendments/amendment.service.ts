@@ -7,7 +7,7 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { isChairsText } from "../chairs-text.js";
 import { sponsorsOf } from "../sponsorship.service.js";
-import { maySpeakForDelegation } from "../../round-table/admission.policy.js";
+import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
 import {
   AmendmentAcceptedEvent,
@@ -126,7 +126,9 @@ export class AmendmentService {
   async withdraw(viewer: Viewer, amendmentId: string): Promise<Amendment> {
     return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
       const { admission } = access;
-      if (!maySpeakForDelegation(admission) || admission.seat?.delegationId !== amendment.proposedById)
+      const isOwn = maySpeakForDelegation(admission) && admission.seat!.delegationId === amendment.proposedById;
+      // Staff take back what they have mistyped, or what the delegation withdraws aloud.
+      if (!isOwn && !(amendment.isEnteredByStaff && viewerRoleOf(admission) === "STAFF"))
         refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the amendment may withdraw it.");
       if (amendment.state === AmendmentState.WITHDRAWN) return;
       requireNotOver(access.roundTable);

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { DraftingEnterAmendmentDocument } from "../../api/generated/drafting.js";
+import { DraftingEnterAmendmentDocument, DraftingWithdrawAmendmentDocument } from "../../api/generated/drafting.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
@@ -7,6 +7,7 @@ import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { type Closable, FormDialog } from "../breakout/form-dialog.js";
+import { useSend } from "../breakout/use-send.js";
 import { useReportChange } from "../facilitator/undo.js";
 import { useDesk } from "./chair-context.js";
 import { useDelegationField } from "./delegation-field.js";
@@ -23,6 +24,7 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
   const current = outline.passages.find(({ id }) => id === paragraphId);
   const passage = useHeld(current, () => !current)!;
   const enter = useAction(DraftingEnterAmendmentDocument);
+  const sendLater = useSend();
   const report = useReportChange();
   const [kind, setKind] = useState<Kind>("REPLACE");
   const { field, delegation } = useDelegationField(enter.reset);
@@ -40,7 +42,10 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
     const outcome = await enter.run({ input: { ...input, idempotencyKey: enter.key() } });
     if (outcome?.kind !== "done") return outcome;
     draft.remove();
-    report(t("drafting.aloud.entered", { name: nameOf(delegation) }), null);
+    const entered = { input: { amendmentId: outcome.success.amendment.id } };
+    report(t("drafting.aloud.entered", { name: nameOf(delegation) }), () =>
+      sendLater(DraftingWithdrawAmendmentDocument, entered),
+    );
     void feed.refresh();
     return outcome;
   };
