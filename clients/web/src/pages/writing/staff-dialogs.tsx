@@ -93,7 +93,13 @@ export function SaidAloudDialog({ item, onClose }: Closable & { readonly item: I
     return outcome;
   };
   return (
-    <FormDialog title={t("other.saidAloud")} label={t("writing.propose")} action={propose} onSend={send} onClose={onClose}>
+    <FormDialog
+      title={t("other.saidAloud")}
+      label={t("writing.propose")}
+      action={propose}
+      onSend={send}
+      onClose={onClose}
+    >
       <label>
         {t("writing.delegation")}
         <select required value={onBehalfOfId} onChange={({ target }) => setDelegation(target.value)}>
@@ -126,7 +132,13 @@ function Revision({ text, onClose }: Closable & { readonly text: NonNullable<Wri
   const { number, title, text: wording, originalLocale } = text.currentVersion;
   const { edit, action, save } = useRevision(text.id, { version: number, title, text: wording ?? "" });
   return (
-    <FormDialog title={t("other.revise")} label={t("writing.saveVersion")} action={action} onSend={save} onClose={onClose}>
+    <FormDialog
+      title={t("other.revise")}
+      label={t("writing.saveVersion")}
+      action={action}
+      onSend={save}
+      onClose={onClose}
+    >
       <div className="writing">
         <ColleaguesEdits edit={edit} locale={originalLocale} />
         <TextFields title={edit.title} text={edit.text} locale={originalLocale} recommendationId={text.id} />
