@@ -111,7 +111,8 @@ function choose({ title, paragraphs }, number, parent, amendedId) {
   });
 }
 
-const paragraphsIn = (texts) => texts.flatMap((text) => text.split(/\s*\n\n\s*/)).filter((text) => text !== "");
+/** An adoption drops the spaces at the edges of a split paragraph, which no reader sees. */
+const paragraphsIn = (texts) => texts.flatMap((text) => text.trim().split(/\s*\n\n\s*/)).filter((text) => text !== "");
 
 it.each(["the original", "a translation"])(
   "choosing an amendment's options in %s gives the text of its adoption",
@@ -132,7 +133,7 @@ it.each(["the original", "a translation"])(
         const { paragraphs } = isParentOpen ? adopt(first, parent.number) : first;
         if (parent && !isParentOpen) continue;
         const chosen = choose(shown, number, parent?.number, parent?.paragraphId ?? parent?.id);
-        expect(paragraphsIn(chosen)).toEqual(paragraphs.map(({ text }) => inLanguage(text)));
+        expect(paragraphsIn(chosen)).toEqual(paragraphs.map(({ text }) => inLanguage(text).trim()));
         seen.add(parent ? `to ${parent.kind}` : edits?.some(({ contested }) => contested) ? "contradicted" : kind);
       }
     });
