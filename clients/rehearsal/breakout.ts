@@ -2,7 +2,7 @@ import { type Locale, textIn } from "./phrases.js";
 import type { Translations } from "./regions.js";
 import { PRIORITIES_ITEM, QUESTION, TOPICS } from "./script-breakout.js";
 import type { BreakoutScript, IdeaScript } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 
 /** Plays a breakout from the first idea to the report. Returns the id of the first priority; null if there is none. */
 export async function playBreakout(

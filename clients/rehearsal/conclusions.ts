@@ -1,5 +1,5 @@
 import { LOCALES, PREAMBLE, textIn } from "./phrases.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 
 interface RecommendationsResult {
   readonly roundTable: {

@@ -1,7 +1,8 @@
 import { agendaTitle, LOCALES, textIn } from "./phrases.js";
 import type { Translations } from "./regions.js";
 import type { AnswerScript } from "./script-types.js";
-import type { RoundTable, Simulation } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
+import type { Simulation } from "./simulation.js";
 
 /** The closing time. The secretariat closes the consultation earlier. */
 const OPEN_FOR_MS = 86_400_000;

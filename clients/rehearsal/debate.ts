@@ -1,5 +1,5 @@
 import type { SpeechScript } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 
 interface RequestedFloor {
   readonly intervention: { readonly id: string; readonly delegation?: { country: { code: string } | null } };

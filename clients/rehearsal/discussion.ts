@@ -1,5 +1,6 @@
 import type { BreakoutScript } from "./script-types.js";
-import type { RoundTable, Simulation } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
+import type { Simulation } from "./simulation.js";
 
 interface Subject {
   readonly agendaItemId: string;

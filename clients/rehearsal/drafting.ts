@@ -1,6 +1,6 @@
 import { textIn, withProviso } from "./phrases.js";
 import type { RecommendationScript } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 import { type ParagraphOnScreen, readTextOnScreen } from "./text-on-screen.js";
 
 /** How long the chair reads out a paragraph. */

@@ -13,7 +13,8 @@ import { scriptFingerprint, writeScript } from "./script.js";
 import type { RoundTableScript, Script } from "./script-types.js";
 import { type Access, createConference, type CreatedConference } from "./setup.js";
 import { playPlenary, playRegionalRoundTable } from "./sitting.js";
-import { type RoundTable, Simulation } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
+import { Simulation } from "./simulation.js";
 import { estimateMutations } from "./progress-estimate.js";
 import { EventWatcher } from "./event-watcher.js";
 

@@ -1,6 +1,6 @@
 import { POLL, PRESENTATION } from "./script-presentation.js";
 import type { PresentationScript } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 
 interface Asked {
   readonly question: { readonly id: string };

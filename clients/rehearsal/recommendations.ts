@@ -2,7 +2,8 @@ import type { Stance } from "./drafting-room.js";
 import { playDrafting } from "./drafting.js";
 import { type Locale, type Paragraph, textIn } from "./phrases.js";
 import type { AmendmentScript, BallotScript, RecommendationScript, VoteScript } from "./script-types.js";
-import type { RoundTable, Simulation } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
+import type { Simulation } from "./simulation.js";
 import { describeDecision, playBallot } from "./votes.js";
 
 interface TextResult {

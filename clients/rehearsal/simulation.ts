@@ -3,8 +3,6 @@ import type { Statistics } from "./statistics.js";
 import { type Pace, Stopped } from "./pace.js";
 import type { Person } from "./person.js";
 import type { Translations } from "./regions.js";
-import type { DraftingRoom } from "./drafting-room.js";
-import type { EventWatcher } from "./event-watcher.js";
 
 /** Domain errors that only a defect of the simulation can cause. A real client would not get them. */
 const MISTAKES = new Set(["INVALID_INPUT", "IDEMPOTENCY_CONFLICT", "NOT_FOUND"]);
@@ -12,20 +10,6 @@ const MISTAKES = new Set(["INVALID_INPUT", "IDEMPOTENCY_CONFLICT", "NOT_FOUND"])
 /** Two delegations may propose the same amendment. The second one then gets INVALID_INPUT, because the text already contains it. */
 const isMistake = (name: string, code: string): boolean =>
   MISTAKES.has(code) && !(name === "ProposeAmendment" && code === "INVALID_INPUT");
-
-/** A round table during the simulation. */
-export interface RoundTable {
-  readonly simulation: Simulation;
-  readonly id: string;
-  readonly code: string;
-  readonly chair: Person;
-  readonly watcher: EventWatcher;
-  readonly room: DraftingRoom;
-  /** Ids of agenda items by title. */
-  readonly items: ReadonlyMap<string, string>;
-  /** The version of the agenda before the simulation changes it. */
-  readonly agendaVersion: number;
-}
 
 /** The participants, the pace and the statistics of a simulated conference. */
 export class Simulation {

@@ -10,7 +10,7 @@ import type {
   PresentationScript,
   RoundTableScript,
 } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 import { fileTranslations, playAmendments, proposeText, type TextReference } from "./recommendations.js";
 import { describeDecision, playBallot } from "./votes.js";
 

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Person } from "./person.js";
 import type { BallotScript, Choice, VoteScript } from "./script-types.js";
-import type { RoundTable } from "./simulation.js";
+import type { RoundTable } from "./round-table.js";
 
 /** What the ballot decides: a recommendation or one of its amendments. */
 export interface BallotSubject {

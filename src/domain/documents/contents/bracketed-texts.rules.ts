@@ -1,11 +1,10 @@
-import { languageTag } from "../../../platform/graphql/locale.js";
 import { isolate, withoutIsolates } from "../text-direction.rules.js";
 import type { MessageKey, Wording } from "../wording.js";
 import { labelOf, namesOf, type Piece, type Proposal, type Row, type RowText } from "./negotiated-row.rules.js";
 
 /** Returns a row with brackets and the names of delegations, followed by its alternatives. */
 export function bracketedTexts(row: Row, wording: Wording): RowText[] {
-  const marks = new Marks(wording, languageTag(row.locale));
+  const marks = new Marks(wording, row.language);
   const words = row.pieces.map((piece) => marks.piece(piece)).join("");
   const moved = row.number ? "negotiating.movedFrom" : "negotiating.movedHere";
   const remarks = [

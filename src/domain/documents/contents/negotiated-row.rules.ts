@@ -1,4 +1,3 @@
-import type { Locale } from "../../../platform/graphql/locale.js";
 import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import type { TextBlock } from "../document.js";
 
@@ -6,7 +5,8 @@ import type { TextBlock } from "../document.js";
 export interface Row {
   readonly kind: "CURRENT" | "ADDED" | "MOVED_HERE" | "TITLE";
   readonly level: ParagraphLevel;
-  readonly locale: Locale;
+  /** The language tag of its words. */
+  readonly language: string;
   /** Label and number at its present place. */
   readonly label: string | null;
   readonly number: string | null;

@@ -1,5 +1,5 @@
 import { parse } from "graphql";
-import type { Locale } from "../../../platform/graphql/locale.js";
+import { languageTag, type Locale } from "../../../platform/graphql/locale.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type Document, optionalBlock, type Pages, type TextBlock } from "../document.js";
 import { Wording } from "../wording.js";
@@ -19,7 +19,10 @@ export async function readNegotiatingText(query: Query, locale: Locale): Promise
   const pages = (textsOf: typeof trackedTexts, legend: string): Pages =>
     pagesOf(wording, wording.text("negotiating.title"), agendaItem.roundTable, [
       { kind: "small", text: wording.text("negotiating.state", state) },
-      ...optionalBlock("small", rows.some((row) => row.locale !== locale) && wording.text("negotiating.original")),
+      ...optionalBlock(
+        "small",
+        rows.some((row) => row.language !== wording.language) && wording.text("negotiating.original"),
+      ),
       ...rows.flatMap((row) => [
         ...untranslatedIn(row, wording),
         ...textsOf(row, wording).map((text) => ({ ...styleOf(row), ...text })),
@@ -57,7 +60,7 @@ function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendat
   return [negotiatingText.title, ...negotiatingText.paragraphs].map((row) => ({
     kind: row.kind,
     level: row.level,
-    locale: row.locale,
+    language: languageTag(row.locale),
     label: row.paragraph?.label ?? null,
     number: row.paragraph?.number ?? null,
     isAgreed: row.kind === "CURRENT" && agreed.has(row.key),
@@ -92,7 +95,8 @@ interface Recommendation {
   negotiatingText: { title: RowData; paragraphs: RowData[] };
 }
 
-interface RowData extends Pick<Row, "kind" | "level" | "locale"> {
+interface RowData extends Pick<Row, "kind" | "level"> {
+  locale: Locale;
   key: string;
   paragraph: { label: string | null; number: string | null } | null;
   pieces: { text: string; options: OptionData[] }[];

@@ -1,4 +1,3 @@
-import { languageTag } from "../../../platform/graphql/locale.js";
 import type { Revision, TrackedPart } from "../document.js";
 import { isolate } from "../text-direction.rules.js";
 import type { Wording } from "../wording.js";
@@ -14,7 +13,7 @@ export function trackedTexts(row: Row, wording: Wording): RowText[] {
     { text, inserted, deleted: revisionBy(options.flatMap(({ by }) => by)) ?? deleted },
     ...options.map((option) => ({ text: option.text, inserted: revisionBy(option.by) })),
   ]);
-  if (row.isAgreed) parts.push({ text: ` (${isolate(wording.text("negotiating.agreed"), languageTag(row.locale))})` });
+  if (row.isAgreed) parts.push({ text: ` (${isolate(wording.text("negotiating.agreed"), row.language)})` });
   const label = labelOf(row);
   return [
     { label, text: row.pieces.map(({ text }) => text).join(""), tracked: { inserted, deleted, parts } },
