@@ -102,6 +102,7 @@ export const REASONS = {
   AMENDMENT_OPPOSED: "These delegations oppose the amendment, so it needs a ballot.",
   TEXT_WITH_GROUP: "A drafting group has the text, and must give it back first.",
   TEXT_OF_GROUP: "A drafting group gives its text back to its round table, and cannot pass it on.",
+  WITHDRAWN_AT_ORIGIN: "The amendment came to the drafting group from a round table, and was withdrawn there.",
   NO_DRAFTING_GROUP: "No drafting group has this text.",
   NOT_AN_AGREEMENT: "The ballot was held in the usual way, so only two officers together can annul it.",
   NOT_ENTERED_BY_STAFF: "The delegation sent this itself, so it cannot disown it.",

@@ -125,8 +125,9 @@ it("keeps the round table from changing or deciding the text meanwhile, and the 
     await chair.mutate("openBallot", { recommendationId }),
     await zambia.mutate("reviseRecommendation", revision),
     await form(recommendationId),
+    await zambia.mutate("withdrawRecommendation", { recommendationId }),
   ];
-  expect(refusals.map(({ reason }) => reason)).toEqual(Array(3).fill("TEXT_WITH_GROUP"));
+  expect(refusals.map(({ reason }) => reason)).toEqual(Array(4).fill("TEXT_WITH_GROUP"));
   expect((await form(copy.recommendationId)).reason).toBe("TEXT_OF_GROUP");
   const { ballot } = await chair.mutate("openBallot", copy, "ballot { id }");
   expect((await giveBack(recommendationId)).reason).toBe("BALLOT_OPEN");
@@ -135,6 +136,41 @@ it("keeps the round table from changing or deciding the text meanwhile, and the 
   expect((await giveBack(recommendationId)).draftingGroup).toEqual({ returnedVersion: null });
   expect((await recommendationOf(zambia, recommendationId, "state")).state).toBe("PROPOSED");
   await expectSuccess(zambia.mutate("reviseRecommendation", revision));
+});
+
+it("gives the proposer no way around a decision, and adopts nothing that was disowned at the round table", async () => {
+  const { id } = await propose();
+  await agree(chair, await replaceWords(kenya, id, "every year", "monthly"));
+  const amendmentId = await replaceWords(chair, id, "a report", "a note", {
+    onBehalfOfId: await delegationIdOf(outsider),
+  });
+  const { recommendationId } = await startGroup(id);
+  const revision = { recommendationId, expectedVersion: 1, text: "Does nothing." };
+  expect((await zambia.mutate("reviseRecommendation", revision)).reason).toBe("TEXT_PUT_TO_VOTE");
+  await expectSuccess(outsider.mutate("disownAmendment", { amendmentId }));
+  const [copy] = await amendmentsTo(recommendationId);
+  expect((await chair.mutate("agreeAmendment", { amendmentId: copy.id })).reason).toBe("WITHDRAWN_AT_ORIGIN");
+  await expectSuccess(giveBack(id));
+  const { draftingGroups } = await recommendationOf(outsider, id, "draftingGroups { amendments { isDisowned } }");
+  expect(draftingGroups).toEqual([{ amendments: [{ isDisowned: true }] }]);
+});
+
+it("gives back a reworded amendment once, and the text also if it has no room for more amendments", async () => {
+  const { id } = await propose();
+  const parentId = await replaceWords(kenya, id, "every year", "monthly");
+  await replaceWords(zambia, id, "every year", "quarterly", { parentId, paragraphId: null });
+  const { recommendationId } = await startGroup(id);
+  await agree(chair, (await amendmentsTo(recommendationId))[1].id);
+  await replaceWords(zambia, recommendationId, "a report", "a note");
+  const last = await replaceWords(outsider, id, "frontline", "all");
+  await server.sql("UPDATE amendment SET number = 199 WHERE id = $1", [last]);
+  await expectSuccess(giveBack(id));
+  expect((await amendmentsTo(id)).map(({ state, text }) => `${state} ${text.split(" ").at(-1)}`)).toEqual([
+    "PROPOSED monthly.",
+    "LAPSED quarterly.",
+    "PROPOSED databases.",
+    "PROPOSED quarterly.",
+  ]);
 });
 
 it("changes nothing if the group has withdrawn its copy", async () => {

@@ -138,6 +138,33 @@ describe("positions", () => {
     expect(await tryToAgree(second)).toMatchObject({ reason: "AMENDMENT_OPPOSED", objects: [{ id: ZM }] });
   });
 
+  it("keep an opposition when the change is withdrawn and proposed again, or entered for the opponent", async () => {
+    const { id } = await propose();
+    const first = await replaceWords(kenya, id, "every year", "monthly");
+    await take(zambia, first, "OPPOSE");
+    await expectSuccess(kenya.mutate("withdrawAmendment", { amendmentId: first }));
+    const second = await replaceWords(kenya, id, "every year", "monthly");
+    const amendmentId = await replaceWords(rapporteur, id, "every year", "monthly", { onBehalfOfId: ZM });
+    await expectSuccess(zambia.mutate("disownAmendment", { amendmentId }));
+    expect(await positionsOn(second)).toEqual({ supporterIds: [KE], opponentIds: [ZM], canBeAgreed: false });
+  });
+
+  it("keep an opposition when a part of the change is agreed, or the amendment that became equal is withdrawn", async () => {
+    const { id } = await propose();
+    const both = await replaceWords(
+      kenya,
+      id,
+      PARAGRAPHS[3].text,
+      "Urges member countries to share their experience monthly.",
+    );
+    const monthly = await replaceWords(third, id, "every year", "monthly");
+    await take(zambia, both, "OPPOSE");
+    await agree(chair, await replaceWords(third, id, "Invites", "Urges"));
+    expect((await tryToAgree(both)).reason).toBe("AMENDMENT_OPPOSED");
+    await expectSuccess(kenya.mutate("withdrawAmendment", { amendmentId: both }));
+    expect((await tryToAgree(monthly)).reason).toBe("AMENDMENT_OPPOSED");
+  });
+
   it("include an objection to a consensus", async () => {
     const { id: recommendationId } = await propose();
     const amendmentId = await replaceWords(kenya, recommendationId, "every year", "monthly");

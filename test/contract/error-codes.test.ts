@@ -9,7 +9,7 @@ import * as identity from "../../src/domain/identity/identity.errors.js";
 import * as intake from "../../src/domain/conference-import/conference-import.errors.js";
 import * as programme from "../../src/domain/programme/programme.errors.js";
 import * as recommendation from "../../src/domain/recommendation/recommendation.errors.js";
-import * as writing from "../../src/domain/recommendation/writing/concurrent-edit.errors.js";
+import * as writing from "../../src/domain/recommendation/concurrent-edit.errors.js";
 import * as rehearsal from "../../src/domain/rehearsal/rehearsal.errors.js";
 import * as roundTable from "../../src/domain/round-table/round-table.errors.js";
 import * as speaking from "../../src/domain/speakers-list/speakers-list.errors.js";

@@ -29,6 +29,7 @@ describe("merging two edits", () => {
     ["additions in different places", [X, A, B, C], [A, B, Y, C], [X, A, B, Y, C]],
     ["additions in one place, the saved one first", [A, X, B, C], [A, Y, B, C], [A, X, Y, B, C]],
     ["the same addition once", [A, X, B, C], [A, X, B, C], [A, X, B, C]],
+    ["equal sub-paragraphs of two paragraphs", [A, "- now", B, C], [A, B, "- now", C], [A, "- now", B, "- now", C]],
     ["a deletion and a change", [A, C], [A1, B, C], [A1, C]],
     ["two deletions", [A, C], [A, B], [A]],
     ["an addition after a deleted paragraph", [A, C], [A, B, X, C], [A, X, C]],
@@ -70,6 +71,8 @@ describe("merging two edits", () => {
   it("raises a sub-paragraph whose paragraph was deleted", () => {
     const { paragraphs } = mergeEdits(BASE, wording([B, C]), wording([A, "- now", B, C]));
     expect(paragraphs[0]).toMatchObject({ text: "- now", level: "PARAGRAPH" });
+    const later = mergeEdits(BASE, wording([A, B, "- now", C]), wording([A, C])).paragraphs;
+    expect(later[1]).toMatchObject({ text: "- now", level: "PARAGRAPH" });
   });
 
   it("loses no new wording, and returns an edit as it is if the other changed nothing or the same", () => {

@@ -6,10 +6,11 @@ import { AUDIENCE_QUESTION_ROWS } from "../presentations/audience-question.audit
 import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js";
 import { BALLOT_ROWS, DECISION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/breakout.audit.js";
+import { AGREEMENT_ROWS } from "../drafting/agreement.audit.js";
 import { PUBLISHED_CONCLUSIONS_ROWS } from "../recommendation/conclusions/conclusions.service.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../recommendation/comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
-import { TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
+import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
 
 /**
  * A table that the audit trail covers. `key`: its primary key. `condition`: SQL that selects the rows of a conference
@@ -33,6 +34,8 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...BALLOT_ROWS, key: ["id"], condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)" },
   { ...DECISION_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
   { ...VOTE_ROWS, key: ["ballot_id", "delegation_id", "number"], condition: `ballot_id ${OF_BALLOT}` },
+  { ...AGREEMENT_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
+  { ...ENTERED_TEXT_ROWS, key: ["id"], condition: `${AT_ROUND_TABLE} AND entered_for_id IS NOT NULL` },
   { ...VERSION_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   {
     ...TEXT_ROWS,

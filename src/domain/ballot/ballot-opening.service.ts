@@ -13,7 +13,7 @@ import type { OpenBallotInput } from "./ballot.mutations.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import type { Question } from "./question.rules.js";
 import type { OpenMotionInput } from "./motions/motion.mutations.js";
-import { type MotionRequest, requireMotion } from "./motions/motion-subject.js";
+import { motionAsSubject, type MotionRequest, requireMotion } from "./motions/motion-subject.js";
 import { createBallot, type OpenedBallot } from "./create-ballot.js";
 
 /** Opens ballots on texts, amendments and motions. */
@@ -49,7 +49,8 @@ export class BallotOpeningService {
       }
       requireChair(access.admission, "Opening a ballot");
       requireOpen(access.roundTable);
-      const request = { ...input, amendmentId, firstCalledId, question, motion, id };
+      const moved = motion && { kind: motion.kind, asSubject: () => motionAsSubject(tx, recommendation, motion) };
+      const request = { ...input, amendmentId, firstCalledId, question, motion: moved, id };
       return createBallot(tx, access, recommendation, request, this.secrecy);
     });
   }

@@ -31,7 +31,7 @@ import type { Question } from "./question.rules.js";
 import { allowsAnotherRound, previousRound } from "./rounds.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
 import { MotionKind } from "./motions/motion.enums.js";
-import { motionAsSubject, type MotionRequest } from "./motions/motion-subject.js";
+import type { motionAsSubject } from "./motions/motion-subject.js";
 import { changeState } from "./settle-motion.js";
 
 export interface OpenedBallot {
@@ -47,7 +47,10 @@ interface ValidatedRequest extends Omit<OpenBallotInput, "question" | "questionT
   readonly question: Question | null;
   readonly amendmentId: string | null;
   readonly firstCalledId: string | null;
-  readonly motion: MotionRequest | null;
+  readonly motion: {
+    readonly kind: MotionKind;
+    readonly asSubject: () => ReturnType<typeof motionAsSubject>;
+  } | null;
 }
 
 /**
@@ -76,7 +79,7 @@ export async function createBallot(
   const requiredLanguages = rules.languageGate ? conference.workingLanguages : [];
   const minimum = ruleSet.rules.texts.minimumSponsors;
   const subject = motion
-    ? await motionAsSubject(tx, recommendation, motion)
+    ? await motion.asSubject()
     : amendmentId === null
       ? await textAsSubject(tx, recommendation, requiredLanguages, minimum)
       : await amendmentAsSubject(tx, recommendation, amendmentId, isAnotherRound);
@@ -111,11 +114,14 @@ export async function createBallot(
   await tx.audit(BALLOT_ROWS, { id });
   const turnout = { voted: 0, eligible, present: counts.presentAtOpen };
   publishBallotEvent(tx, BallotOpenedEvent, ballot, { ballotId: ballot.id, turnout });
-  const state = RecommendationState.UNDER_CONSIDERATION;
-  await (motion
-    ? changeState(tx, recommendation, state)
-    : tx.update(Recommendation, { id: recommendationId }, { state }));
+  await beginConsideration(tx, recommendation, motion !== null);
   return { ballot, warnings };
+}
+
+async function beginConsideration(tx: Transaction, recommendation: Recommendation, isMotion: boolean): Promise<void> {
+  const state = RecommendationState.UNDER_CONSIDERATION;
+  if (isMotion) await changeState(tx, recommendation, state);
+  else await tx.update(Recommendation, { id: recommendation.id }, { state });
 }
 
 async function requireSecrecy(tx: EntityManager, secrecy: SealingService): Promise<void> {

@@ -14,7 +14,7 @@ import {
   ReviseRecommendationInput,
 } from "./recommendation.types.js";
 import type { SponsorshipService } from "./sponsorship.service.js";
-import { ConcurrentEdit } from "./writing/concurrent-edit.errors.js";
+import { ConcurrentEdit } from "./concurrent-edit.errors.js";
 
 const SUBMITTED_TEXT = {
   recommendation: [Recommendation, "The recommendation."],

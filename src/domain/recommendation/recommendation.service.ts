@@ -29,6 +29,8 @@ import { type CurrentText, readCurrentText, replaceText } from "./text-versions.
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";
 import { BallotState } from "../ballot/ballot.enums.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
+import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
+import { requireNotWithGroup } from "./require-not-with-group.js";
 import { requireProposer } from "./chairs-text.js";
 import type { Sponsorship } from "./sponsorship.entity.js";
 import { isSameWording } from "./writing/merge-edits.rules.js";
@@ -51,6 +53,10 @@ export class RecommendationService {
       input.recommendationId,
       async (tx, { roundTable, admission }, recommendation) => {
         await requireRevisable(tx, recommendation);
+        // The wording of a group's copy replaces that of its origin, so the proposer may do no more here than there.
+        const group = await tx.findOneBy(DraftingGroup, { copyId: recommendation.id });
+        const origin = group && (await tx.findOneBy(Recommendation, { id: group.originId }));
+        if (origin) await requireRevisable(tx, origin);
         requireBelowVersionLimit(recommendation);
         const before = await readCurrentText(tx, recommendation);
         const base = input.merge ? await readBase(tx, recommendation, input.expectedVersion) : before;
@@ -79,6 +85,7 @@ export class RecommendationService {
   async withdraw(viewer: Viewer, recommendationId: string): Promise<Recommendation> {
     return this.asProposer(viewer, recommendationId, async (tx, _access, recommendation) => {
       await requireWithdrawable(tx, recommendation);
+      await requireNotWithGroup(tx, recommendation);
       const { id, state } = recommendation;
       const sponsors = await sponsorsOf(tx, id);
       if (sponsors.length > 1)

@@ -3,7 +3,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { ParagraphKind, ParagraphLevel } from "./paragraph.enums.js";
 import { ReadingCorrectionInput } from "./reading/reading.types.js";
-import { ConflictResolutionInput } from "./writing/concurrent-edit.errors.js";
+import { ConflictResolutionInput } from "./concurrent-edit.errors.js";
 
 @InputType({ description: "A paragraph of a new or revised text." })
 class ParagraphInput {

@@ -1,5 +1,4 @@
 import type { Transaction } from "../../../event-log/transactions.js";
-import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import type { RequestedAmendment, RequestedChange } from "../../recommendation/amendments/amendment-input.js";
@@ -28,7 +27,8 @@ interface Route {
 
 /**
  * Proposes open amendments again to another text, with the positions of the delegations that are seated there. Returns the new ones
- * by the ids of the old. One that could not be proposed to that text today is left out.
+ * by the ids of the old. One that could not be proposed to that text today, for example above a quota, is left out: a refusal
+ * would keep the text with the group for ever.
  */
 export async function carryAmendments(
   tx: Transaction,
@@ -87,15 +87,16 @@ async function proposeAgain(
   { state, proposedById, submittedById, isEnteredByStaff }: Amendment,
   requested: RequestedAmendment,
 ): Promise<Amendment | null> {
-  const [id, number] = [uuidv7(), await nextNumber(tx, to, proposedById)];
-  let checked;
+  const id = uuidv7();
+  let checked, number;
   try {
+    number = await nextNumber(tx, to, proposedById);
     checked = checkAgainstText(target, open, { id, number }, requested);
+    await requireRoomForWords(tx, to.id, proposedById, { text: checked.columns.text, changes: checked.count });
   } catch (error) {
-    if (error instanceof Refusal && error.reason instanceof InvalidInput) return null;
+    if (error instanceof Refusal) return null;
     throw error;
   }
-  await requireRoomForWords(tx, to.id, proposedById, { text: checked.columns.text, changes: checked.count });
   await tx.insert(Amendment, {
     ...checked.columns,
     roundTableId: to.roundTableId,

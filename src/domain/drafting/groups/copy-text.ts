@@ -77,7 +77,8 @@ export async function takeWordingBack(
   if (!copy || !isVotable(origin.state) || !(isVotable(copy.state) || copy.state === RecommendationState.ADOPTED))
     return null;
   const ofGroup = await tx.find(Amendment, { where: { recommendationId: copyId }, order: { number: "ASC" } });
-  for (const one of ofGroup) await followCopy(tx, one, amendmentOrigins[one.id]);
+  for (const one of ofGroup)
+    if (one.parentId === null || !isInText(one.state)) await followCopy(tx, one, amendmentOrigins[one.id]);
   const version = await replaceWording(tx, origin, copy, by);
 
   const reworded = new Set(ofGroup.filter(({ state }) => isInText(state)).map(({ parentId }) => parentId));
@@ -85,17 +86,19 @@ export async function takeWordingBack(
   const open = ofGroup.filter((one) => one.settledAt === null && isNew(one));
   const counterparts = new Map(Object.entries(amendmentOrigins));
   const carried = await carryAmendments(tx, open, { from: copy, toId: origin.id, counterparts });
+  for (const one of ofGroup)
+    if (isInText(one.state) && carried.has(one.parentId!)) await followCopy(tx, one, amendmentOrigins[one.id]);
   for (const one of carried.values()) tx.publish(AmendmentProposedEvent, origin.roundTableId, idsOf(one));
   return version;
 }
 
 /** Ends an amendment whose copy the group has adopted or its proposer has withdrawn. What the group rejected stays open. */
-async function followCopy(tx: Transaction, { state, parentId }: Amendment, id: string | undefined): Promise<void> {
+async function followCopy(tx: Transaction, { state }: Amendment, id: string | undefined): Promise<void> {
   const amendment = id === undefined ? null : await tx.findOneByOrFail(Amendment, { id });
   if (!amendment || amendment.settledAt !== null) return;
   if (state === AmendmentState.WITHDRAWN) await endByWithdrawal(tx, amendment);
-  else if (isInText(state) && parentId === null)
-    await settling.lapseAmendments(tx, [{ amendment, reason: "The drafting group has taken it into the text." }]);
+  else if (isInText(state))
+    await settling.lapseAmendments(tx, [{ amendment, reason: "The drafting group has adopted it." }]);
 }
 
 async function replaceWording(

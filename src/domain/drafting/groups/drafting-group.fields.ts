@@ -24,7 +24,10 @@ import { groupByCopy, groupsOfOrigin } from "./drafting-group.loaders.js";
 @guard(inherited)
 @shareable
 class GroupAmendment {
-  constructor(private readonly amendment: Amendment) {}
+  constructor(
+    private readonly amendment: Amendment,
+    private readonly originId: string | undefined,
+  ) {}
 
   @Field(() => String, { description: "Its document symbol in the group." })
   async symbol(@Ctx() context: Context): Promise<string> {
@@ -41,7 +44,8 @@ class GroupAmendment {
     description: "Whether staff entered it, and the delegation says that it did not propose it.",
   })
   async isDisowned(@Ctx() context: Context): Promise<boolean> {
-    return (await context.load(disownedAmendmentById, this.amendment.id)) !== null;
+    const ids = [this.amendment.id, this.originId ?? []].flat();
+    return (await Promise.all(ids.map((id) => context.load(disownedAmendmentById, id)))).some(Boolean);
   }
 
   @Field(() => AmendmentState, { description: "Its state when the group gave the text back." })
@@ -121,9 +125,12 @@ export class DraftingGroupResolver {
     description:
       "The history of its work: its amendments, at most 200. Empty until it has given the text back, and if its copy was removed.",
   })
-  async amendments(@Root() { copyId, returnedAt }: DraftingGroup, @Ctx() context: Context): Promise<GroupAmendment[]> {
+  async amendments(
+    @Root() { copyId, returnedAt, amendmentOrigins }: DraftingGroup,
+    @Ctx() context: Context,
+  ): Promise<GroupAmendment[]> {
     if (returnedAt === null || !(await context.load(shownRecommendationById, copyId))) return [];
-    return (await context.load(amendmentsOf, copyId)).map((amendment) => new GroupAmendment(amendment));
+    return (await context.load(amendmentsOf, copyId)).map((one) => new GroupAmendment(one, amendmentOrigins[one.id]));
   }
 }
 

@@ -13,7 +13,7 @@ import { requireNotWithGroup } from "../../recommendation/require-not-with-group
 import { refuseInput, refuseState } from "../../refusals.js";
 import * as access from "../../round-table/access.js";
 import { admissionsOf } from "../../round-table/admission.policy.js";
-import { RoundTable } from "../../round-table/round-table.entity.js";
+import { RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import { endSitting, type SittingEndHook } from "../../round-table/sitting.service.js";
 import { ParagraphFocus } from "../paragraphs.entity.js";
 import { endFocusAt } from "../paragraphs.service.js";
@@ -81,14 +81,14 @@ export class DraftingGroupService {
       if (earlierId) return tx.findOneByOrFail(DraftingGroup, { roundTableId: earlierId });
       access.requireChair(admission, "Giving a text back");
       if (group.returnedAt) return group;
-      access.requireNotOver(await tx.findOneByOrFail(RoundTable, { id: origin.roundTableId }));
+      const isOver = await tx.existsBy(RoundTable, { id: origin.roundTableId, state: RoundTableState.CLOSED });
       const groupTable = await tx.findOneByOrFail(RoundTable, { id: groupId });
       await requireSettledBallots(tx, groupTable);
 
       // First, because a text that is with a group takes no new version.
       await tx.update(DraftingGroup, { roundTableId: groupId }, { returnedAt: () => "clock_timestamp()" });
       tx.publish(DraftingGroupReturnedEvent, origin.roundTableId, { recommendationId: origin.id, groupId });
-      const returnedVersion = await takeWordingBack(tx, group, origin, admission.participationId);
+      const returnedVersion = isOver ? null : await takeWordingBack(tx, group, origin, admission.participationId);
       await tx.update(DraftingGroup, { roundTableId: groupId }, { returnedVersion });
       tx.publish(DraftingGroupReturnedEvent, groupId, { recommendationId: copyId, groupId });
       await endSitting(tx, groupTable, this.onSittingEnd);

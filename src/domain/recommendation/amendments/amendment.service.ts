@@ -17,6 +17,7 @@ import {
   idsOf,
 } from "./amendment.events.js";
 import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.mutations.js";
+import { handOverOpposition } from "./positions/stored-positions.js";
 import { requireApplicable } from "./require-applicable.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
 import { lockAmendment, type LockedAmendment } from "./lock-amendment.js";
@@ -184,6 +185,7 @@ export class AmendmentService {
 }
 
 export async function endByWithdrawal(tx: Transaction, amendment: Amendment): Promise<void> {
+  await handOverOpposition(tx, amendment.id);
   await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
   tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
   await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");

@@ -1,9 +1,11 @@
 import type { EntityManager } from "typeorm";
+import { DraftingGroup } from "../../drafting/groups/drafting-group.entity.js";
 import { refuseState } from "../../refusals.js";
 import { paragraphName } from "../paragraph-name.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
-import type { Amendment } from "./amendment.entity.js";
+import { Amendment } from "./amendment.entity.js";
+import { AmendmentState } from "./amendment.enums.js";
 import { applyChanges } from "./apply-amendment.rules.js";
 import { changesOf } from "./change.rules.js";
 import { readAmendedText } from "./settle-amendments.js";
@@ -18,6 +20,7 @@ export async function requireApplicable(
   recommendation: Recommendation,
   amendment: Amendment,
 ): Promise<void> {
+  await requireNotWithdrawnAtOrigin(tx, amendment);
   if (amendment.parentId !== null) return;
   const after = applyChanges(await readAmendedText(tx, recommendation), changesOf(amendment));
   const refuseBecause = (result: string): never =>
@@ -27,4 +30,12 @@ export async function requireApplicable(
   if (withoutTitle(after).length === 0 || !after.at(-1)!.isTitle) refuseBecause("no text would remain");
   if ([...titleIn(after)].length > MAX_TITLE_LENGTH)
     refuseBecause(`the title would have more than ${MAX_TITLE_LENGTH} characters`);
+}
+
+/** A delegation outside of a drafting group cannot reach the group's copy of its amendment. */
+async function requireNotWithdrawnAtOrigin(tx: EntityManager, amendment: Amendment): Promise<void> {
+  const group = await tx.findOneBy(DraftingGroup, { copyId: amendment.recommendationId });
+  const id = group?.amendmentOrigins[amendment.id];
+  if (id && (await tx.existsBy(Amendment, { id, state: AmendmentState.WITHDRAWN })))
+    refuseState("WITHDRAWN_AT_ORIGIN", amendment, "Its delegation has withdrawn the amendment at the round table.");
 }

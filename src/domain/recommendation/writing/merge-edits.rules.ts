@@ -4,7 +4,7 @@ import { pairTexts } from "../pair-texts.rules.js";
 import { ParagraphKind } from "../paragraph.enums.js";
 import type { ParagraphContent } from "../paragraphs.rules.js";
 import { fitLevels } from "../reading/levels.rules.js";
-import { depthOf } from "../structure.rules.js";
+import { depthOf, parentIndexes } from "../structure.rules.js";
 import { unmovedIds } from "../version-diff.rules.js";
 
 export interface Wording {
@@ -42,10 +42,7 @@ export function mergeEdits(
   const choose = (id: string, old: string, first: string | null, second: string | null): string | null => {
     if (isSame(second, old) || isSame(second, first)) return first;
     if (isSame(first, old)) return second;
-    const key = createHash("sha256")
-      .update(JSON.stringify([id, old, first]))
-      .digest("hex")
-      .slice(0, 32);
+    const key = hashOf(JSON.stringify([id, old, first]));
     if (!choices.has(key)) conflicts.push({ key, isTitle: id === TITLE, base: old, saved: first, sent: second });
     return choices.get(key) ? first : second;
   };
@@ -62,6 +59,7 @@ export function mergeEdits(
     if (text === null) merged.delete(id);
     else merged.set(id, { kind, level, text });
   }
+  for (const edit of [savedById, sentById]) raiseOrphans(edit, merged);
   const ordered = mergeOrder(base.paragraphs.length, [...savedById.keys()], [...sentById.keys()], merged);
   const byKind = [ParagraphKind.PREAMBULAR, ParagraphKind.OPERATIVE].flatMap((kind) =>
     ordered.filter((one) => one.kind === kind),
@@ -77,13 +75,25 @@ export function isSameWording(one: Wording, other: Wording): boolean {
 
 const TITLE = "title";
 
+const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 32);
+
+/** A sub-paragraph that one person added to a paragraph that the other deleted takes its level. Otherwise it would belong to another one. */
+function raiseOrphans(edit: ReadonlyMap<string, ParagraphContent>, merged: Map<string, ParagraphContent>): void {
+  const [ids, paragraphs] = [[...edit.keys()], [...edit.values()]];
+  for (const [index, parent] of parentIndexes(paragraphs).entries()) {
+    const own = merged.get(ids[index]!);
+    if (own && parent !== null && depthOf(own.level) > 1 && !merged.has(ids[parent]!))
+      merged.set(ids[index]!, { ...own, level: paragraphs[parent]!.level });
+  }
+}
+
 /** Old versions were stored before input was cleaned, which is no edit. */
 const isSame = (one: string | null, other: string | null): boolean =>
   one === other || (one !== null && other !== null && normalizeText(one) === normalizeText(other));
 
 /**
  * Returns the paragraphs of an edit in their order. The id of one that comes from the base is its index there. That of an added
- * one is made from its words, so what both people add, or a retry adds again, appears once.
+ * one is made from its words and its parent, so what both people add, or a retry adds again, appears once.
  */
 function identify(base: readonly ParagraphContent[], { paragraphs }: Wording): Map<string, ParagraphContent> {
   const origins = pairTexts(
@@ -92,6 +102,8 @@ function identify(base: readonly ParagraphContent[], { paragraphs }: Wording): M
   );
   const taken = new Set(origins);
   const repeats = new Map<string, number>();
+  const parents = parentIndexes(paragraphs);
+  const ids: string[] = [];
   let next = 0;
   return new Map(
     paragraphs.map((paragraph, index) => {
@@ -100,10 +112,11 @@ function identify(base: readonly ParagraphContent[], { paragraphs }: Wording): M
       if (origin !== null) {
         taken.add(origin);
         next = origin + 1;
-        return [String(origin), paragraph];
+        return [(ids[index] = String(origin)), paragraph];
       }
-      repeats.set(paragraph.text, (repeats.get(paragraph.text) ?? 0) + 1);
-      return [`added ${repeats.get(paragraph.text)} ${paragraph.text}`, paragraph];
+      const words = `${ids[parents[index] ?? -1] ?? ""} ${paragraph.text}`;
+      repeats.set(words, (repeats.get(words) ?? 0) + 1);
+      return [(ids[index] = `added ${repeats.get(words)} ${hashOf(words)}`), paragraph];
     }),
   );
 }

@@ -11,7 +11,7 @@ import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import { Recommendation } from "../recommendation.entity.js";
 import { NewRecommendationInput, RevisionInput } from "../recommendation.types.js";
-import { ConcurrentEdit } from "./concurrent-edit.errors.js";
+import { ConcurrentEdit } from "../concurrent-edit.errors.js";
 import { PrivateDraft } from "./private-draft.entity.js";
 import type { PrivateDraftService } from "./private-draft.service.js";
 

@@ -2,7 +2,7 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import { refuseInput } from "../../refusals.js";
 import { MAX_PARAGRAPHS } from "../paragraphs.rules.js";
 import { requireWithinLimits } from "../text-input.js";
-import { type ConflictResolutionInput, ConcurrentEdit } from "./concurrent-edit.errors.js";
+import { type ConflictResolutionInput, ConcurrentEdit } from "../concurrent-edit.errors.js";
 import { mergeEdits, type Wording } from "./merge-edits.rules.js";
 
 /** Returns the wording with both edits. Throws `ConcurrentEdit`, or `InvalidInput` if together they make the text too long. */

@@ -11,7 +11,7 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import type { BreakoutStep } from "../facilitator/next-step.js";
-import type { OtherStep } from "../facilitator/other-steps.js";
+import type { OtherStep } from "../facilitator/types.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
 import { useReportChange } from "../facilitator/undo.js";

@@ -155,7 +155,13 @@ export function RevisedText({ text, onClose }: RevisedTextProps) {
     <form className="stack amendment-form writing" onSubmit={submit}>
       <Head back={text.title} heading={t("delegate.write.revise")} onClose={onClose} />
       <ColleaguesEdits edit={edit} locale={originalLocale} />
-      <TextFields title={edit.title} text={edit.text} locale={originalLocale} recommendationId={text.id} />
+      <TextFields
+        title={edit.title}
+        text={edit.text}
+        isSaving={action.isBusy}
+        locale={originalLocale}
+        recommendationId={text.id}
+      />
       <div className="slip">
         <p className="small quiet">{t("delegate.propose.private")}</p>
         <Problem message={action.problem} />

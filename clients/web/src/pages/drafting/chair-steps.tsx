@@ -3,11 +3,10 @@ import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { NotAdmissibleDialog } from "../facilitator/changes.js";
-import type { OtherStep } from "../facilitator/other-steps.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
 import { numberOf, useText } from "../facilitator/text-query.js";
-import type { TextDetails } from "../facilitator/types.js";
+import type { OtherStep, TextDetails } from "../facilitator/types.js";
 import { LastChange } from "../facilitator/undo.js";
 import type { Desk } from "./chair-context.js";
 import { type DraftingStep, draftingStep, mayAgree, PLACES } from "./drafting-step.js";
@@ -25,18 +24,12 @@ export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
   const { roundTable, mayPreside } = useRoundTable();
   const { text } = useText(mayPreside ? id : null);
   const first = useOtherSteps(id, desk);
-  if (mayPreside && roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair)
+  if (!mayPreside || (roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair))
     return <page.Steps roundTable={roundTable} />;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
-      {mayPreside ? (
-        <>
-          <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
-          <ol className="track">{desk && <Track desk={desk} text={text} page={page} />}</ol>
-        </>
-      ) : (
-        <p className="steps-follow">{t("steps.follow")}</p>
-      )}
+      <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
+      <ol className="track">{desk && <Track desk={desk} text={text} page={page} />}</ol>
       <LastChange />
     </footer>
   );

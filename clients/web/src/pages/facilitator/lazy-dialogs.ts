@@ -1,19 +1,16 @@
 /** Dialogs that are loaded a moment after the page, so that the page appears sooner. */
 import { withMessages } from "../../messages/messages.js";
 import { lazy } from "../../parts/lazy.js";
+import { loadBallotDialog, loadDecideDialog } from "./lazy-vote-dialogs.js";
 
-const loadBallotDialog = () => import("./open-ballot-dialog.js");
 const loadChooseDialogs = () => import("./choose-dialogs.js");
-const loadDecideDialog = () => import("./decide-dialog.js");
 const loadForwardDialog = () => import("../../parts/forward-dialog.js");
 const loadSittingDialogs = () => import("./sitting-dialogs.js");
 const loadHallDialog = () => import("./hall-screen-dialog.js");
 const loadPresenceDialog = () => import("./all-present-dialog.js");
 
-export const OpenBallotDialog = lazy(async () => ({ default: (await loadBallotDialog()).OpenBallotDialog }));
 export const ChooseItemDialog = lazy(async () => ({ default: (await loadChooseDialogs()).ChooseItemDialog }));
 export const ChooseQuestionDialog = lazy(async () => ({ default: (await loadChooseDialogs()).ChooseQuestionDialog }));
-export const DecideDialog = lazy(async () => ({ default: (await loadDecideDialog()).DecideDialog }));
 export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDialog()).ForwardDialog }));
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));

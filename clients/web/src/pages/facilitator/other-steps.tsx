@@ -22,17 +22,15 @@ import {
   EndTodayDialog,
   FormGroupDialog,
   MotionDialog,
-  OpenBallotDialog,
   SuspendDialog,
 } from "./lazy-dialogs.js";
+import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
 import { type RoundTable, useRoundTable } from "./round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
-import type { Ballot, TextDetails } from "./types.js";
+import type { Ballot, OtherStep, TextDetails } from "./types.js";
 import { useReportChange } from "./undo.js";
 import { useWritingSteps } from "./writing-steps.js";
-
-export type OtherStep = readonly [isPossible: boolean, label: string, run: () => unknown];
 
 interface OtherStepsProps {
   readonly roundTable: RoundTable;

@@ -8,7 +8,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
-import { type OtherStep, OtherSteps, RapporteurSteps } from "./other-steps.js";
+import { OtherSteps, RapporteurSteps } from "./other-steps.js";
 import { CloseVoteDialog } from "./close-vote-dialog.js";
 import { VoteDialog } from "./vote-dialog.js";
 import {
@@ -28,7 +28,7 @@ import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
 import { StepButton } from "./step-button.js";
 import { ballotToRepeat, openAmendments, numberOf, useText } from "./text-query.js";
-import type { Ballot, TextDetails } from "./types.js";
+import type { Ballot, OtherStep, TextDetails } from "./types.js";
 import { LastChange, useReportChange } from "./undo.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
 import { ShowTextDialog, useItemDraft } from "./writing-steps.js";

@@ -3,3 +3,5 @@ import type { FacilitatorBallotQuery, FacilitatorTextQuery } from "../../api/gen
 export type Ballot = NonNullable<FacilitatorBallotQuery["ballot"]>;
 export type TextDetails = NonNullable<FacilitatorTextQuery["recommendation"]>;
 export type Amendment = TextDetails["amendments"][number];
+
+export type OtherStep = readonly [isPossible: boolean, label: string, run: () => unknown];

@@ -1,4 +1,4 @@
-import { DecideDialog, OpenBallotDialog } from "./lazy-dialogs.js";
+import { DecideDialog, OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { isOpen } from "./text-query.js";
 import type { TextDetails } from "./types.js";
 

@@ -3,9 +3,8 @@ import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { lazy } from "../../parts/lazy.js";
 import { nextItem } from "./next-step.js";
-import type { OtherStep } from "./other-steps.js";
 import { useRoundTable } from "./round-table-context.js";
-import type { TextDetails } from "./types.js";
+import type { OtherStep, TextDetails } from "./types.js";
 
 const load = () => withMessages("writing", import("../writing/staff-dialogs.js"));
 

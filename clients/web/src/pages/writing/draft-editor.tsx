@@ -47,6 +47,7 @@ function Form(props: DraftEditorProps & { readonly draft: PrivateDraft; readonly
       <TextFields
         title={edit.title}
         text={edit.text}
+        isSaving={work.isBusy}
         locale={draft.locale}
         {...(!hasEnded && { privateDraftId: draft.id })}
       />

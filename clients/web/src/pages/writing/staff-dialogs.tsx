@@ -141,7 +141,13 @@ function Revision({ text, onClose }: Closable & { readonly text: NonNullable<Wri
     >
       <div className="writing">
         <ColleaguesEdits edit={edit} locale={originalLocale} />
-        <TextFields title={edit.title} text={edit.text} locale={originalLocale} recommendationId={text.id} />
+        <TextFields
+          title={edit.title}
+          text={edit.text}
+          isSaving={action.isBusy}
+          locale={originalLocale}
+          recommendationId={text.id}
+        />
       </div>
     </FormDialog>
   );

@@ -11,6 +11,8 @@ import type { CorrectedText } from "../reading/use-corrected-text.js";
 const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
 
 interface TextFieldsProps {
+  /** Locks the fields. What is typed during a save would be merged against the old version, and so appear twice. */
+  readonly isSaving?: boolean;
   readonly title: DraftField;
   readonly text: CorrectedText;
   readonly locale: Locale;
@@ -20,7 +22,7 @@ interface TextFieldsProps {
 }
 
 /** The title and the text of every text form, and how the server reads the text. */
-export function TextFields({ title, text, locale, recommendationId, privateDraftId }: TextFieldsProps) {
+export function TextFields({ title, text, locale, recommendationId, privateDraftId, isSaving }: TextFieldsProps) {
   const lang = locale.toLowerCase();
   const [titleField, textField] = [useId(), useId()];
   return (
@@ -34,6 +36,7 @@ export function TextFields({ title, text, locale, recommendationId, privateDraft
         lang={lang}
         autoComplete="off"
         autoFocus
+        readOnly={isSaving}
         value={title.text}
         onChange={({ target }) => title.write(target.value)}
       />
@@ -46,6 +49,7 @@ export function TextFields({ title, text, locale, recommendationId, privateDraft
         dir="auto"
         lang={lang}
         aria-describedby={`${textField}-hint`}
+        readOnly={isSaving}
         value={text.text}
         onChange={({ target }) => text.write(target.value)}
       />

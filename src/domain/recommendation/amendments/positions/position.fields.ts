@@ -38,7 +38,7 @@ export class AmendmentPositionsResolver {
   @shareable
   @FieldResolver(() => String, {
     description:
-      "Identifies the words that the amendment itself proposes. When they change, its positions are cleared. Other changes of the paragraph leave it as it is.",
+      "Changes when an amendment to this one is adopted, which clears its positions. Other changes of the text leave it as it is.",
   })
   async wordingHash(@Root() amendment: Amendment, @Ctx() context: Context): Promise<string> {
     return hashIn(await loadSharedWordings(context, amendment), amendment.id);

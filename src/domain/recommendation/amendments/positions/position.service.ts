@@ -1,4 +1,5 @@
 import type { Transactions } from "../../../../event-log/transactions.js";
+import { queryPrepared } from "../../../../platform/database/prepared-statements.js";
 import { NotFound } from "../../../../platform/graphql/domain-errors.js";
 import { requireId } from "../../../../platform/graphql/input.js";
 import { findIn } from "../../../../platform/graphql/row-loaders.js";
@@ -16,6 +17,8 @@ import { PositionTakenEvent } from "./position.events.js";
 import type { TakePositionInput } from "./position.mutations.js";
 import { readSharedWordings, requireWording, writePosition } from "./stored-positions.js";
 
+const LOCK_TEXT = "SELECT FROM recommendation WHERE id = $1 FOR SHARE";
+
 /** Positions take the shared lock of the round table and an agreement the exclusive one, so it sees every opposition before it. */
 export class PositionService {
   constructor(private readonly transactions: Transactions) {}
@@ -29,6 +32,8 @@ export class PositionService {
       const seen = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
       const { roundTable, admission } = await lockRoundTable(tx, viewer, seen.roundTableId);
       const acting = await requireActingDelegation(tx, admission, onBehalfOfId, "take a position");
+      // Waits for a proposal or withdrawal of the same change, which copies the opposition.
+      await queryPrepared(tx, "share_recommendation", LOCK_TEXT, [seen.recommendationId]);
       const amendment = (await findIn(tx, shownAmendmentById, id)) ?? refuse(new NotFound());
       const wordings = await readSharedWordings(tx, id);
       requireWording(wordings, amendment, input.wordingHash);

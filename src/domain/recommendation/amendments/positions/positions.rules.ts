@@ -54,14 +54,17 @@ function byTime(one: AmendmentPosition, other: AmendmentPosition): number {
   return one.takenAt.getTime() - other.takenAt.getTime() || one.delegationId.localeCompare(other.delegationId);
 }
 
-/** Covers only the amendment's own words, so that its positions stay when other words of the paragraph change. */
-function hashOf(amendment: Amendment, adoptedSubs: readonly Amendment[]): string {
-  const words = changesOf(amendment).flatMap(({ kind, text, edits }) => edits?.map((one) => one.text) ?? text ?? kind);
+/**
+ * Only an amendment to it gives an amendment words that its opponents have not seen. Other adoptions move or shorten it, and must not
+ * clear an opposition to what remains.
+ */
+function hashOf({ id }: Amendment, adoptedSubs: readonly Amendment[]): string {
   const subs = adoptedSubs.map(({ number }) => number);
-  return createHash("sha256").update(canonicalJson({ words, subs })).digest("hex");
+  return createHash("sha256").update(canonicalJson({ id, subs })).digest("hex");
 }
 
-function effectOf(amendment: Amendment): string {
+/** Equal for amendments that make the same change. */
+export function effectOf(amendment: Amendment): string {
   return JSON.stringify(
     changesOf(amendment).map(({ kind, paragraphId, paragraphKind, parentId, place, levels, text }) => {
       // A place ends with the number of its amendment.

@@ -3,12 +3,18 @@ import { columnsOf, queryPrepared, toEntity } from "../../../../platform/databas
 import { refuseState } from "../../../refusals.js";
 import type { ActingDelegation } from "../../../round-table/acting-delegation.js";
 import { Amendment } from "../amendment.entity.js";
+import { isInText } from "../amendment.rules.js";
 import { AmendmentPosition } from "./position.entity.js";
 import { Stance } from "./position.enums.js";
-import { hashIn, positionsOn, sharedWordings, type Wording } from "./positions.rules.js";
+import { effectOf, hashIn, positionsOn, sharedWordings, type Wording } from "./positions.rules.js";
 
-/** Returns the wordings that share the positions of an amendment. It reads only amendments with the same words, and those to them. */
+/** Returns the wordings that share the positions of an amendment. */
 export async function readSharedWordings(tx: EntityManager, amendmentId: string): Promise<readonly Wording[]> {
+  return sharedWordings(await readAlike(tx, amendmentId)).get(amendmentId)!;
+}
+
+/** Returns the amendments with the same words as this one, and those to them. */
+async function readAlike(tx: EntityManager, amendmentId: string): Promise<Amendment[]> {
   const rows = await queryPrepared<object>(
     tx,
     "amendments_with_same_words",
@@ -20,7 +26,7 @@ export async function readSharedWordings(tx: EntityManager, amendmentId: string)
        AND (id IN (SELECT id FROM alike) OR parent_id IN (SELECT id FROM alike)) ORDER BY number`,
     [amendmentId],
   );
-  return sharedWordings(rows.map((row) => toEntity(tx, Amendment, row))).get(amendmentId)!;
+  return rows.map((row) => toEntity(tx, Amendment, row));
 }
 
 /** Throws `InvalidState` if the viewer saw another wording. Returns the hash of the current one. */
@@ -63,15 +69,42 @@ const DELETE = `
   SELECT FROM deleted`;
 
 /**
- * Lets the proposer support a new amendment. It gets its own copy of the positions on the same change, because these must stay when
- * the earlier amendment is withdrawn.
+ * Lets the proposer support a new amendment, which inherits the opposition to the same change, also from withdrawn and rejected ones.
+ * What staff enter replaces no position, because they may have picked the wrong delegation.
  */
 export async function startPositions(tx: EntityManager, amendment: Amendment): Promise<void> {
-  const { id: amendmentId, proposedById: delegationId, isEnteredByStaff: isByStaff } = amendment;
-  const wordings = await readSharedWordings(tx, amendmentId);
-  const wordingHash = hashIn(wordings, amendmentId);
-  const earlier = wordings.length > 1 ? await readPositions(tx, wordings) : [];
-  const copies = earlier.map((position) => ({ ...position, amendmentId, wordingHash }));
-  if (copies.length > 0) await tx.insert(AmendmentPosition, copies);
-  await writePosition(tx, wordings, { delegationId, isByStaff }, Stance.SUPPORT);
+  const { id, proposedById: delegationId, isEnteredByStaff: isByStaff } = amendment;
+  const alike = await readAlike(tx, id);
+  const shared = sharedWordings(alike);
+  const own = shared.get(id)!.filter(({ amendmentId }) => amendmentId === id);
+  const effect = effectOf(amendment);
+  const earlier = alike.filter((one) => one.id !== id && !isInText(one.state) && effectOf(one) === effect);
+  const open = earlier.filter(({ settledAt }) => settledAt === null);
+  // The latest one has inherited from those before it, and delegations may have changed their minds since.
+  const source = (open.length > 0 ? open : earlier).at(-1);
+  const opponentIds = source ? await copyOpposition(tx, shared.get(source.id)!, own) : [];
+  if (isByStaff && opponentIds.includes(delegationId)) return;
+  await writePosition(tx, isByStaff ? own : shared.get(id)!, { delegationId, isByStaff }, Stance.SUPPORT);
 }
+
+/** Call it before an amendment is withdrawn: the open ones that make the same change keep the opposition to it. */
+export async function handOverOpposition(tx: EntityManager, id: string): Promise<void> {
+  const wordings = await readSharedWordings(tx, id);
+  const others = wordings.filter(({ amendmentId }) => amendmentId !== id);
+  if (others.length > 0) await copyOpposition(tx, wordings, others);
+}
+
+/** Returns the delegations that oppose. */
+async function copyOpposition(tx: EntityManager, from: readonly Wording[], to: readonly Wording[]): Promise<string[]> {
+  const opposition = (await readPositions(tx, from)).filter(({ stance }) => stance === Stance.OPPOSE);
+  const rows = to.flatMap((wording) => opposition.map((position) => ({ ...position, ...wording })));
+  if (rows.length > 0) await tx.query(COPY, [JSON.stringify(rows)]);
+  return opposition.map(({ delegationId }) => delegationId);
+}
+
+const COPY = `
+  INSERT INTO amendment_position AS p (amendment_id, wording_hash, delegation_id, stance, is_noted_by_staff, taken_at)
+  SELECT * FROM json_to_recordset($1)
+    AS r("amendmentId" uuid, "wordingHash" text, "delegationId" uuid, stance text, "isNotedByStaff" boolean, "takenAt" timestamptz)
+  ON CONFLICT (amendment_id, wording_hash, delegation_id)
+  DO UPDATE SET stance = excluded.stance, is_noted_by_staff = excluded.is_noted_by_staff WHERE p.stance <> excluded.stance`;

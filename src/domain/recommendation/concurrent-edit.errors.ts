@@ -1,7 +1,7 @@
 import { Field, ID, InputType, Int, ObjectType } from "type-graphql";
-import { domainError, DomainError } from "../../../platform/graphql/domain-errors.js";
-import { guard, inherited } from "../../../platform/graphql/policy.js";
-import type { Conflict } from "./merge-edits.rules.js";
+import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import type { Conflict } from "./writing/merge-edits.rules.js";
 
 @ObjectType({ description: "The title or a paragraph that two people have changed in different ways." })
 @guard(inherited)
