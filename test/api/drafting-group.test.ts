@@ -4,6 +4,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { agree, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { voteAndDeclare } from "../support/motions.js";
+import { noticesOf } from "../support/notices.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { recountAfter } from "../support/recount.js";
@@ -109,7 +110,13 @@ it("takes a text with its open amendments, and gives it back with its history an
   expect((await recordOf(outsider, roundTable.id)).filter((one) => one.includes("drafting group"))).toEqual([
     expect.stringMatching(/was referred to a drafting group: (Zambia, Kenya|Kenya, Zambia)\.$/),
     `The drafting group gave ${symbol} back with a new wording (version 2).`,
+    `The drafting group adopted ${symbol}/A.1.`,
+    `The drafting group adopted ${symbol}/A.3.`,
   ]);
+
+  const groupNotices = async (client: Client) =>
+    (await noticesOf(client)).map(({ kind }) => kind).filter((kind) => kind.startsWith("GROUP"));
+  expect([await groupNotices(kenya), await groupNotices(outsider)]).toEqual([["GROUP_RETURNED", "GROUP_FORMED"], []]);
 
   await agree(chair, after.at(-1).id);
   expect((await recountAfter(server, conference.id)).findings).toEqual([]);

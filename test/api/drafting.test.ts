@@ -215,6 +215,10 @@ describe("an agreement", () => {
     const amendmentId = await replaceWords(kenya, id, "a report", "a note");
     const ballotId = await agree(chair, amendmentId);
     const undoable = async () => (await recommendationOf(zambia, id, "undoableAgreement { id }")).undoableAgreement;
+    const rejected = { recommendationId: id, amendmentId: await replaceWords(kenya, id, "frontline", "all") };
+    await voteAndDeclare(roundTable, (await chair.mutate("openBallot", rejected, "ballot { id }")).ballot.id, [
+      "AGAINST",
+    ]);
     expect(await undoable()).toEqual({ id: ballotId });
     expect((await chair.mutate("undoAgreement", { ballotId: earlier })).reason).toBe("AGREEMENT_NOT_LAST");
     expect((await kenya.mutate("undoAgreement", { ballotId })).reason).toBe("CHAIR_ONLY");

@@ -20,19 +20,22 @@ const eventsOf = (
 const votedIn = (tally: Watch): number[] =>
   tally.messages.flatMap((message) => message.data?.ballotTally.ballot.turnout.voted ?? []);
 
-/** Builds one operation with all mutations whose input has one of these ids. */
-function mutationsAbout(ids: Record<string, string>): { names: string[]; query: string; variables: object } {
-  const inputs = rootFields()
+/** Builds operations with all mutations whose input has one of these ids. */
+function mutationsAbout(ids: Record<string, string>): { names: string[]; query: string; variables: object }[] {
+  const all = rootFields()
     .filter((root) => root.kind === "mutation")
     .map((root) => ({ ...root, input: minimalOperation(root, ids).variables["input"] ?? {} }))
     .filter(({ input }) => Object.keys(input as object).some((name) => name in ids));
-  const declared = inputs.map(({ name, field }) => `$${name}: ${String(field.args[0]!.type)}`).join(" ");
-  const fields = inputs.map(({ name }) => `${name}(input: $${name}) { __typename }`).join(" ");
-  return {
-    names: inputs.map(({ name }) => name),
-    query: `mutation(${declared}) { ${fields} }`,
-    variables: Object.fromEntries(inputs.map(({ name, input }) => [name, input])),
-  };
+  // One document would have more tokens than the server accepts.
+  return [all.slice(0, all.length / 2), all.slice(all.length / 2)].map((inputs) => {
+    const declared = inputs.map(({ name, field }) => `$${name}: ${String(field.args[0]!.type)}`).join(" ");
+    const fields = inputs.map(({ name }) => `${name}(input: $${name}) { __typename }`).join(" ");
+    return {
+      names: inputs.map(({ name }) => name),
+      query: `mutation(${declared}) { ${fields} }`,
+      variables: Object.fromEntries(inputs.map(({ name, input }) => [name, input])),
+    };
+  });
 }
 
 describe("the end of an admission to a round table", () => {
@@ -173,11 +176,12 @@ describe("the end of an admission to a round table", () => {
         recommendationId: roundTable.recommendationId,
         ballotId,
       };
-      const { names, query, variables } = mutationsAbout(ids);
-      expect(names.length).toBeGreaterThan(15);
-      expect((await person.send(query, variables)).data).toEqual(
-        Object.fromEntries(names.map((name) => [name, { __typename: "NotFound" }])),
-      );
+      for (const { names, query, variables } of mutationsAbout(ids)) {
+        expect(names.length).toBeGreaterThan(15);
+        expect(await person.send(query, variables)).toMatchObject({
+          data: Object.fromEntries(names.map((name) => [name, { __typename: "NotFound" }])),
+        });
+      }
     },
   );
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { draftingOf, type Text, withPosition } from "../../clients/web/src/pages/drafting/drafting-state.js";
 import { draftingStep } from "../../clients/web/src/pages/drafting/drafting-step.js";
-import { outlineOf } from "../../clients/web/src/pages/drafting/outline.js";
+import { leadInOf, outlineOf } from "../../clients/web/src/pages/drafting/outline.js";
 
 const ids = (...all: string[]) => all.map((id) => ({ id }));
 const line = (id: string, more: object = {}) => ({
@@ -133,4 +133,11 @@ describe("the next step while the room goes through a text", () => {
     const inFavour = withPosition(against, { ...position, stance: "SUPPORT" });
     expect([stepOf(inFavour), inFavour.amendments[0]!.supporterIds]).toEqual(["agree a", ["Niger"]]);
   });
+});
+
+it("shows a sub-paragraph with the paragraphs whose sentence it continues", () => {
+  const levels = ["PARAGRAPH", "PARAGRAPH", "SUBPARAGRAPH", "SUBPARAGRAPH", "SUB_SUBPARAGRAPH"];
+  const outline = outlineOf(draftingIn({ lines: levels.map((level, index) => line(`${index}`, { level })) }));
+  const leadIns = outline.passages.map((passage) => leadInOf(outline, passage).map(({ key }) => key));
+  expect(leadIns).toEqual([[], [], ["1"], ["1"], ["1", "3"]]);
 });

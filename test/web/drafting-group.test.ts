@@ -6,6 +6,7 @@ import { openRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { proposeText, recommendationOf } from "../support/texts.js";
+import { takeStep } from "./drafting-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -25,7 +26,7 @@ describeInBrowser("a drafting group", () => {
     const roundTable = await openRoundTable(conference);
     const [zambia, kenya] = [roundTable.heads.get("head-zm")!, roundTable.heads.get("head-ke")!];
     const outsiderRef = conference.africanHeads.find((ref) => ref !== "head-zm" && ref !== "head-ke")!;
-    const { id } = await proposeText(zambia, roundTable.agendaItemId);
+    const { id, paragraphIds } = await proposeText(zambia, roundTable.agendaItemId);
     await replaceWords(kenya, id, "every year", "monthly");
     const visit = async (ref: string, path: string, width: number): Promise<Page> =>
       (await environment.visit(conference.codes.get(ref)!, path, { width })).page;
@@ -54,20 +55,31 @@ describeInBrowser("a drafting group", () => {
     });
 
     await step("the group works at its own round table", async () => {
-      for (const page of [chair, member]) await page.getByRole("link", { name: "Go to the group" }).click();
+      await chair.getByRole("link", { name: "Go to the group" }).click();
+      await member.getByRole("button", { name: "Now" }).click();
+      await member.getByRole("link", { name: "Your delegation is in a drafting group" }).click();
       await expectText(member.locator("body"), "Drafting group on");
-      const fields = "draftingGroups { roundTable { id } copy { agendaItem { id } amendments { id } } }";
+      const fields = "draftingGroups { roundTable { id } copy { id agendaItem { id } amendments { id } } }";
       const [{ roundTable: table, copy }] = (await recommendationOf(zambia, id, fields)).draftingGroups;
       for (const head of [zambia, kenya]) await expectSuccess(head.mutate("checkIn", { roundTableId: table.id }));
       await expectSuccess(roundTable.chair.mutate("openRoundTable", { roundTableId: table.id }));
       await expectSuccess(roundTable.chair.mutate("takeUpAgendaItem", { agendaItemId: copy.agendaItem.id }));
       await agree(roundTable.chair, copy.amendments[0].id);
       await expectText(groupOn(chair), "This is the drafting group’s copy.");
+      await expectSuccess(roundTable.chair.mutate("focusParagraph", { recommendationId: copy.id }));
+      for (const paragraphId of paragraphIds) {
+        const mark = { recommendationId: copy.id, paragraphId, isAgreed: true, expectedVersion: 2 };
+        await expectSuccess(roundTable.chair.mutate("markParagraph", mark));
+      }
     });
 
     await step("the text comes back, and everybody can read what the group did", async () => {
-      await chair.getByRole("button", { name: "Give the text back …" }).click();
-      await chair.getByRole("button", { name: "Give the text back", exact: true }).click();
+      await expectText(groupOn(chair), "This is the drafting group’s copy.");
+      await groupOn(chair).getByRole("button", { name: "Give the text back …" }).click();
+      await chair.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
+      await takeStep(chair, "Give the text back …");
+      await chair.getByRole("dialog").getByRole("button", { name: "Give the text back" }).click();
+      await member.getByRole("link", { name: "Your drafting group has given its text back" }).waitFor();
       await expectText(groupOn(outsider), "Version 2 comes from a drafting group");
       await outsider.getByText("Changes that the group discussed: 1").click();
       await expectText(groupOn(outsider), /Kenya · Taken into the text[^]*monthly/);

@@ -136,6 +136,7 @@ export const ar: typeof en = {
   "record.groupFormed": "أُحيل {symbol} إلى فريق صياغة يضم: {names}.",
   "record.groupReturned": "أعاد فريق الصياغة {symbol} بصيغة جديدة (النسخة {number}).",
   "record.groupUnchanged": "أعاد فريق الصياغة {symbol} دون تغيير.",
+  "record.adoptedByGroup": "اعتمد فريق الصياغة {symbol}.",
   "record.statement": "أدلى وفد {name} ببيان.",
   "record.question": "طرح وفد {name} سؤالاً.",
   "record.pointOfOrder": "أثار وفد {name} نقطة نظام.",

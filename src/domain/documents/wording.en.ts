@@ -136,6 +136,7 @@ export const en = {
   "record.groupFormed": "{symbol} was referred to a drafting group: {names}.",
   "record.groupReturned": "The drafting group gave {symbol} back with a new wording (version {number}).",
   "record.groupUnchanged": "The drafting group gave {symbol} back unchanged.",
+  "record.adoptedByGroup": "The drafting group adopted {symbol}.",
   "record.statement": "{name} made a statement.",
   "record.question": "{name} asked a question.",
   "record.pointOfOrder": "{name} raised a point of order.",

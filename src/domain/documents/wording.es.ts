@@ -138,6 +138,7 @@ export const es: typeof en = {
   "record.groupFormed": "Se remitió {symbol} a un grupo de redacción: {names}.",
   "record.groupReturned": "El grupo de redacción devolvió {symbol} con una nueva redacción (versión {number}).",
   "record.groupUnchanged": "El grupo de redacción devolvió {symbol} sin cambios.",
+  "record.adoptedByGroup": "El grupo de redacción aprobó {symbol}.",
   "record.statement": "La delegación de {name} hizo una declaración.",
   "record.question": "La delegación de {name} formuló una pregunta.",
   "record.pointOfOrder": "La delegación de {name} planteó una cuestión de orden.",

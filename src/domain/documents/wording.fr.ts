@@ -137,6 +137,7 @@ export const fr: typeof en = {
   "record.groupFormed": "{symbol} a été renvoyé à un groupe de rédaction : {names}.",
   "record.groupReturned": "Le groupe de rédaction a rendu {symbol} dans un nouveau libellé (version {number}).",
   "record.groupUnchanged": "Le groupe de rédaction a rendu {symbol} sans modification.",
+  "record.adoptedByGroup": "Le groupe de rédaction a adopté {symbol}.",
   "record.statement": "Une délégation ({name}) a fait une déclaration.",
   "record.question": "Une délégation ({name}) a posé une question.",
   "record.pointOfOrder": "Une délégation ({name}) a présenté une motion d’ordre.",

@@ -47,12 +47,17 @@ export class RecommendationAgreementResolver {
   @shareable
   @FieldResolver(() => Ballot, {
     nullable: true,
-    description: "The last ballot on the text, if it is an agreement that `undoAgreement` can annul; otherwise null.",
+    description:
+      "The last agreement on the text, if the text has not changed since; otherwise null. `undoAgreement` annuls it, unless a later ballot was about the same paragraph.",
   })
   async undoableAgreement(@Root() text: Recommendation, @Ctx() context: Context): Promise<Ballot | null> {
     const ballots = isVotable(text.state) ? await context.load(allBallotsOf, text.id) : [];
-    const last = ballots.findLast(({ state }) => state !== BallotState.CANCELLED && state !== BallotState.ANNULLED);
-    if (!last || !(await isAgreement(context, last))) return null;
+    const recent = ballots.filter(
+      ({ state, versionNumber }) => state === BallotState.DECLARED && versionNumber >= text.currentVersion - 1,
+    );
+    const areAgreements = await Promise.all(recent.map((ballot) => isAgreement(context, ballot)));
+    const last = recent[areAgreements.lastIndexOf(true)];
+    if (!last) return null;
     const amendment = (await context.load(amendmentById, last.amendmentId!))!;
     return isLastChange(last, amendment, text.currentVersion) ? last : null;
   }

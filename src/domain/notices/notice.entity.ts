@@ -13,6 +13,8 @@ export enum NoticeKind {
   REPLY = "REPLY",
   AMENDMENT = "AMENDMENT",
   ENTERED_BY_STAFF = "ENTERED_BY_STAFF",
+  GROUP_FORMED = "GROUP_FORMED",
+  GROUP_RETURNED = "GROUP_RETURNED",
   BILATERAL_REQUEST = "BILATERAL_REQUEST",
   SITTINGS_CHANGED = "SITTINGS_CHANGED",
   ANNOUNCEMENT = "ANNOUNCEMENT",
@@ -27,6 +29,12 @@ registerEnumType(NoticeKind, {
     ENTERED_BY_STAFF: {
       description:
         "Staff entered `Notice.amendment` or `Notice.recommendation` for the viewer's delegation, which can disown it.",
+    },
+    GROUP_FORMED: {
+      description: "The viewer's delegation is in a new drafting group, which works on `Notice.recommendation`.",
+    },
+    GROUP_RETURNED: {
+      description: "The drafting group of the viewer's delegation has given `Notice.recommendation` back.",
     },
     BILATERAL_REQUEST: { description: "`Notice.requester` asks the viewer's delegation for a bilateral meeting." },
     SITTINGS_CHANGED: {

@@ -81,7 +81,8 @@ export class NoticeResolver {
 
   @FieldResolver(() => Recommendation, {
     nullable: true,
-    description: "For ENTERED_BY_STAFF if that is about a text; otherwise null.",
+    description:
+      "For GROUP_FORMED and GROUP_RETURNED, and for ENTERED_BY_STAFF if that is about a text; otherwise null.",
   })
   recommendation(@Root() { recommendationId }: Notice, @Ctx() context: Context): Promise<Recommendation | null> | null {
     return recommendationId === null ? null : context.load(recommendationById, recommendationId);

@@ -71,6 +71,21 @@ export async function notifyEnteredForDelegation(
   );
 }
 
+/** Tells the members of a drafting group where their text is now: with the group, or back at its round table. */
+export async function notifyDraftingGroup(
+  tx: EntityManager,
+  groupId: string,
+  kind: NoticeKind.GROUP_FORMED | NoticeKind.GROUP_RETURNED,
+  { id: recommendationId, roundTableId }: { readonly id: string; readonly roundTableId: string },
+): Promise<void> {
+  const members = membersOf("ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = $1)");
+  const people = await findPeople(tx, `me.id = ANY(${members})`, [groupId]);
+  await addNotices(
+    tx,
+    people.map((person) => ({ ...person, kind, roundTableId, recommendationId })),
+  );
+}
+
 /** Tells the head and the alternates of the delegation that was asked. */
 export async function notifyAboutBilateralRequest(
   tx: EntityManager,

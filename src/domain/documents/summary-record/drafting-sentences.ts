@@ -2,7 +2,9 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { groupsOfOrigin } from "../../drafting/groups/drafting-group.loaders.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
-import { disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
+import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
+import { amendmentsOf, disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
+import { isInText } from "../../recommendation/amendments/amendment.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { seatsOf } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
@@ -42,4 +44,14 @@ export async function groupSentences(
     sentences.push({ source, at: returnedAt, text: wording.text(key, { symbol, number: returnedVersion ?? "" }) });
   }
   return sentences;
+}
+
+/** Whether an amendment has lapsed only because a drafting group adopted its copy. */
+export async function isAdoptedByGroup(context: Context, { id, recommendationId, state }: Amendment): Promise<boolean> {
+  if (state !== AmendmentState.LAPSED) return false;
+  for (const { copyId, amendmentOrigins, returnedVersion } of await context.load(groupsOfOrigin, recommendationId)) {
+    const copies = returnedVersion === null ? [] : await context.load(amendmentsOf, copyId);
+    if (copies.some((copy) => amendmentOrigins[copy.id] === id && isInText(copy.state))) return true;
+  }
+  return false;
 }

@@ -24,7 +24,7 @@ import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-p
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
-import { groupSentences, proposalSentences } from "./drafting-sentences.js";
+import { groupSentences, isAdoptedByGroup, proposalSentences } from "./drafting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
@@ -160,7 +160,10 @@ class SentenceWriter {
 
   private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {
     const { proposedAt, settledAt } = source;
-    const settled = this.finalState(source, symbol).map((one) => ({ ...one, at: settledAt ?? proposedAt }));
+    const end = (await isAdoptedByGroup(this.context, source))
+      ? [{ source, text: this.wording.text("record.adoptedByGroup", { symbol }) }]
+      : this.finalState(source, symbol);
+    const settled = end.map((one) => ({ ...one, at: settledAt ?? proposedAt }));
     return [...(await proposalSentences(this.context, this.wording, source, symbol)), ...settled];
   }
 

@@ -7,6 +7,8 @@ import { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState } from "../../ballot/ballot.enums.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { NoticeKind } from "../../notices/notice.entity.js";
+import { notifyDraftingGroup } from "../../notices/notify.js";
 import { requireAmendable } from "../../recommendation/amendments/amendment-checks.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { requireNotWithGroup } from "../../recommendation/require-not-with-group.js";
@@ -63,6 +65,7 @@ export class DraftingGroupService {
       const amendmentOrigins = await copyText(tx, origin, { id: copyId, ...place, by: admission.participationId });
       const takenVersion = origin.currentVersion;
       await tx.insert(DraftingGroup, { roundTableId: groupId, originId, copyId, amendmentOrigins, takenVersion });
+      await notifyDraftingGroup(tx, groupId, NoticeKind.GROUP_FORMED, { id: copyId, roundTableId: groupId });
       if (await tx.existsBy(ParagraphFocus, { roundTableId: roundTable.id, recommendationId: originId }))
         await endFocusAt(tx, roundTable.id);
       tx.publish(DraftingGroupFormedEvent, roundTable.id, { recommendationId: originId, groupId });
@@ -91,6 +94,7 @@ export class DraftingGroupService {
       const returnedVersion = isOver ? null : await takeWordingBack(tx, group, origin, admission.participationId);
       await tx.update(DraftingGroup, { roundTableId: groupId }, { returnedVersion });
       tx.publish(DraftingGroupReturnedEvent, groupId, { recommendationId: copyId, groupId });
+      await notifyDraftingGroup(tx, groupId, NoticeKind.GROUP_RETURNED, origin);
       await endSitting(tx, groupTable, this.onSittingEnd);
       return tx.findOneByOrFail(DraftingGroup, { roundTableId: groupId });
     });

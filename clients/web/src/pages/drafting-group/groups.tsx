@@ -1,20 +1,16 @@
 import "./drafting-group.css";
 import { useState } from "react";
 import { Link } from "wouter";
-import {
-  FacilitatorReturnFromDraftingGroupDocument,
-  TextDraftingGroupsDocument,
-} from "../../api/generated/drafting-groups.js";
+import { TextDraftingGroupsDocument } from "../../api/generated/drafting-groups.js";
 import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/types.js";
 import { isOfDraftingGroup } from "../../live/event-subjects.js";
 import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { idempotencyKey, useAction } from "../../parts/action.js";
-import { Confirmation } from "../../parts/confirmation.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { SHORT_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import ReturnDialog from "./return-dialog.js";
 
 interface GroupsProps {
   readonly textId: string;
@@ -52,24 +48,11 @@ function sentenceOf({ delegations, returnedAt, returnedVersion }: Group, isInGro
 
 function GroupActions(props: GroupsProps & { readonly group: Group; readonly isInGroup: boolean }) {
   const { group, isInGroup, textId, mayPreside } = props;
-  const giveBack = useAction(FacilitatorReturnFromDraftingGroupDocument);
-  const [key] = useState(idempotencyKey);
   const [isAsking, setAsking] = useState(false);
   const { origin, roundTable, returnedAt } = group;
   const label = t(isInGroup ? "group.giveBack" : "group.takeBack");
-  if (isAsking && !returnedAt)
-    return (
-      <Confirmation
-        label={label}
-        action={giveBack}
-        onCancel={() => setAsking(false)}
-        onConfirm={() => void giveBack.run({ input: { recommendationId: textId, idempotencyKey: key } })}
-      >
-        {t("group.returnExplanation")}
-      </Confirmation>
-    );
   return (
-    <p className="row-of-buttons">
+    <div className="row-of-buttons">
       {isInGroup && origin && (
         <Link className="button is-small" href={`/table/${origin.agendaItem.roundTable.id}/text/${origin.id}`}>
           {t("group.toRoundTable")}
@@ -85,7 +68,8 @@ function GroupActions(props: GroupsProps & { readonly group: Group; readonly isI
           {label} …
         </button>
       )}
-    </p>
+      {isAsking && <ReturnDialog textId={textId} label={label} onClose={() => setAsking(false)} />}
+    </div>
   );
 }
 

@@ -4,6 +4,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
 
 const Loaded = lazy(() => withMessages("groups", import("./groups.js")));
+export const ReturnDialog = lazy(() => withMessages("groups", import("./return-dialog.js")));
 
 interface TextWithGroups {
   readonly id: string;

@@ -3,6 +3,7 @@ import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { NotAdmissibleDialog } from "../facilitator/changes.js";
+import { ReturnDialog } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
 import { numberOf, useText } from "../facilitator/text-query.js";
@@ -51,11 +52,15 @@ function Track({ desk, text, page }: TrackProps) {
   const amendmentId = "change" in step ? step.change.amendment.id : null;
   const amendment = text?.amendments.find(({ id }) => id === amendmentId);
   const isLoading = step.kind === "vote" ? !amendment : step.kind === "voteOnText" && !text;
+  // A drafting group need not adopt its copy.
+  const givesBack = step.kind === "voteOnText" && !!text?.copyFor;
   const run = async (): Promise<void> => {
     setBusy(true);
     if (step.kind === "agree") await actions.agree(desk, step.change);
     else if (step.kind === "mark") await actions.mark(desk, step.passage, true);
     else if (step.kind === "takeUp") await actions.takeUp(desk, step.passage);
+    else if (givesBack)
+      openDialog((close) => <ReturnDialog textId={text!.id} label={t("drafting.giveBack")} onClose={close} />);
     else openDialog((close) => <page.VoteDialog text={text!} amendmentId={amendmentId} onClose={close} />);
     setBusy(false);
   };
@@ -65,7 +70,7 @@ function Track({ desk, text, page }: TrackProps) {
       {one === place && (
         <page.StepButton
           key={`${step.kind} ${amendmentId}`}
-          label={labelOf(step, (amendment?.contradictions.length ?? 0) > 0)}
+          label={givesBack ? `${t("drafting.giveBack")} …` : labelOf(step, (amendment?.contradictions.length ?? 0) > 0)}
           isBusy={isBusy || isLoading}
           onPress={() => void run()}
         />

@@ -6,8 +6,10 @@ import { NewComments, TextComments } from "../../parts/comments/text-comments.js
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
+import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../facilitator/page-parts.js";
 import { useRoundTable } from "../facilitator/round-table-context.js";
+import { useText } from "../facilitator/text-query.js";
 import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { AloudDialog } from "./aloud-dialog.js";
 import { Count, PassageState } from "./brackets.js";
@@ -22,7 +24,8 @@ import { useChairActions } from "./use-chair-actions.js";
 /** The whole text with its brackets and comments. The paragraph in focus has the positions on its changes. */
 export function ChairText({ page }: WithPageParts) {
   const { text, focus } = useDesk().outline;
-  const { roundTable } = useRoundTable();
+  const { roundTable, mayPreside } = useRoundTable();
+  const { text: details } = useText(text.id);
   const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
   const own = roundTable.myAdmission.delegation;
   const user = {
@@ -49,6 +52,7 @@ export function ChairText({ page }: WithPageParts) {
       </header>
       <div className="drafting-polls">
         <page.StrawPolls />
+        {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
       </div>
       <Commented className="drafted">{(isBeside) => <Passages isBeside={isBeside} />}</Commented>
       <TextComments className="stack" />
@@ -152,7 +156,15 @@ function Positions({ changes, next }: { readonly changes: readonly Change[]; rea
   const { seats } = useRoundTable();
   const names = (ids: readonly string[]) => {
     const all = ids.flatMap((id) => (seats.has(id) ? nameOf(seats.get(id)!.delegation) : []));
-    return <small title={list(all)}>{someOf(all)}</small>;
+    if (someOf(all) === list(all)) return <small>{list(all)}</small>;
+    return (
+      <details>
+        <summary>
+          <small>{someOf(all)}</small>
+        </summary>
+        <small>{list(all)}</small>
+      </details>
+    );
   };
   return (
     <table className="positions">

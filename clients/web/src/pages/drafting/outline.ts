@@ -83,6 +83,21 @@ export function outlineOf({ text, amendments: open, agreedIds, focusId }: Drafti
   return { text, passages, focus, amendments, agreedCount: passages.filter(({ isAgreed }) => isAgreed).length };
 }
 
+const DEPTHS: Partial<Record<Bracketed["level"], number>> = { SUBPARAGRAPH: 1, SUB_SUBPARAGRAPH: 2 };
+
+/** Returns the paragraphs whose sentence a sub-paragraph continues. */
+export function leadInOf({ passages }: Outline, { index, own }: Passage): Bracketed[] {
+  const leadIn: Bracketed[] = [];
+  let depth = DEPTHS[own.level] ?? 0;
+  for (let at = index - 1; at >= 0 && depth > 0; at -= 1) {
+    const line = passages[at]!.own;
+    if ((DEPTHS[line.level] ?? 0) >= depth) continue;
+    depth = DEPTHS[line.level] ?? 0;
+    leadIn.unshift(line);
+  }
+  return leadIn;
+}
+
 /** The present wording of a line, or the proposed one of an added paragraph. */
 export const wordingOf = ({ pieces }: Bracketed): string => pieces.map(({ text }) => text).join("");
 

@@ -14,6 +14,7 @@ import { QuotedBrackets } from "./commented-text.js";
 import type { DraftingFeed } from "./drafting-feed.js";
 import { stanceOf } from "./drafting-state.js";
 import { numberIn } from "./labels.js";
+import { LeadIn } from "./lead-in.js";
 import type { Outline, Passage } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
 
@@ -39,6 +40,7 @@ export function PassageView({ passage, outline, feed, viewer, amend, back }: Pas
       <h2 tabIndex={-1}>
         {t(isAsked ? "drafting.yourPosition" : "drafting.paragraph", { number: numberIn(passage) })}
       </h2>
+      <LeadIn outline={outline} passage={passage} />
       <div className="drafting-passage commented">
         <QuotedBrackets passage={passage} open={outline.amendments} hasLabel={false} />
       </div>

@@ -8,7 +8,8 @@ import { PageNumber, usePagination } from "../hall/pagination.js";
 import type { HallRoundTable } from "../hall/scene.js";
 import { Brackets, Count, progressOf } from "./brackets.js";
 import { headingOf, numberIn } from "./labels.js";
-import { type Change, type Outline, type Passage, wordingOf } from "./outline.js";
+import { LeadIn } from "./lead-in.js";
+import { type Change, leadInOf, type Outline, type Passage, wordingOf } from "./outline.js";
 import { useDrafting } from "./use-drafting.js";
 
 /** Largest and smallest text size, as fractions of the screen height. */
@@ -69,7 +70,7 @@ function Progress({ outline }: { readonly outline: Outline }) {
 
 /** A long paragraph first gets smaller, then takes the place of the positions, and at last turns pages. */
 function InFocus({ passage, outline }: { readonly passage: Passage; readonly outline: Outline }) {
-  const content = JSON.stringify(passage.lines);
+  const content = JSON.stringify([passage.lines, leadInOf(outline, passage)]);
   const [crowded, setCrowded] = useState<string | null>(null);
   const hasRoom = crowded !== content;
   const { box, page, pages } = usePagination(`${content} ${passage.changes.length} ${hasRoom}`, PARAGRAPH_SIZES);
@@ -81,6 +82,7 @@ function InFocus({ passage, outline }: { readonly passage: Passage; readonly out
     <>
       <div className="hall-paged drafting-paged">
         <div ref={box} className="hall-text-columns">
+          <LeadIn outline={outline} passage={passage} />
           <Brackets passage={passage} open={outline.amendments} hasLabel={false} />
         </div>
       </div>

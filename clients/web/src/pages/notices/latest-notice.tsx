@@ -13,8 +13,11 @@ interface LatestNoticeProps {
   readonly ballot: BallotTimes | undefined;
 }
 
+/** These tell people where to be. */
+const URGENT = ["ANNOUNCEMENT", "SITTINGS_CHANGED", "GROUP_FORMED", "GROUP_RETURNED"];
+
 /**
- * Shows the newest unread announcement or change of the programme. It waits while the user can vote, because it would move
+ * Shows the newest unread notice of these kinds. It waits while the user can vote, because it would move
  * what they are about to press, and while a result is new.
  */
 export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProps) {
@@ -25,7 +28,7 @@ export function LatestNotice({ conferenceId, canVote, ballot }: LatestNoticeProp
   // A notice closes at once, also without a connection.
   const [closedIds, setClosedIds] = useState<readonly string[]>([]);
   const notice = rowsOf(state).find(
-    ({ id, kind, isRead }) => !isRead && !closedIds.includes(id) && ["ANNOUNCEMENT", "SITTINGS_CHANGED"].includes(kind),
+    ({ id, kind, isRead }) => !isRead && !closedIds.includes(id) && URGENT.includes(kind),
   );
   if (!notice || canVote || isResultNew) return null;
   const close = (): void => {
