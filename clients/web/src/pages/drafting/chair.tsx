@@ -99,7 +99,8 @@ function Download({ id }: { readonly id: string }) {
       <summary>
         {t("drafting.download")} <Icon name="down" />
       </summary>
-      {files ? <Downloads kind="NEGOTIATING_TEXT" files={files} /> : <Loading error={error} retry={refetch} />}
+      {files && <Downloads kind="NEGOTIATING_TEXT" files={files} />}
+      {isOpen && !files && <Loading error={error} retry={refetch} />}
     </details>
   );
 }

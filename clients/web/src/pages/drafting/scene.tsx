@@ -59,13 +59,19 @@ function Progress({ outline }: { readonly outline: Outline }) {
         <ol aria-hidden="true">
           {passages.map((one) => (
             <li key={one.id} data-agreed={one.isAgreed || undefined} data-now={one === focus || undefined}>
-              {one.isAgreed ? <Icon name="check" /> : one.own.paragraph?.label?.replace(/[.()]/g, "").slice(0, 3)}
+              {one.isAgreed ? <Icon name="check" /> : signOf(one)}
             </li>
           ))}
         </ol>
       )}
     </div>
   );
+}
+
+/** A dot has room for a number, but not for a word such as "Annex". */
+function signOf({ own }: Passage): string {
+  const sign = own.paragraph?.label?.replace(/[.()]/g, "") ?? "";
+  return sign.length <= 3 ? sign : "";
 }
 
 /** A long paragraph first gets smaller, then takes the place of the positions, and at last turns pages. */
