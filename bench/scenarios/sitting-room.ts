@@ -130,7 +130,7 @@ export class Room extends Crowd {
       text: Array(8).fill(COMMENT).join("\n\n"),
       idempotencyKey: randomUUID(),
     };
-    return (await this.phones[0]!.send<{ recommendation: { id: string } }>("DelegateProposeText", { input }))
+    return (await this.phones[0]!.send<{ recommendation: { id: string } }>("WritingProposeText", { input }))
       .recommendation.id;
   }
 

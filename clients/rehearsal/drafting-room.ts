@@ -139,9 +139,9 @@ export class DraftingRoom {
   }
 
   /** Without a script, the seed and the words decide. Half of all wordings find no opposition. */
-  private stancesOn({ id, wordingHash }: OpenAmendment, present: readonly string[]): ReadonlyMap<string, Stance> {
+  private stancesOn({ id, text }: OpenAmendment, present: readonly string[]): ReadonlyMap<string, Stance> {
     if (!this.stances.has(id)) {
-      const random = SeededRandom.forPart(this.place.seed, wordingHash);
+      const random = SeededRandom.forPart(this.place.seed, text ?? "");
       const opposition = random.maybe(0.5) ? 0 : 0.4;
       const answering = random.sample(present, Math.ceil(present.length * 0.7));
       this.stances.set(id, new Map(answering.map((who) => [who, random.maybe(opposition) ? "OPPOSE" : "SUPPORT"])));

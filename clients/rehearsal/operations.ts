@@ -35,7 +35,7 @@ query RoomInFocus($roundTableId: ID!) {
 query TextOnScreen($recommendationId: ID!) {
   recommendation(id: $recommendationId) {
     agreedParagraphIds currentVersion { number paragraphs { paragraphId kind text } }
-    amendments { id symbol wordingHash canBeAgreed proposedBy { country { code } } }
+    amendments { id symbol text wordingHash canBeAgreed proposedBy { country { code } } }
     negotiatingText { title { ...AmendmentsInRow } paragraphs { ...AmendmentsInRow } }
   }
 }

@@ -18,6 +18,7 @@ export interface ParagraphOnScreen {
 export interface OpenAmendment {
   readonly id: string;
   readonly symbol: string;
+  readonly text: string | null;
   readonly wordingHash: string;
   readonly canBeAgreed: boolean;
   /** The ref of its delegation. */

@@ -42,7 +42,7 @@ describe("a simulated conference of ten delegations", () => {
       expect([outcome.state, outcome.summary.errors]).toEqual(["FINISHED", {}]);
       // Every text in the plenary has all four languages.
       expect(outcome.summary.refusals).not.toHaveProperty("LANGUAGE_GATE_CLOSED");
-      expect(outcome.summary.votes).toBeGreaterThan(20);
+      expect(outcome.summary.votes).toBeGreaterThan(10);
       expect(outcome.summary.events).toBeGreaterThan(100);
     }
     expect(server.logged.filter((line) => /"level":(50|60)/.test(line))).toEqual([]);

@@ -60,7 +60,7 @@ function Track({ desk, text, page }: TrackProps) {
     else if (step.kind === "mark") await actions.mark(desk, step.passage, true);
     else if (step.kind === "takeUp") await actions.takeUp(desk, step.passage);
     else if (givesBack)
-      openDialog((close) => <ReturnDialog textId={text!.id} label={t("drafting.giveBack")} onClose={close} />);
+      openDialog((close) => <ReturnDialog textId={text.id} label={t("drafting.giveBack")} onClose={close} />);
     else openDialog((close) => <page.VoteDialog text={text!} amendmentId={amendmentId} onClose={close} />);
     setBusy(false);
   };
