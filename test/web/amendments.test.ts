@@ -124,7 +124,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     await accept(amendmentIds[0]!);
     await second.getByRole("button", { name: "Decide what happens to it …" }).click();
     const dialog = page.getByRole("dialog");
-    await expectText(dialog, "the round table should vote");
+    await expectText(dialog, "The round table has not decided on the other words, so it should vote.");
     await expectValue(
       () => dialog.getByRole("radio", { name: "Put it to the vote with its own words" }).isChecked(),
       true,
