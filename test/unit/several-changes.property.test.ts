@@ -92,6 +92,27 @@ it("words, splits and titles that do not contradict each other give the same tex
   expect(compared).toBeGreaterThan(60);
 });
 
+it("a paragraph that is split and moved keeps the order of its parts, whatever else goes to the same place", () => {
+  const indexes = [...BODY.keys()];
+  let compared = 0;
+  for (const [at, other] of indexes.flatMap((one) => indexes.map((two) => [one, two]))) {
+    const move = { type: "move", at, other };
+    const beside = [
+      { type: "add", at: other, other },
+      { type: "move", at: at === 5 ? 6 : 5, other },
+    ];
+    for (const actions of [[move], ...beside.map((one) => [one, move]), ...beside.map((one) => [move, one])]) {
+      const pending = propose([[{ type: "split", at, other: 2 }], actions]);
+      const [splitFirst, movedFirst] = [adoptAll(pending, [1, 2]), adoptAll(pending, [2, 1])];
+      if (numbersOf(pending).length < 2 || !splitFirst.isClean || !movedFirst.isClean) continue;
+      const [one, two] = [splitFirst, movedFirst].map(({ paragraphs }) => paragraphs.map(({ text }) => text));
+      expect({ actions, texts: one }).toEqual({ actions, texts: two });
+      compared += 1;
+    }
+  }
+  expect(compared).toBeGreaterThan(150);
+});
+
 it("any adoptions leave a text with valid levels, distinct ids and rising places", () => {
   const property = fc.property(amendmentsOf(action), fc.boolean(), (amendments, isReversed) => {
     const pending = propose(amendments);

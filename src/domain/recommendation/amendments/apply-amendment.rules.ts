@@ -13,14 +13,46 @@ export const MAX_AMENDED_CHARACTERS = 600_000;
 
 /** Returns the paragraphs after all changes of an amendment. */
 export function applyChanges(paragraphs: readonly Paragraph[], changes: readonly AmendmentChange[]): Paragraph[] {
-  return inOrderOfApplication(paragraphs, changes).reduce<Paragraph[]>(applyChange, [...paragraphs]);
+  return [...(applyInSteps(paragraphs, changes).at(-1)?.after ?? paragraphs)];
+}
+
+export interface AppliedChange {
+  readonly change: AmendmentChange;
+  readonly before: readonly Paragraph[];
+  readonly after: readonly Paragraph[];
+}
+
+/**
+ * Applies the changes of an amendment one after the other. Paragraphs that it moves to one place, such as the parts of a
+ * split paragraph, follow each other in the order of their changes.
+ */
+export function applyInSteps(paragraphs: readonly Paragraph[], changes: readonly AmendmentChange[]): AppliedChange[] {
+  const lastMovedTo = new Map<string, string | null>();
+  let after = paragraphs;
+  return inOrderOfApplication(paragraphs, changes).map((proposed) => {
+    const before = after;
+    const destination = destinationOf(paragraphs, proposed);
+    const previous = destination && before.find(({ id }) => id === lastMovedTo.get(destination));
+    if (destination) lastMovedTo.set(destination, proposed.paragraphId);
+    // `insert()` puts it behind the paragraph that has taken this place.
+    const change = previous ? { ...proposed, place: previous.place } : proposed;
+    if (change.parentId === null) after = applyChange(before, change);
+    return { change, before, after };
+  });
+}
+
+/** Returns a key for the neighbour and the depth that a MOVE gives its paragraph; null for other changes. */
+function destinationOf(paragraphs: readonly Paragraph[], { kind, paragraphId, place }: AmendmentChange): string | null {
+  const moved = kind === AmendmentKind.MOVE && indexOf(paragraphs).get(paragraphId);
+  if (!moved) return null;
+  return `${paragraphBefore(paragraphs, moved.kind, place!, null) ?? moved.kind} ${depthOf(moved.level)}`;
 }
 
 /**
  * All changes of an amendment refer to the text before it. So sub-paragraphs must reach their paragraph before another
  * one is put behind it, and before it is moved or deleted. A paragraph is split where it ends up.
  */
-export function inOrderOfApplication(
+function inOrderOfApplication(
   paragraphs: readonly Paragraph[],
   changes: readonly AmendmentChange[],
 ): AmendmentChange[] {

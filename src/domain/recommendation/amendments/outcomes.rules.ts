@@ -1,5 +1,5 @@
 import type { Paragraph } from "../paragraphs.rules.js";
-import { applyChange, applyChanges, inOrderOfApplication } from "./apply-amendment.rules.js";
+import { applyChanges, applyInSteps } from "./apply-amendment.rules.js";
 import { type AmendmentChange, byAmendment } from "./change.rules.js";
 import { type Consequence, consequences, consequencesOfRevision, type Places } from "./consequences.rules.js";
 import { reasonFor } from "./contradictions.rules.js";
@@ -23,12 +23,11 @@ export function outcomesOfAdoption(
   pending: readonly AmendmentChange[],
   adopted: readonly AmendmentChange[],
 ): Outcomes {
-  let text = paragraphs;
-  const steps = inOrderOfApplication(paragraphs, adopted).map((change): Step => {
-    const before = text;
-    if (change.parentId === null) text = applyChange(text, change);
+  const applied = applyInSteps(paragraphs, adopted);
+  const steps = applied.map(({ before, change }): Step => {
     return (others) => consequences(before, others, change);
   });
+  const text = applied.at(-1)?.after ?? paragraphs;
   const others = pending.filter(({ number }) => number !== adopted[0]!.number);
   const outcomes = outcomesOf(others, steps);
   return text.length < paragraphs.length ? withoutLastDeletions(text, others, outcomes) : outcomes;
