@@ -53,6 +53,13 @@ it("shows equal additions once, and a new sub-paragraph before a new paragraph",
   expect(rowsOf({ ...withChanges(), pending }).map(({ proposedBy }) => proposedBy)).toEqual([[], [2], [1, 3]]);
 });
 
+it("shows an addition as dropped if an amendment to it repeats a paragraph of the text", () => {
+  const place = { place: [1, 1], paragraphKind: "OPERATIVE", paragraphId: null, parentId: null };
+  const pending = [{ ...place, id: "a1", number: 1, kind: "ADD", text: TEXT.replace("six", "three") }];
+  const [, added] = rowsOf(proposeText({ ...withChanges(), pending }, "a1", TEXT));
+  expect(added).toMatchObject({ proposedBy: [1], deletedBy: [2], pieces: [{ options: [] }] });
+});
+
 it("does not use the translation of an amendment that was made for another wording", () => {
   const { pending: changes } = amendedText("Dans six mois au plus.", ["Dans trois mois au plus."]);
   const translation = { locale: "FR", texts: new Map([["p", "Sous six mois au plus."]]), changes };

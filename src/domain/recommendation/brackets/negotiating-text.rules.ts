@@ -70,7 +70,7 @@ function wordingsOf(paragraphs: readonly Paragraph[], wordings: Wordings, { rows
   const additions = new Map<AmendmentChange, Wording[]>();
   return rows.map(({ paragraph, added }) => {
     if (!added) return wordings.ofPresent(indexOf(paragraphs).get(paragraph.id)!, number);
-    if (!additions.has(added.change)) additions.set(added.change, wordings.ofAdded(added.change));
+    if (!additions.has(added.change)) additions.set(added.change, wordings.ofAdded(added.change, paragraphs));
     return additions.get(added.change)![added.index]!;
   });
 }

@@ -1,6 +1,7 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../amendments/amendment.enums.js";
+import { amendedBy, lapseReasonIn } from "../amendments/apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
 import { applyEdits, editsBetween } from "../amendments/word-edits.rules.js";
 import { joinText, type Paragraph } from "../paragraphs.rules.js";
@@ -66,12 +67,15 @@ export class Wordings {
     return { locale: this.localeOf(isTranslated), text, rewordings, deletedBy: [], untranslated };
   }
 
-  /** Returns the paragraphs that a change adds, with what the amendments to it do to them. */
-  ofAdded(change: AmendmentChange): Wording[] {
+  /** Returns the paragraphs that a change adds to `paragraphs`, with what the amendments to it do to them. */
+  ofAdded(change: AmendmentChange, paragraphs: readonly Paragraph[]): Wording[] {
     const translated = this.translated.get(change.id);
     const isTranslated = translated !== undefined && textsOf(translated).length === textsOf(change).length;
     const texts = textsOf(isTranslated ? translated : change);
     const subs = (this.subChanges.get(change.id) ?? []).map((sub) => {
+      // An addition lapses if it comes to repeat a paragraph of the text.
+      if (lapseReasonIn(paragraphs, amendedBy(change, sub, null), paragraphs) !== null)
+        return { number: sub.number, texts: texts.map(() => null) };
       const shown = this.shown(sub, isTranslated);
       return { number: sub.number, texts: shown && align(texts, textsOf({ ...change, ...shown })) };
     });
