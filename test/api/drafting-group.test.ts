@@ -220,3 +220,14 @@ it("is formed once by the chair from seated members, and joins their running sub
     expect(received).toContainEqual({ __typename: "DraftingGroupFormedEvent", roundTable: { id } });
   await expectSuccess(giveBack(first.draftingGroup.copy.id, kenya));
 });
+
+// Last, because it closes the round table.
+it("can end after its round table has closed, and then changes nothing there", async () => {
+  const { id } = await propose();
+  const group = await startGroup(id);
+  await agree(chair, await replaceWords(kenya, group.recommendationId, "every year", "monthly"));
+  await expectSuccess(chair.mutate("closeRoundTable", { roundTableId: roundTable.id }));
+  expect((await giveBack(group.recommendationId)).draftingGroup).toEqual({ returnedVersion: null });
+  expect(await paragraphTextsOf(zambia, id)).toEqual(ORIGINAL);
+  expect((await zambia.send(`{ roundTable(id: "${group.id}") { state } }`)).data.roundTable.state).toBe("CLOSED");
+});

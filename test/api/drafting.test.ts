@@ -3,12 +3,13 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { agree, amendmentOf, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
+import { eventually } from "../support/eventually.js";
 import { voteAndDeclare } from "../support/motions.js";
 import { noticesOf } from "../support/notices.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { recountAfter } from "../support/recount.js";
-import { withRoundTableLocked } from "../support/round-table-lock.js";
+import { withLock, withRoundTableLocked } from "../support/round-table-lock.js";
 import { rulesWith } from "../support/rules.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, paragraphTextsOf, proposeText, recommendationOf } from "../support/texts.js";
@@ -163,6 +164,19 @@ describe("positions", () => {
     expect((await tryToAgree(both)).reason).toBe("AMENDMENT_OPPOSED");
     await expectSuccess(kenya.mutate("withdrawAmendment", { amendmentId: both }));
     expect((await tryToAgree(monthly)).reason).toBe("AMENDMENT_OPPOSED");
+  });
+
+  it("wait for a withdrawal that has already handed over the opposition", async () => {
+    const amendmentId = await replaceWords(kenya, (await propose()).id, "every year", "monthly");
+    const sent: Promise<any>[] = [];
+    await withLock(server, "SELECT FROM amendment WHERE id = $1 FOR NO KEY UPDATE", [amendmentId], async (waits) => {
+      sent.push(kenya.mutate("withdrawAmendment", { amendmentId }));
+      const withdrawal = await waits();
+      sent.push(take(zambia, amendmentId, "OPPOSE"));
+      const blocked = "SELECT FROM pg_stat_activity WHERE $1 = ANY (pg_blocking_pids(pid))";
+      await eventually(async () => (await server.sql(blocked, withdrawal)).length > 0, 10_000, "a waiting position");
+    });
+    expect((await Promise.all(sent)).map(({ reason }) => reason)).toEqual([undefined, "AMENDMENT_STATE"]);
   });
 
   it("include an objection to a consensus", async () => {

@@ -95,6 +95,22 @@ describeInBrowser("writing a text", () => {
     await nextStep(page, "Draft from the first priority").waitFor();
   });
 
+  it("takes no typing while a draft is saved, which a merge would repeat", async () => {
+    const { page } = await table.visit("demo-rapporteur-africa", DESK);
+    await chooseOther(page, "Write a chair’s text …");
+    await page.getByRole("dialog").getByLabel("Title").fill("Posts");
+    await button(page.getByRole("dialog"), "Begin the draft").click();
+    await field(page).fill(FIRST);
+    let release = () => {};
+    const isReleased = new Promise<void>((resolve) => (release = resolve));
+    await page.route("**/graphql", (route) => isReleased.then(() => route.continue()));
+    await button(page, "Save the draft").click();
+    await expectValue(() => field(page).isEditable(), false).finally(release);
+    await page.getByText("Last saved by").waitFor();
+    await expectValue(() => field(page).isEditable(), true);
+    expect(await field(page).inputValue()).toBe(FIRST);
+  });
+
   it("lets the rapporteur propose, revise and withdraw a chair's text", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", PHONE);
     const dialog = page.getByRole("dialog");
