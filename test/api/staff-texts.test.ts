@@ -85,7 +85,7 @@ describe("a chair's text", () => {
     expect(await server.sql("SELECT FROM delegate WHERE delegation_id = $1", [delegationId])).toEqual([]);
   });
 
-  it("is adopted, forwarded and merged without sponsors, and nobody accepts an amendment for it", async () => {
+  it("is adopted, forwarded, merged and published without sponsors, and nobody accepts an amendment for it", async () => {
     const text = await chairsText();
     await adopt(africa, text.id);
     const plenary = await openRoundTable(conference, "plenary", ["head-zm", "head-ke", "head-ca"]);
@@ -113,6 +113,7 @@ describe("a chair's text", () => {
       recommendationIds: [merged.id],
     };
     await expectSuccess(secretariat.mutate("arrangeConclusions", arrangement));
+    await expectSuccess(secretariat.mutate("publishConclusions", { conferenceId: conference.id }));
   });
 });
 

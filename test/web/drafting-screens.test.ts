@@ -175,6 +175,19 @@ describeInBrowser("the drafting screens", () => {
     await phone.getByText("Zambia says that it did not propose this.").waitFor();
   });
 
+  it("carry a straw poll about the paragraph in focus", async () => {
+    await room.nextText();
+    await room.focus(6);
+    const [chair, phone] = [await openChair(), await open("demo-delegate-zm", PHONE)];
+    await button(chair, /^Ask the room.*6/).click();
+    await button(chair, "Ask now").click();
+    await expectText(phone.locator(".straw-poll"), PARAGRAPHS[5]!);
+    await button(phone.locator(".straw-poll"), /^No/).click();
+    await expectValue(() => chair.locator(".straw-bar > .number").allInnerTexts(), ["0", "1", "0"]);
+    await button(chair, "Close the straw poll").click();
+    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+  });
+
   it("show brackets of all kinds, also in Arabic", async () => {
     await room.nextText();
     const idOf = async (number: number) => (await room.paragraph(number)).paragraphId;
