@@ -1,8 +1,8 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import { AmendmentKind } from "../amendments/amendment.enums.js";
-import { amendedBy, lapseReasonIn } from "../amendments/apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "../amendments/change.rules.js";
+import { consequences } from "../amendments/consequences.rules.js";
 import { applyEdits, editsBetween } from "../amendments/word-edits.rules.js";
 import { joinText, type Paragraph } from "../paragraphs.rules.js";
 import type { Rewording } from "./brackets.rules.js";
@@ -73,8 +73,8 @@ export class Wordings {
     const isTranslated = translated !== undefined && textsOf(translated).length === textsOf(change).length;
     const texts = textsOf(isTranslated ? translated : change);
     const subs = (this.subChanges.get(change.id) ?? []).map((sub) => {
-      // An addition lapses if it comes to repeat a paragraph of the text.
-      if (lapseReasonIn(paragraphs, amendedBy(change, sub, null), paragraphs) !== null)
+      // The addition lapses if this amendment makes it equal to a paragraph of the text.
+      if (consequences(paragraphs, [change], sub).get(change.id)?.effect === "LAPSES")
         return { number: sub.number, texts: texts.map(() => null) };
       const shown = this.shown(sub, isTranslated);
       return { number: sub.number, texts: shown && align(texts, textsOf({ ...change, ...shown })) };
