@@ -92,6 +92,14 @@ it("words, splits and titles that do not contradict each other give the same tex
   expect(compared).toBeGreaterThan(60);
 });
 
+it.each([
+  [[5, 6], "p0 a1 a2 i3 p5 p6 a7 H4 X8 p9 title"],
+  [[6, 5], "p0 a1 a2 i3 p6 a7 p5 H4 X8 p9 title"],
+])("paragraphs %j that move behind one with sub-paragraphs arrive in the order of the changes", (moved, expected) => {
+  const changes = propose([moved.map((at) => ({ type: "move", at, other: 0 }))]);
+  expect(applyChanges(TEXT, changes).map(({ id }) => id)).toEqual(expected.split(" "));
+});
+
 it("a paragraph that is split and moved keeps the order of its parts, whatever else goes to the same place", () => {
   const indexes = [...BODY.keys()];
   let compared = 0;
