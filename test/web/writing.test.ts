@@ -95,7 +95,7 @@ describeInBrowser("writing a text", () => {
     await nextStep(page, "Draft from the first priority").waitFor();
   });
 
-  it("takes no typing while a draft is saved, which a merge would repeat", async () => {
+  it("locks the text field while a draft is being saved", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", DESK);
     await chooseOther(page, "Write a chair’s text …");
     await page.getByRole("dialog").getByLabel("Title").fill("Posts");

@@ -24,7 +24,7 @@ export interface AppliedChange {
 
 /**
  * Applies the changes of an amendment one after the other. Paragraphs that it moves to one place, such as the parts of a
- * split paragraph, follow each other in the order of their changes.
+ * split paragraph, follow each other in the order of their changes. An amendment to an amendment leaves the text as it is.
  */
 export function applyInSteps(paragraphs: readonly Paragraph[], changes: readonly AmendmentChange[]): AppliedChange[] {
   const lastMovedTo = new Map<string, string | null>();
@@ -32,16 +32,16 @@ export function applyInSteps(paragraphs: readonly Paragraph[], changes: readonly
   return inOrderOfApplication(paragraphs, changes).map((proposed) => {
     const before = after;
     const destination = destinationOf(paragraphs, proposed);
-    const previous = destination && before.find(({ id }) => id === lastMovedTo.get(destination));
+    const movedEarlier = destination && before.find(({ id }) => id === lastMovedTo.get(destination));
     if (destination) lastMovedTo.set(destination, proposed.paragraphId);
-    // `insert()` puts it behind the paragraph that has taken this place.
-    const change = previous ? { ...proposed, place: previous.place } : proposed;
+    // If a place is taken, `insert()` puts the paragraph directly behind it.
+    const change = movedEarlier ? { ...proposed, place: movedEarlier.place } : proposed;
     if (change.parentId === null) after = applyChange(before, change);
     return { change, before, after };
   });
 }
 
-/** Returns a key for the neighbour and the depth that a MOVE gives its paragraph; null for other changes. */
+/** Returns a key that is equal for moves to one place: behind the same paragraph, at the same depth. Null for other changes. */
 function destinationOf(paragraphs: readonly Paragraph[], { kind, paragraphId, place }: AmendmentChange): string | null {
   const moved = kind === AmendmentKind.MOVE && indexOf(paragraphs).get(paragraphId);
   if (!moved) return null;
