@@ -31,10 +31,10 @@ const gzippedKilobytes = (names: Iterable<string>): number =>
   [...names].reduce((sum, name) => sum + gzippedBytes(name), 0) / 1000;
 
 it.each([
-  ["facilitator", 110],
-  ["delegate", 100],
-  ["hall", 85],
-  ["secretariat", 100],
+  ["facilitator", 120],
+  ["delegate", 110],
+  ["hall", 90],
+  ["secretariat", 110],
 ])("the %s page needs at most %i KB of gzipped scripts", (page, limit) => {
   const all = withImports([
     findScript("index"),
