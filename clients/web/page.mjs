@@ -17,26 +17,33 @@ export function inLanguage(page, language, head = "") {
     DIR: language === "ar" ? "rtl" : "ltr",
     LOADING: html(messages["page.loading"]),
     NOSCRIPT: html(messages["page.noScript"]),
-    SIGN_IN: signInForm(messages, language),
+    LANGUAGE_MENU: languageMenu(messages, language),
+    SIGN_IN: signInForm(messages),
   };
   return page
     .replace("</head>", `${head}</head>`)
-    .replaceAll(/%(LANG|DIR|LOADING|NOSCRIPT|SIGN_IN)%/g, (_, key) => values[key]);
+    .replaceAll(/%(LANG|DIR|LOADING|NOSCRIPT|LANGUAGE_MENU|SIGN_IN)%/g, (_, key) => values[key]);
 }
 
-/**
- * The same form as in pages/sign-in/sign-in.tsx, but without a form element, so that the browser cannot submit the
- * code on its own.
- */
-function signInForm(messages, language) {
+/** The same menu as in parts/strip.tsx. */
+function languageMenu(messages, language) {
   const links = LANGUAGES.map(
     (one) => `<a href="/${one}" lang="${one}"${one === language ? ' aria-current="true"' : ""}>${NAMES[one]}</a>`,
   );
+  return `<details class="menu early-door"><summary>${NAMES[language]}
+<svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 9l6 6 6-6" /></svg></summary><div class="menu-card">
+<nav class="languages" aria-label="${html(messages["page.languages"])}">${links.join(" ")}</nav></div></details>`;
+}
+
+/**
+ * The same form as in pages/sign-in/access-code-form.tsx, but without a form element, so that the browser cannot submit the
+ * code on its own.
+ */
+function signInForm(messages) {
   return `<main class="door early-door"><div class="door-card"><h1>${html(messages["signIn.title"])}</h1>
-<p>${html(messages["signIn.words"])}</p><div class="early-form"><label for="early-code">${html(messages["signIn.code"])}</label>
+<p>${html(messages["signIn.words"])}</p><div class="code-form"><label for="early-code">${html(messages["signIn.code"])}</label>
 <input id="early-code" dir="ltr" autocomplete="one-time-code" autocapitalize="none" autocorrect="off" spellcheck="false" />
-<button type="button" class="button is-main is-wide">${html(messages["signIn.enter"])}</button></div>
-<nav class="languages" aria-label="${html(messages["page.languages"])}">${links.join(" ")}</nav></div></main>`;
+<button type="button" class="button is-main is-wide">${html(messages["signIn.enter"])}</button></div></div></main>`;
 }
 
 const html = (text) => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);

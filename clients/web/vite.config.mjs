@@ -44,9 +44,9 @@ function chunkFileNames({ facadeModuleId }) {
 const codeSplitting = {
   groups: [
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
-    { name: "signed-in", test: /\/((signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?|favicon\.svg)$/ },
+    { name: "signed-in", test: /\/(signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?$/ },
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
-    { name: "controls", test: /\/parts\/(icon|problem|loading|use-draft|use-held|menu|status-strip)\.tsx?$/ },
+    { name: "controls", test: /\/parts\/(problem|loading|use-draft|use-held|status-strip)\.tsx?$/ },
     {
       name: "matter",
       test: /\/(tally-bars|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import logo from "../style/favicon.svg";
 import { AccountMenu } from "./status-strip.js";
+import { Strip } from "./strip.js";
 
 interface PageStripProps {
   readonly title: string;
@@ -11,13 +11,9 @@ interface PageStripProps {
 /** The bar at the top of pages that do not follow a round table. */
 export function PageStrip({ title, who, children }: PageStripProps) {
   return (
-    <header className="strip">
-      <div className="strip-place">
-        <img className="logo" src={logo} alt="" />
-        <span dir="auto">{title}</span>
-      </div>
+    <Strip title={title}>
       {children}
       <AccountMenu who={who} />
-    </header>
+    </Strip>
   );
 }

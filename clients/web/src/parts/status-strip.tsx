@@ -4,9 +4,9 @@ import { tryToStore } from "../api/try-to-store.js";
 import type { FeedState } from "../live/round-table-feed.js";
 import { t } from "../messages/messages.js";
 import { useApp, useFeed, useFeedState, useTimes } from "./app-context.js";
-import logo from "../style/favicon.svg";
 import { Languages } from "./languages.js";
 import { Menu } from "./menu.js";
+import { Strip } from "./strip.js";
 
 interface StatusStripProps {
   readonly title: string;
@@ -21,15 +21,11 @@ interface StatusStripProps {
  */
 export function StatusStrip({ title, who, children }: StatusStripProps) {
   return (
-    <header className="strip">
-      <div className="strip-place">
-        <img className="logo" src={logo} alt="" />
-        <span dir="auto">{title}</span>
-      </div>
+    <Strip title={title}>
       {children}
       <ConnectionState />
       <AccountMenu who={who} />
-    </header>
+    </Strip>
   );
 }
 

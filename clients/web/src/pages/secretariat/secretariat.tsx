@@ -86,7 +86,7 @@ function NewConference({ isFile }: { readonly isFile: boolean }) {
   if (!data) return <Waiting message={error ? causeOf(error) : t("page.loading")} />;
   const { isAdmin, displayName } = data.viewer;
   return (
-    <Layout title={t("signIn.title")} who={displayName}>
+    <Layout title={t("lobby.import")} who={displayName}>
       {!isAdmin && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
       {isAdmin && isFile && <ConferenceFile />}
       {isAdmin && !isFile && (

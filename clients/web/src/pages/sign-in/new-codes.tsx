@@ -1,6 +1,6 @@
 import type { Session } from "../../api/session.js";
 import { useTimes } from "../../parts/app-context.js";
-import { Languages } from "../../parts/languages.js";
+import { VisitorStrip } from "../../parts/strip.js";
 import { t } from "../../messages/messages.js";
 
 /**
@@ -10,29 +10,31 @@ import { t } from "../../messages/messages.js";
 export function NewCodes({ session }: { readonly session: Session }) {
   const times = useTimes();
   return (
-    <main className="door">
-      <div className="door-card">
-        <h1>{t("newCodes.title")}</h1>
-        <p>{t("newCodes.words")}</p>
-        <ul>
-          {session.newCodes.map(({ issuedAt, issuedBy, identity }) => {
-            const time = times.moment(issuedAt);
-            return (
-              <li key={issuedAt}>
-                {issuedBy === null
-                  ? t("newCodes.issuedByServer", { time })
-                  : t("newCodes.issuedBy", { time, name: issuedBy })}
-                {identity && <p>{t("newCodes.identity", { identity })}</p>}
-              </li>
-            );
-          })}
-        </ul>
-        <p>{t("newCodes.advice")}</p>
-        <button type="button" className="button is-main is-wide" autoFocus onClick={() => session.hideNewCodes()}>
-          {t("newCodes.continue")}
-        </button>
-        <Languages />
-      </div>
-    </main>
+    <>
+      <VisitorStrip />
+      <main className="door">
+        <div className="door-card">
+          <h1>{t("newCodes.title")}</h1>
+          <p>{t("newCodes.words")}</p>
+          <ul>
+            {session.newCodes.map(({ issuedAt, issuedBy, identity }) => {
+              const time = times.moment(issuedAt);
+              return (
+                <li key={issuedAt}>
+                  {issuedBy === null
+                    ? t("newCodes.issuedByServer", { time })
+                    : t("newCodes.issuedBy", { time, name: issuedBy })}
+                  {identity && <p>{t("newCodes.identity", { identity })}</p>}
+                </li>
+              );
+            })}
+          </ul>
+          <p>{t("newCodes.advice")}</p>
+          <button type="button" className="button is-main is-wide" autoFocus onClick={() => session.hideNewCodes()}>
+            {t("newCodes.continue")}
+          </button>
+        </div>
+      </main>
+    </>
   );
 }

@@ -1,0 +1,44 @@
+import type { ReactNode } from "react";
+import { Link } from "wouter";
+import { language, LANGUAGE_NAMES, t } from "../messages/messages.js";
+import logo from "../style/favicon.svg";
+import { Languages } from "./languages.js";
+import { Menu } from "./menu.js";
+
+interface StripProps {
+  /** Where the user is: a conference or a round table. Without it, the strip shows the name of the product. */
+  readonly title?: string;
+  /** A short word beside the title. */
+  readonly tag?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+/**
+ * The header of every page but the hall screen. The sign-in page loads it, so it must not import the GraphQL client.
+ * clients/web/index.html shows the same header until the scripts have loaded.
+ */
+export function Strip({ title = "Rotunda", tag, children }: StripProps) {
+  return (
+    <header className="strip">
+      <div className="strip-place">
+        <Link className="strip-home" href="/">
+          <img className="logo" src={logo} alt={t("page.home")} />
+        </Link>
+        <span dir="auto">{title}</span>
+        {tag && <b className="strip-tag">{tag}</b>}
+      </div>
+      {children}
+    </header>
+  );
+}
+
+/** The header for somebody who is not signed in. `children` are a tag beside the name of the product. */
+export function VisitorStrip({ children }: { readonly children?: ReactNode }) {
+  return (
+    <Strip tag={children}>
+      <Menu label={LANGUAGE_NAMES[language()]}>
+        <Languages />
+      </Menu>
+    </Strip>
+  );
+}
