@@ -81,9 +81,9 @@ describe("hall screens", () => {
 
   it.each([
     ["TURNOUT", "RECORDED", [false, false, false, false, false, true]],
-    ["LIVE", "RECORDED", null], // the tally after each vote would reveal how the delegation voted
     ["HIDDEN", "RECORDED", null],
     ["TURNOUT", "SECRET", null],
+    ["LIVE", "SECRET", null],
   ])("see who has not voted yet with the visibility %s in a %s vote: %j", async (tallyVisibility, mode, expected) => {
     const client = await screen();
     const ballotId = await openBallot(roundTable, { tallyVisibility, mode });
@@ -94,21 +94,36 @@ describe("hall screens", () => {
     const voters = ballot.eligibleDelegations as { hasVoted: boolean | null; vote: object | null }[];
     expect(voters.map(({ hasVoted }) => hasVoted).sort()).toEqual(expected ?? voters.map(() => null));
     expect(voters.filter(({ vote }) => vote !== null)).toEqual([]);
-    if (tallyVisibility !== "LIVE") expect(ballot.tally).toBeNull();
+    expect(ballot.tally).toBeNull();
     await roundTable.chair.mutate("cancelBallot", { ballotId, reason: "The test is over." });
   });
 
-  it("see as much of a ballot as an observer, and cannot change anything", async () => {
+  it("see who votes how while the tally is live, which an observer with the same documents does not", async () => {
+    const clients = [await screen(), viewers.as.observer];
+    const ballotId = await openBallot(roundTable, { tallyVisibility: "LIVE" });
+    const selection = "... on VoteCastEvent { actor { id } tally { against } eligibleDelegation { vote { choice } } }";
+    const watches = await Promise.all(clients.map((client) => followRoundTable(client, roundTable.id, selection)));
+    await roundTable.heads.get("head-ke")!.execute("CastVote", { ballotId, choice: "AGAINST" });
+    const vote = { choice: "AGAINST" };
+    await Promise.all(watches.map((watch) => watch.until(1)));
+    expect(watches.map(({ messages }) => messages[0].data.roundTableEvents)).toEqual([
+      { actor: null, tally: { against: 1 }, eligibleDelegation: { vote } },
+      { actor: null, tally: { against: 1 }, eligibleDelegation: null },
+    ]);
+    const shown = `query($id: ID!) { ballot(id: $id) { votes { choice } eligibleDelegations { hasVoted vote { choice } } } }`;
+    const [hall, observer] = await Promise.all(
+      clients.map(async (client) => (await client.send(shown, { id: ballotId })).data.ballot),
+    );
+    expect(hall.votes).toEqual([vote]);
+    expect(hall.eligibleDelegations).toContainEqual({ hasVoted: true, vote });
+    expect(observer).toEqual({ votes: null, eligibleDelegations: Array(6).fill({ hasVoted: null, vote: null }) });
+    await roundTable.chair.mutate("cancelBallot", { ballotId, reason: "The test is over." });
+  });
+
+  it("cannot change anything", async () => {
     const client = await screen();
     const ballotId = await openBallot(roundTable, { tallyVisibility: "LIVE" });
     await roundTable.heads.get("head-ke")!.execute("CastVote", { ballotId, choice: "FOR" });
-    const shown = `query($id: ID!) { ballot(id: $id) { turnout { voted } tally { for } votes { choice } eligibleDelegations { hasVoted vote { choice } } } }`;
-    const [ours, theirs] = [
-      await client.send(shown, { id: ballotId }),
-      await viewers.as.observer.send(shown, { id: ballotId }),
-    ];
-    expect(ours.data).toEqual(theirs.data);
-    expect(ours.data.ballot).toMatchObject({ turnout: { voted: 1 }, tally: { for: 1 }, votes: null });
     const comment = { recommendationId: roundTable.recommendationId, body: "From the wall" };
     const answers = [
       await client.execute("CastVote", { ballotId, choice: "FOR" }),

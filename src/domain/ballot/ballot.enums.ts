@@ -69,7 +69,7 @@ registerEnumType(TallyVisibility, {
     },
     LIVE: {
       description:
-        "Everyone admitted to the round table sees the tally while the ballot is open. Secret ballots ignore this value.",
+        "Everyone admitted to the round table sees the tally while the ballot is open. Staff, delegates and hall screens also see the vote of each delegation; other observers see it after the decision is declared. Secret ballots ignore this value.",
     },
   },
 });

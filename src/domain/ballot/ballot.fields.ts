@@ -26,7 +26,7 @@ import {
   voteJustCast,
   votesOf,
 } from "./ballot.loaders.js";
-import { maySeeDecision, maySeeOwnVote, maySeeProof, maySeeTally, maySeeVotes, visibleTo } from "./ballot.policy.js";
+import * as policy from "./ballot.policy.js";
 import { provenRoll } from "./eligible-delegation.loaders.js";
 import { DecisionProofObject } from "./proof.types.js";
 import { proofObject, tallyOf } from "./proof.js";
@@ -44,7 +44,7 @@ import { Vote } from "./vote.entity.js";
 const ofOwnDelegation: Policy<Ballot> = {
   name: "maySeeOwnVote",
   check: async (context, ballot) =>
-    voteJustCast(ballot) !== undefined || maySeeOwnVote(await admissionOf(context, ballot.roundTableId), ballot),
+    voteJustCast(ballot) !== undefined || policy.maySeeOwnVote(await admissionOf(context, ballot.roundTableId), ballot),
   otherwise: "null",
 };
 
@@ -152,7 +152,7 @@ export class BallotResolver {
     return (await countsIn(context, ballot)).turnout;
   }
 
-  @guard(visibleTo("maySeeTally", maySeeTally))
+  @guard(policy.visibleTo("maySeeTally", policy.maySeeTally))
   @shareable
   @FieldResolver(() => TallyObject, {
     nullable: true,
@@ -165,7 +165,7 @@ export class BallotResolver {
     return decision && tallyOf(decision);
   }
 
-  @guard(visibleTo("maySeeVotes", maySeeVotes))
+  @guard(policy.visibleTo("maySeeVotes", policy.maySeeVotes))
   @shareable
   @FieldResolver(() => [Vote], {
     nullable: true,
@@ -176,7 +176,7 @@ export class BallotResolver {
     return context.load(votesOf, ballot.id);
   }
 
-  @guard(visibleTo("maySeeDecision", maySeeDecision))
+  @guard(policy.visibleTo("maySeeDecision", policy.maySeeDecision))
   @shareable
   @FieldResolver(() => Decision, {
     nullable: true,
@@ -254,7 +254,7 @@ export class DecisionResolver {
   })
   async proof(@Root() decision: Decision, @Ctx() context: Context): Promise<DecisionProofObject | null> {
     const ballot = (await context.load(ballotById, decision.ballotId))!;
-    if (!maySeeProof(await viewerRoleIn(context, ballot.roundTableId), ballot)) return null;
+    if (!policy.maySeeProof(await policy.roleForVotesIn(context, ballot.roundTableId), ballot)) return null;
     const ruleSet = (await context.load(ruleSetById, ballot.ruleSetId))!;
     return proofObject(ballot, decision, ruleSet, await context.load(provenRoll, ballot.id));
   }

@@ -1,7 +1,8 @@
 import type { Rules } from "../conference/rule-set.rules.js";
 import { DelegationKind } from "../conference/delegations/delegation.entity.js";
+import type { Context } from "../../platform/graphql/context.js";
 import type { Policy } from "../../platform/graphql/policy.js";
-import { type Admission, type ViewerRole, viewerRoleIn } from "../round-table/admission.policy.js";
+import { type Admission, isHallScreenIn, type ViewerRole, viewerRoleIn } from "../round-table/admission.policy.js";
 import type { Ballot } from "./ballot.entity.js";
 import { BallotMode, BallotState, TallyVisibility } from "./ballot.enums.js";
 
@@ -22,10 +23,19 @@ export function areVotesChangeable(ballot: Pick<Ballot, "lockingAt">, rules: Rul
   return (rules.headMayOverride && !isLocked) || (rules.allowVoteChange && !(isLocked && rules.changeUntil === "LOCK"));
 }
 
+/**
+ * Returns the role in which the viewer sees the votes of a round table. A hall screen is the voting board of the room, so it
+ * sees them as delegates do. Observers' own devices do not.
+ */
+export async function roleForVotesIn(context: Context, roundTableId: string): Promise<ViewerRole | null> {
+  const role = await viewerRoleIn(context, roundTableId);
+  return role === "OBSERVER" && (await isHallScreenIn(context, roundTableId)) ? "DELEGATE" : role;
+}
+
 /** Creates a policy for a field that is null for viewers who may not see it. */
 export const visibleTo = (name: string, may: (role: ViewerRole | null, ballot: Ballot) => boolean): Policy<Ballot> => ({
   name,
-  check: async (context, ballot) => may(await viewerRoleIn(context, ballot.roundTableId), ballot),
+  check: async (context, ballot) => may(await roleForVotesIn(context, ballot.roundTableId), ballot),
   otherwise: "null",
 });
 

@@ -5,10 +5,9 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { derivedId } from "../../platform/kernel/ids.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
-import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Ballot } from "./ballot.entity.js";
 import { ballotById, voteByDelegation } from "./ballot.loaders.js";
-import { maySeeHasVoted, maySeeVotes } from "./ballot.policy.js";
+import { maySeeHasVoted, maySeeVotes, roleForVotesIn } from "./ballot.policy.js";
 import { type BallotEligibility, Vote } from "./vote.entity.js";
 
 @ObjectType({ description: "A delegation that may vote in a ballot." })
@@ -72,7 +71,7 @@ export class EligibleDelegation {
   })
   async hasVoted(@Ctx() context: Context): Promise<boolean | null> {
     const ballot = await this.ballot(context);
-    const mayKnow = maySeeHasVoted(await viewerRoleIn(context, ballot.roundTableId), ballot);
+    const mayKnow = maySeeHasVoted(await roleForVotesIn(context, ballot.roundTableId), ballot);
     return mayKnow ? (await this.recorded(context)) !== null : null;
   }
 
@@ -82,7 +81,7 @@ export class EligibleDelegation {
   })
   async vote(@Ctx() context: Context): Promise<Vote | null> {
     const ballot = await this.ballot(context);
-    return maySeeVotes(await viewerRoleIn(context, ballot.roundTableId), ballot) ? this.recorded(context) : null;
+    return maySeeVotes(await roleForVotesIn(context, ballot.roundTableId), ballot) ? this.recorded(context) : null;
   }
 
   private recorded(context: Context): Promise<Vote | null> {

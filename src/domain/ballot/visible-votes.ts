@@ -2,7 +2,7 @@ import { type Context, joinKey } from "../../platform/graphql/context.js";
 import type { ActorPolicy } from "../round-table/actor.policy.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { ballotById } from "./ballot.loaders.js";
-import { maySeeTally, maySeeWhoVoted } from "./ballot.policy.js";
+import { maySeeTally, maySeeWhoVoted, roleForVotesIn } from "./ballot.policy.js";
 import type { TallyObject } from "./ballot.types.js";
 import { eligibilityOf } from "./eligible-delegation.loaders.js";
 import { EligibleDelegation } from "./eligible-delegation.types.js";
@@ -23,13 +23,9 @@ export async function visibleVoter(
   ballotId: string,
   delegationId: string,
 ): Promise<EligibleDelegation | null> {
-  return (await maySeeVoters(context, ballotId)) ? eligibleDelegation(context, ballotId, delegationId) : null;
-}
-
-/** Returns whether the viewer may see who has voted. */
-async function maySeeVoters(context: Context, ballotId: string): Promise<boolean> {
   const ballot = await context.load(ballotById, ballotId);
-  return ballot !== null && maySeeWhoVoted(await viewerRoleIn(context, ballot.roundTableId), ballot);
+  const mayKnow = ballot && maySeeWhoVoted(await roleForVotesIn(context, ballot.roundTableId), ballot);
+  return mayKnow ? eligibleDelegation(context, ballotId, delegationId) : null;
 }
 
 /** Returns an eligible delegation of a ballot. Everyone who is admitted may see the list of them. */
@@ -42,6 +38,8 @@ export async function eligibleDelegation(
   return row && new EligibleDelegation(row);
 }
 
-/** For events about votes. Nobody may see who voted in a secret ballot. */
-export const actorForViewersOfVotes: ActorPolicy<{ ballotId: string }> = (context, { payload }) =>
-  maySeeVoters(context, payload.ballotId);
+/** For events about votes. Nobody may see who voted in a secret ballot. A hall screen shows delegations, so here it is an observer. */
+export const actorForViewersOfVotes: ActorPolicy<{ ballotId: string }> = async (context, { payload }) => {
+  const ballot = await context.load(ballotById, payload.ballotId);
+  return ballot !== null && maySeeWhoVoted(await viewerRoleIn(context, ballot.roundTableId), ballot);
+};

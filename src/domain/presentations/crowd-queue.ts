@@ -116,9 +116,9 @@ async function lockShared<Row extends object>(
 }
 
 const PEOPLE = `
-  SELECT a.account_id, a.participation_id, t.state, h.participation_id IS NOT NULL AS is_hall_screen
+  SELECT a.account_id, a.participation_id, t.state, a.is_hall_screen
   FROM (${admissionsOf("p.account_id = ANY($2::uuid[]) AND t.id = $1")}) a
-  JOIN round_table t ON t.id = a.round_table_id LEFT JOIN hall_screen h ON h.participation_id = a.participation_id`;
+  JOIN round_table t ON t.id = a.round_table_id`;
 
 /** Returns those of these accounts that are admitted to the round table, by account. */
 async function readPeople(

@@ -19,6 +19,8 @@ export interface Admission {
   readonly roles: readonly AppointmentRole[];
   /** Whether the viewer has the chair now. Several people may run the sitting, but only one presides. */
   readonly isPresiding: boolean;
+  /** Whether the viewer is a hall screen of this round table. Its role is OBSERVER. */
+  readonly isHallScreen: boolean;
   /** Null unless the viewer's delegation has a seat at the round table. */
   readonly seat: {
     readonly id: string;
@@ -37,6 +39,7 @@ export interface AdmissionRow {
   is_secretariat: boolean;
   roles: AppointmentRole[];
   is_presiding: boolean;
+  is_hall_screen: boolean;
   seat_id: string | null;
   delegation_id: string | null;
   delegation_kind: DelegationKind | null;
@@ -50,7 +53,9 @@ export interface AdmissionRow {
  */
 export const admissionsOf = (condition: string): string => `
   SELECT p.account_id, t.id AS round_table_id, p.id AS participation_id, p.is_secretariat,
-         coalesce(r.roles, '{}') AS roles, coalesce(t.presiding_id = p.id, 'FACILITATOR' = ANY(r.roles), false) AS is_presiding, s.id AS seat_id, d.delegation_id, n.kind AS delegation_kind, d.id AS delegate_id, d.function
+         coalesce(r.roles, '{}') AS roles, coalesce(t.presiding_id = p.id, 'FACILITATOR' = ANY(r.roles), false) AS is_presiding, s.id AS seat_id, d.delegation_id, n.kind AS delegation_kind, d.id AS delegate_id, d.function,
+         CASE WHEN r.roles IS NULL THEN false
+              ELSE coalesce(p.id = (SELECT participation_id FROM hall_screen WHERE round_table_id = t.id), false) END AS is_hall_screen
   FROM participation p
   JOIN round_table t ON t.conference_id = p.conference_id
   LEFT JOIN delegate d ON d.participation_id = p.id AND d.withdrawn_at IS NULL
@@ -73,6 +78,7 @@ export function toAdmission(row: AdmissionRow): Admission {
     isSecretariat: row.is_secretariat,
     roles: row.roles,
     isPresiding: row.is_presiding,
+    isHallScreen: row.is_hall_screen,
     seat:
       id && delegationId && delegateId && kind && row.function
         ? { id, delegationId, delegateId, kind, function: row.function }
@@ -100,35 +106,45 @@ export async function admissionOf(context: Context, roundTableId: string): Promi
 }
 
 /** The attributes that decide what events show. Subscribers with equal attributes share one execution. */
-export function cohortAttributes(admission: Admission): {
+type CohortAttributes = {
   readonly roundTableId: string;
   readonly viewerRole: ViewerRole;
-} {
-  return { roundTableId: admission.roundTableId, viewerRole: viewerRoleOf(admission) };
+  readonly device: "HALL_SCREEN" | "OWN";
+};
+
+export function cohortAttributes(admission: Admission): CohortAttributes {
+  return {
+    roundTableId: admission.roundTableId,
+    viewerRole: viewerRoleOf(admission),
+    device: admission.isHallScreen ? "HALL_SCREEN" : "OWN",
+  };
 }
 
 /** The same for the viewer of an operation; null if the viewer is not admitted. */
-export async function attributesAt(
-  context: Context,
-  roundTableId: string,
-): Promise<ReturnType<typeof cohortAttributes> | null> {
+export async function attributesAt(context: Context, roundTableId: string): Promise<CohortAttributes | null> {
   const admission = await admissionOf(context, roundTableId);
   return admission && cohortAttributes(admission);
 }
 
 /**
- * The viewer's role at a round table; null if the viewer is not admitted. Policies for reading must use only this function,
- * because it also works in an execution that several subscribers share.
+ * The viewer's role at a round table; null if the viewer is not admitted. Policies for reading must use only this function and
+ * `isHallScreenIn()`, because they also work in an execution that several subscribers share.
  */
 export async function viewerRoleIn(context: Context, roundTableId: string): Promise<ViewerRole | null> {
+  return (await attributesIn(context, roundTableId))?.viewerRole ?? null;
+}
+
+/** Whether the viewer is a hall screen of the round table. */
+export async function isHallScreenIn(context: Context, roundTableId: string): Promise<boolean> {
+  return (await attributesIn(context, roundTableId))?.device === "HALL_SCREEN";
+}
+
+function attributesIn(context: Context, roundTableId: string): Promise<CohortAttributes | null> | CohortAttributes {
   const shared = context.attributes;
-  if (!shared) {
-    const admission = await admissionOf(context, roundTableId);
-    return admission && viewerRoleOf(admission);
-  }
+  if (!shared) return attributesAt(context, roundTableId);
   if (shared["roundTableId"] !== roundTableId)
     throw new NotShareable("Subscribers that share this execution may have different roles at another round table.");
-  return shared["viewerRole"] as ViewerRole;
+  return shared as CohortAttributes;
 }
 
 export function viewerRoleOf(admission: Admission): ViewerRole {

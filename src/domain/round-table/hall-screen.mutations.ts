@@ -38,7 +38,7 @@ export class HallScreenMutations {
 
   @mutation(
     OpenHallScreen,
-    "Creates an access code for a hall screen. The screen signs in with it as an observer of this round table, so that the chair need not sign in there. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Creates an access code for a hall screen. The screen signs in with it as an observer of this round table, so that the chair need not sign in there. Unlike other observers, it sees the vote of each delegation while a tally is LIVE. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async openHallScreen(@input(OpenHallScreenInput) input: OpenHallScreenInput, @currentViewer viewer: Viewer) {
     const { issued, roundTable } = await this.screens.open(viewer, input);

@@ -5,7 +5,7 @@ import { t } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
 import { DelegationName, Multilingual } from "./hall-languages.js";
 import type { HallBallot, HallRoundTable } from "./scene.js";
-import { fitByName, MissingVotes, Seats } from "./seats.js";
+import { fitByName, MissingVotes, Seats, showsVotes, VotingBoard } from "./seats.js";
 import { Bar } from "./speaker-scene.js";
 import { Headline, Passage } from "./subject.js";
 
@@ -54,14 +54,11 @@ export function BallotScene({ ballot, roundTable }: BallotProps) {
 function Progress({ ballot, roundTable }: BallotProps) {
   if (ballot.mode === "CONSENSUS") return <Objections ballot={ballot} roundTable={roundTable} />;
   if (ballot.mode === "SECRET") return <BallotBox ballot={ballot} />;
+  const Delegations = fitByName(roundTable) ? Seats : showsVotes(ballot) ? VotingBoard : MissingVotes;
   return (
     <>
       <Bar part={ballot.turnout.voted} whole={ballot.turnout.eligible} />
-      {fitByName(roundTable) ? (
-        <Seats ballot={ballot} roundTable={roundTable} />
-      ) : (
-        <MissingVotes ballot={ballot} roundTable={roundTable} />
-      )}
+      <Delegations ballot={ballot} roundTable={roundTable} />
     </>
   );
 }

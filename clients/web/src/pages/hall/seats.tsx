@@ -18,8 +18,8 @@ interface SeatsProps {
 }
 
 /**
- * The delegations by name. Those that are absent are dimmed. Marks show who has voted, if the API tells the hall, and after
- * the announcement the votes.
+ * The delegations by name. Those that are absent or may not vote are dimmed. Marks show as much as the API tells the hall: who has
+ * voted, or how.
  */
 export function Seats({ ballot, roundTable }: SeatsProps) {
   const voters = votersOf(ballot);
@@ -30,15 +30,41 @@ export function Seats({ ballot, roundTable }: SeatsProps) {
       {sortByName(membersOf(roundTable), ({ delegation }) => delegation).map(({ id, isPresent, delegation }) => {
         const voter = voters.get(delegation.id);
         const mark = voter?.vote?.choice ?? (voter?.hasVoted && !isDeclared ? "voted" : "none");
-        const isAbsent = !isPresent && mark === "none";
+        const isOut = mark === "none" && !(isPresent && voter);
         return (
-          <li key={id} data-absent={isAbsent || undefined} data-mark={mark}>
-            {hasMarks && (isAbsent && !isDeclared ? <i className="mark" /> : <Mark kind={mark} />)}
+          <li key={id} data-absent={isOut || undefined} data-mark={mark}>
+            {hasMarks && (isOut && !isDeclared ? <i className="mark" /> : <Mark kind={mark} />)}
             <bdi>{nameOf(delegation)}</bdi>
             {hasMarks && <span className="unseen"> {t(`choice.${mark}`)}</span>}
           </li>
         );
       })}
+    </ul>
+  );
+}
+
+/** If there are too many delegations to name them all, and the API tells the hall their votes: each by its country code. */
+export function VotingBoard({ ballot, roundTable }: SeatsProps) {
+  const voters = votersOf(ballot);
+  const seats = membersOf(roundTable).map((seat) => ({ ...seat, code: seat.delegation.country?.alpha3 ?? "" }));
+  return (
+    <ul className="hall-board">
+      {seats
+        .toSorted((a, b) => a.code.localeCompare(b.code, "en"))
+        .map(({ id, isPresent, delegation, code }) => {
+          const voter = voters.get(delegation.id);
+          const mark = voter?.vote?.choice ?? "none";
+          const isOut = mark === "none" && !(isPresent && voter);
+          return (
+            <li key={id} data-absent={isOut || undefined} data-mark={mark}>
+              {isOut ? <i className="mark" /> : <Mark kind={mark} />}
+              <span aria-hidden="true">{code}</span>
+              <span className="unseen">
+                {nameOf(delegation)} {t(`choice.${mark}`)}
+              </span>
+            </li>
+          );
+        })}
     </ul>
   );
 }
@@ -66,6 +92,9 @@ export function MissingVotes({ ballot, roundTable }: SeatsProps) {
 
 const votersOf = ({ eligibleDelegations }: HallBallot) =>
   new Map(eligibleDelegations.map((voter) => [voter.delegation.id, voter]));
+
+/** Returns whether the hall sees the votes of an open ballot. Observers' own devices do not. */
+export const showsVotes = (ballot: HallBallot): boolean => ballot.tallyVisibility === "LIVE" && showsWhoVoted(ballot);
 
 const showsWhoVoted = ({ eligibleDelegations }: HallBallot): boolean =>
   eligibleDelegations.some(({ hasVoted }) => hasVoted !== null);
