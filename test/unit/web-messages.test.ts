@@ -17,6 +17,7 @@ const SHARED = new Set([
   "Rotunda",
   "Webhooks",
   "Conclusions",
+  "Documents",
   "Conclusion",
   "Idea",
   "Ideas",

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { findTasks, type Sitting } from "../../clients/web/src/pages/secretariat/tasks.js";
+import { findTasks, groupTasks, type Sitting } from "../../clients/web/src/pages/secretariat/tasks.js";
 
 const now = Date.parse("2026-04-10T09:40:00Z");
 /** A sitting that should have begun ten minutes ago and is ready to. */
@@ -48,5 +48,19 @@ describe("the tasks of the secretariat", () => {
       "EXAMINE_CREDENTIALS",
     ]);
     expect(kindsOf(sittings, { conference: "CLOSED", pendingIds: ["pl"] })).toEqual([]);
+  });
+
+  it("are grouped by their kind, in the order of the most urgent of each", () => {
+    const sittings = [
+      { ...ready, quorum: short },
+      { ...ready, id: "2", hasChair: false },
+      { ...ready, id: "3", quorum: short },
+    ];
+    const groups = groupTasks(findTasks({ conference: "IN_SESSION", sittings, pendingIds: ["pl"], now }));
+    expect(groups.map((group) => group.map(({ kind }) => kind))).toEqual([
+      ["REACH_QUORUM", "REACH_QUORUM"],
+      ["FIND_CHAIR"],
+      ["EXAMINE_CREDENTIALS"],
+    ]);
   });
 });

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { openServer, type OpenServer } from "../support/server.js";
+import { openDeskPage } from "./desk-navigation.js";
 import {
   type Browsers,
   describeInBrowser,
@@ -126,7 +127,7 @@ describeInBrowser("a new conference", () => {
   });
 
   it("lets the secretariat enrol two delegations from a list and issue their badges", async () => {
-    await secretariat.getByRole("link", { name: "Import a list" }).click();
+    await openDeskPage(secretariat, "People", "Import a list");
     const list = { name: "list.csv", mimeType: "text/csv", buffer: Buffer.from(LIST) };
     await secretariat.getByLabel("List (CSV)").setInputFiles(list);
     await secretariat.getByRole("button", { name: "Carry out 2 changes" }).click();

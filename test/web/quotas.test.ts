@@ -77,7 +77,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     };
     const { page } = await environment.visit(scene.conference.codes.get(ref)!, path(scene), { onRequest });
     const isShown = async () =>
-      answered.has(query) && running === 0 && (await page.getByText("Loading …").count()) === 0;
+      answered.has(query) && running === 0 && (await page.getByText(/^Loading .*…/).count()) === 0;
     await eventually(`${name} with ${query}`, async () => failures.length > 0 || (await isShown()), 90_000);
     expect([name, failures]).toEqual([name, []]);
     expect(await page.locator("body").innerText()).not.toMatch(/could not be|too many texts/);

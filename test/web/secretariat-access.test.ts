@@ -8,7 +8,8 @@ import {
   type TestEnvironment,
 } from "./environment.js";
 
-const PAGES = ["overview", "set-up", "delegations", "list", "badges", "rehearsal"];
+/** The first page of each group stands before its other pages, because only then their links are shown. */
+const PAGES = ["overview", "delegations", "list", "badges", "set-up", "rehearsal"];
 
 describeInBrowser("the secretariat page: accessibility", () => {
   let environment: TestEnvironment;
@@ -28,7 +29,7 @@ describeInBrowser("the secretariat page: accessibility", () => {
     });
     await page.locator("main tbody th").first().waitFor();
     for (const path of PAGES) {
-      await page.locator(`nav a[href$="/${path}"]`).click();
+      await page.locator(`nav a[href$="/${path}"]`).first().click();
       await page.locator("main h1").waitFor();
       // All rows of the long lists have the same structure, so a few are enough.
       if (path === "badges" || path === "delegations") await page.getByRole("searchbox").fill("zm");
@@ -53,7 +54,7 @@ describeInBrowser("the secretariat page: accessibility", () => {
       width: 320,
     });
     for (const path of PAGES) {
-      await page.locator(`nav a[href$="/${path}"]`).click();
+      await page.locator(`nav a[href$="/${path}"]`).first().click();
       await page.locator("main h1").waitFor();
       await expectNoSidewaysScroll(page, path);
     }

@@ -203,6 +203,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     const fail = (route: Route): Promise<void> =>
       route.request().postData()?.includes("SecretariatParticipants") ? route.abort() : route.continue();
     await page.route("**/graphql", fail);
+    await page.getByRole("link", { name: "People" }).click();
     await page.getByRole("link", { name: "Badges" }).click();
     const retry = page.getByRole("button", { name: "Try again" });
     await retry.waitFor();

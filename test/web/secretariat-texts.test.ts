@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { step } from "../support/step.js";
 import { DemoRoundTable } from "./demo-round-table.js";
+import { openDeskPage } from "./desk-navigation.js";
 import {
   type BrowserSession,
   describeInBrowser,
@@ -72,7 +73,7 @@ describeInBrowser("texts on the secretariat page", () => {
 
   it("go from a region through the plenary to the published conclusions", async () => {
     await step("a text that a region has adopted goes to the plenary", async () => {
-      await page.getByRole("link", { name: "Texts", exact: true }).click();
+      await openDeskPage(page, "Documents", "Texts");
       await expectAccessible(page, "texts");
       await textAt("Africa").getByRole("button", { name: "Send it to the plenary" }).click();
       const send = dialog().getByRole("button", { name: "Send it to the plenary" });

@@ -31,7 +31,8 @@ describeInBrowser("the secretariat page", () => {
     const africa = page.getByRole("row", { name: "Africa 0 of 49" });
     await africa.getByText("Not yet open").waitFor();
     await africa.getByText("25 more are needed").waitFor();
-    const task = page.getByRole("listitem").filter({ hasText: "Africa needs 25 more delegations to begin" });
+    await page.getByRole("button", { name: "Show each 6 round tables have no quorum" }).click();
+    const task = page.locator(".tasks .tasks > li", { hasText: "Africa needs 25 more delegations to begin" });
     await task.getByRole("button", { name: "See who is absent" }).click();
     await page.getByRole("dialog").getByText("Zambia").waitFor();
     const chair = await environment.client("demo-facilitator-africa");
@@ -113,7 +114,6 @@ describeInBrowser("the secretariat page", () => {
 
   it("lets only the credentials officer decide on credentials, with a reason", async () => {
     const officer = await environment.visit("demo-credentials-officer", `/conference/${conferenceId}/delegations`);
-    await expectCount(officer.page.getByRole("link", { name: "Texts" }), 0);
     await officer.page.getByLabel("Search").fill("zambia");
     await officer.page.getByRole("button", { name: "Zambia" }).click();
     const dialog = officer.page.getByRole("dialog");

@@ -60,6 +60,7 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByText("Regional round table: Africa").waitFor();
     await page.reload();
     await page.getByText("Regional round table: Africa").waitFor();
+    await page.locator(".strip .menu summary").click();
     await page.getByRole("button", { name: "Sign out" }).click();
     await page.getByLabel("Access code").waitFor();
     await page.reload();
@@ -84,6 +85,7 @@ describeInBrowser("the sign-in page and the lobby", () => {
   it("changes the language and the URL without a reload", async () => {
     const { page, context } = await environment.visit("demo-delegate-zm", "");
     await page.getByText("Regional round table: Africa").waitFor();
+    await page.locator(".strip .menu summary").click();
     await page.getByRole("link", { name: "العربية" }).click();
     await eventually("the page is Arabic", async () => (await page.locator("html").getAttribute("dir")) === "rtl");
     expect(page.url()).toBe(`${environment.origin}/ar`);

@@ -3,6 +3,7 @@ import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { step } from "../support/step.js";
 import { Receiver, WEBHOOKS_ON } from "../support/webhooks.js";
+import { openDeskPage } from "./desk-navigation.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -32,7 +33,7 @@ describeInBrowser("the webhooks page", () => {
     let secret = "";
 
     await step("a private address is refused, and the secret is shown once", async () => {
-      await page.getByRole("link", { name: "Webhooks" }).click();
+      await openDeskPage(page, "Set-up", "Webhooks");
       await press("Add a webhook");
       await page.getByLabel("Address of the receiver").fill("https://10.0.0.1/");
       await page.getByLabel("Sitting opened").check();

@@ -5,6 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { step } from "../support/step.js";
+import { openDeskPage } from "./desk-navigation.js";
 import { type Browsers, describeInBrowser, openBrowsers, PICTURES, takePicture, type Visit } from "./environment.js";
 
 const PHONE = { width: 360, height: 640 };
@@ -130,7 +131,7 @@ describeInBrowser("a whole conference", () => {
     await step("the secretariat enrols the delegates and prints badges", async () => {
       await secretariat.getByRole("link", { name: /Secretariat/ }).click();
       await press(secretariat, "Open the conference");
-      await secretariat.getByRole("link", { name: "Import a list" }).click();
+      await openDeskPage(secretariat, "People", "Import a list");
       const lines = countries.map((code) => `${code},${DELEGATES[code] ?? `Head of ${code}`},Head`);
       const buffer = Buffer.from(["Country,Name,Function", ...lines].join("\n"));
       await secretariat.getByLabel("List (CSV)").setInputFiles({ name: "list.csv", mimeType: "text/csv", buffer });
@@ -149,7 +150,7 @@ describeInBrowser("a whole conference", () => {
     await step("the credentials officer accepts the letters of three delegations", async () => {
       const officer = await enter(OFFICER);
       await officer.getByRole("link", { name: /Secretariat/ }).click();
-      await officer.getByRole("link", { name: "Delegations", exact: true }).click();
+      await openDeskPage(officer, "People", "Delegations");
       for (const country of ["Zambia", "Kenya", "Ghana"]) {
         await officer.getByLabel("Search").fill(country);
         await press(officer, country);
@@ -224,7 +225,7 @@ describeInBrowser("a whole conference", () => {
     });
 
     await step("the secretariat translates it", async () => {
-      await secretariat.getByRole("link", { name: "Texts", exact: true }).click();
+      await openDeskPage(secretariat, "Documents", "Texts");
       await secretariat.getByRole("link", { name: "Translate into French" }).first().click();
       for (const text of FRENCH) {
         await secretariat.locator(".translation textarea").fill(text);
@@ -259,8 +260,7 @@ describeInBrowser("a whole conference", () => {
     });
 
     await step("the secretariat publishes the conclusions, and a delegate reads them", async () => {
-      await secretariat.getByRole("link", { name: "Texts", exact: true }).click();
-      await secretariat.getByRole("link", { name: "Conclusions", exact: true }).click();
+      await openDeskPage(secretariat, "Documents", "Conclusions");
       await press(secretariat, "Save the draft");
       await press(secretariat, "Publish the conclusions …");
       await press(dialogOf(secretariat), "Publish them for good");

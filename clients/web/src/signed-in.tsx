@@ -8,7 +8,9 @@ import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { lazy } from "./parts/lazy.js";
-import { language, t, withMessages } from "./messages/messages.js";
+import { LazyMissingPage } from "./parts/lazy-missing-page.js";
+import { LoadingPage } from "./parts/page-loading.js";
+import { withMessages } from "./messages/messages.js";
 
 const Lobby = lazy(async () => ({ default: (await import("./pages/lobby/lobby.js")).Lobby }));
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
@@ -41,7 +43,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
     <AppProvider value={app}>
       <Provider value={app.api.urql}>
         <ErrorBoundary>
-          <Suspense fallback={<p className="first-words">{t("page.loading")}</p>}>
+          <Suspense fallback={<LoadingPage />}>
             <Switch>
               <Route path="/table/:id">{({ id }) => <RoundTablePage id={id} key={id} />}</Route>
               <Route path="/table/:id/text/:text">
@@ -61,12 +63,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
                 <Lobby />
               </Route>
               <Route>
-                <main className="page">
-                  <h1>{t("page.nothing")}</h1>
-                  <a className="button" href={`/${language()}`}>
-                    {t("page.toLobby")}
-                  </a>
-                </main>
+                <LazyMissingPage isLoading={false} error={undefined} reason="page.nothing" />
               </Route>
             </Switch>
           </Suspense>

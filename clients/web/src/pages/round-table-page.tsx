@@ -1,9 +1,10 @@
 import { useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
-import { t, withMessages } from "../messages/messages.js";
-import { causeOf } from "../parts/failure.js";
+import { withMessages } from "../messages/messages.js";
 import { lazy } from "../parts/lazy.js";
 import { useQuery } from "../parts/use-query.js";
+import { LazyMissingPage } from "../parts/lazy-missing-page.js";
+import { LoadingPage } from "../parts/page-loading.js";
 
 const Facilitator = lazy(() => withMessages("facilitator", import("./facilitator/facilitator.js")));
 const Delegate = lazy(() => withMessages("delegate", import("./delegate/delegate.js")));
@@ -33,14 +34,7 @@ export default function RoundTablePage(props: {
   if (page === "facilitator") return <Facilitator {...props} />;
   if (page === "delegate") return <Delegate {...props} />;
   if (page === "hall") return <Hall id={id} />;
-  return (
-    <main className="page">
-      <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("connection.notAdmitted")}</p>
-      {!fetching && (
-        <button type="button" className="button" onClick={() => refetch({ requestPolicy: "network-only" })}>
-          {t("page.tryAgain")}
-        </button>
-      )}
-    </main>
-  );
+  if (fetching || admission) return <LoadingPage />;
+  const retry = (): void => refetch({ requestPolicy: "network-only" });
+  return <LazyMissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
 }

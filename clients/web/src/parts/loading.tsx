@@ -1,9 +1,15 @@
 import type { CombinedError } from "urql";
 import { t } from "../messages/messages.js";
 import { causeOf } from "./failure.js";
+import { PageLoading } from "./page-loading.js";
+
+interface LoadingProps {
+  readonly error: CombinedError | undefined;
+  readonly retry: () => void;
+}
 
 /** Stands for data that has not loaded yet. After a failure, names its cause and offers to load it again. */
-export function Loading({ error, retry }: { readonly error: CombinedError | undefined; readonly retry: () => void }) {
+export function Loading({ error, retry }: LoadingProps) {
   return (
     <p role="status">
       {error ? causeOf(error) : t("page.loading")}{" "}
@@ -14,4 +20,9 @@ export function Loading({ error, retry }: { readonly error: CombinedError | unde
       )}
     </p>
   );
+}
+
+/** The same for the whole content of a page. It says what will appear. */
+export function LoadingContent({ error, retry }: LoadingProps) {
+  return error ? <Loading error={error} retry={retry} /> : <PageLoading />;
 }

@@ -29,8 +29,14 @@ export function StatusStrip({ title, who, children }: StatusStripProps) {
   );
 }
 
+interface AccountMenuProps {
+  readonly who: ReactNode;
+  /** Stands above the choices. */
+  readonly children?: ReactNode;
+}
+
 /** The language, the colours, the other meetings, and signing out. */
-export function AccountMenu({ who }: { readonly who: string }) {
+export function AccountMenu({ who, children }: AccountMenuProps) {
   const { session } = useApp();
   const [, navigate] = useLocation();
   const signOut = (): void => {
@@ -40,6 +46,7 @@ export function AccountMenu({ who }: { readonly who: string }) {
   };
   return (
     <Menu label={who}>
+      {children}
       <Link className="button" href="/search">
         {t("page.search")}
       </Link>

@@ -7,9 +7,11 @@ import { Menu } from "./menu.js";
 
 interface StripProps {
   /** Where the user is: a conference or a round table. Without it, the strip shows the name of the product. */
-  readonly title?: string;
+  readonly title?: string | undefined;
   /** A short word beside the title. */
   readonly tag?: ReactNode;
+  /** Whether `children` contain the secretariat's navigation, which needs a second line on narrow screens. */
+  readonly hasGroups?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -17,9 +19,9 @@ interface StripProps {
  * The header of every page but the hall screen. The sign-in page loads it, so it must not import the GraphQL client.
  * clients/web/index.html shows the same header until the scripts have loaded.
  */
-export function Strip({ title = "Rotunda", tag, children }: StripProps) {
+export function Strip({ title = "Rotunda", tag, hasGroups, children }: StripProps) {
   return (
-    <header className="strip">
+    <header className={hasGroups ? "strip has-groups" : "strip"}>
       <div className="strip-place">
         <Link className="strip-home" href="/">
           <img className="logo" src={logo} alt={t("page.home")} />

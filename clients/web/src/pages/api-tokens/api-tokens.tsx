@@ -8,6 +8,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Empty } from "../../parts/empty.js";
 import { NewToken } from "./new-token.js";
 
 type ApiToken = NonNullable<NonNullable<SecretariatApiTokensQuery["conference"]>["apiTokens"]>["nodes"][number];
@@ -27,6 +28,7 @@ export default function ApiTokens({ id }: { readonly id: string }) {
       <p>{t("token.words")}</p>
       <NewToken conferenceId={id} onSent={reload} />
       {!tokens && <Loading error={error} retry={reload} />}
+      {tokens?.length === 0 && <Empty title={t("token.none")}>{t("token.noneWords")}</Empty>}
       {tokens?.map((token) => (
         <Token key={token.id} token={token} hasExpired={Date.parse(token.expiresAt) <= Date.parse(data!.serverTime)} />
       ))}

@@ -10,6 +10,7 @@ import { MissingPage } from "../../parts/missing-page.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../files/downloads.js";
+import { PageStrip } from "../../parts/page-strip.js";
 
 type Conference = NonNullable<ConclusionsSheetQuery["conference"]>;
 type Document = NonNullable<Conference["conclusionsDocument"]>;
@@ -22,10 +23,21 @@ export default function Conclusions({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const document = data?.conference?.conclusionsDocument;
-  if (!document) return <MissingPage isLoading={fetching} error={error} reason="conclusionsDocument.notPublished" />;
+  if (!document)
+    return (
+      <MissingPage
+        isLoading={fetching}
+        error={error}
+        reason="conclusionsDocument.notPublished"
+        advice="conclusionsDocument.notPublishedWords"
+      />
+    );
   return (
     <TimesProvider conference={data.conference!}>
-      <Sheet conference={data.conference!} document={document} />
+      <div>
+        <PageStrip />
+        <Sheet conference={data.conference!} document={document} />
+      </div>
     </TimesProvider>
   );
 }
@@ -36,11 +48,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
   return (
     <main className="page conclusions">
       <div className="no-print conclusions-bar">
-        {document.publishedAt ? (
-          <Link className="button" href="/">
-            {t("page.toLobby")}
-          </Link>
-        ) : (
+        {!document.publishedAt && (
           <Link className="button" href={`/conference/${id}/texts/conclusions`}>
             {t("page.back")}
           </Link>

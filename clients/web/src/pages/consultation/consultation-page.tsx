@@ -7,6 +7,7 @@ import { lazy } from "../../parts/lazy.js";
 import { MissingPage } from "../../parts/missing-page.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Empty } from "../../parts/empty.js";
 import { BureauAnswer } from "./bureau-answer.js";
 import { Heading } from "./heading.js";
 import { Themes } from "./themes.js";
@@ -39,10 +40,12 @@ export default function ConsultationPage({ id }: { readonly id: string }) {
   return (
     <TimesProvider conference={conference}>
       <div className="consultation-page">
-        <PageStrip title={conference.title} who={data.viewer.displayName} />
+        <PageStrip />
         <main className="page consultation">
           <h1>{t("consultation.title")}</h1>
-          {conference.consultations.length === 0 && <p className="panel">{t("consultation.none")}</p>}
+          {conference.consultations.length === 0 && (
+            <Empty title={t("consultation.none")}>{t("consultation.noneWords")}</Empty>
+          )}
           {conference.consultations.toReversed().map((consultation) => (
             <section key={consultation.id} className="panel consultation" aria-labelledby={consultation.id}>
               <Heading consultation={consultation} />

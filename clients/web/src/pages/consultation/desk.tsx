@@ -9,8 +9,9 @@ import {
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Empty } from "../../parts/empty.js";
 import { ExtendForm } from "./closing-time.js";
 import { Heading } from "./heading.js";
 import { PrepareForm } from "./prepare-form.js";
@@ -31,7 +32,7 @@ export default function ConsultationDesk({ id }: { readonly id: string }) {
   /** The id of the consultation that is being prepared, or "new". */
   const [edited, setEdited] = useState<string | null>(null);
   const conference = data?.conference;
-  if (!conference) return <Loading error={error} retry={reload} />;
+  if (!conference) return <LoadingContent error={error} retry={reload} />;
   const form = (consultationId: string | null) => (
     <PrepareForm
       conference={conference}
@@ -45,6 +46,9 @@ export default function ConsultationDesk({ id }: { readonly id: string }) {
   return (
     <div className="consultation">
       <h1>{t("consultation.title")}</h1>
+      {conference.consultations.length === 0 && edited === null && (
+        <Empty title={t("consultation.none")}>{t("consultation.firstWords")}</Empty>
+      )}
       {conference.consultations.toReversed().map((consultation) => (
         <section key={consultation.id} className="panel consultation" aria-labelledby={consultation.id}>
           <Heading consultation={consultation} />

@@ -8,6 +8,7 @@ import { StatusStrip } from "../../parts/status-strip.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
+import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, viewerIn } from "./viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 
@@ -44,7 +45,11 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (
           <main className="page">
-            <p role="status">{error ? causeOf(error) : t(data ? "connection.notAdmitted" : "page.loading")}</p>
+            {error || data ? (
+              <p role="status">{error ? causeOf(error) : t("connection.notAdmitted")}</p>
+            ) : (
+              <PageLoading />
+            )}
           </main>
         )}
       </div>

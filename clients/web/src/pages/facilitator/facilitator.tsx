@@ -12,6 +12,7 @@ import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-ch
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../priority-table/lazy-table.js";
+import { LoadingPage } from "../../parts/page-loading.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
 import { BallotPanel } from "./ballot-panel.js";
@@ -53,7 +54,7 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
   useEffect(preloadDialogs, []);
   // The code of the text arrives while the round table loads.
   useEffect(() => void loadText().catch(() => undefined), []);
-  if (!feed) return <p className="first-words">{t("page.loading")}</p>;
+  if (!feed) return <LoadingPage />;
   return (
     <FeedProvider value={feed}>
       <RoundTableProvider textId={textId}>
@@ -81,7 +82,7 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
             ) : draftedId && drafting ? (
               <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
             ) : (
-              <p className="first-words">{t("page.loading")}</p>
+              <LoadingPage />
             )}
           </ErrorBoundary>
         ) : (

@@ -3,13 +3,13 @@ import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.j
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import type { BallotState, FacilitatorRoundTableQuery, PrivateDraftsQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeedState } from "../../parts/app-context.js";
-import { t } from "../../messages/messages.js";
-import { causeOf } from "../../parts/failure.js";
 import { sortByName } from "../../parts/names.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/notices.js";
+import { LazyMissingPage } from "../../parts/lazy-missing-page.js";
+import { LoadingPage } from "../../parts/page-loading.js";
 
 export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
 export type Item = RoundTable["agendaItems"][number];
@@ -87,15 +87,10 @@ export function RoundTableProvider({
   }, [focusId]);
   const shown = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
   const value = useWithDrafts(shown, chosen);
-  if (!roundTable || !value)
-    return (
-      <main className="page">
-        <p role="status">{error ? causeOf(error) : t(ended ? "connection.notAdmitted" : "page.loading")}</p>
-        <a className="button" href="/">
-          {t("page.toLobby")}
-        </a>
-      </main>
-    );
+  if (!roundTable || !value) {
+    if (!error && !ended) return <LoadingPage />;
+    return <LazyMissingPage isLoading={false} error={error ?? undefined} reason="connection.notAdmitted" />;
+  }
   return (
     <TimesProvider conference={roundTable.conference}>
       <RoundTableContext value={value}>{children(roundTable)}</RoundTableContext>

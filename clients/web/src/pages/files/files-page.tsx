@@ -20,7 +20,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
   const files = conference.files.filter(({ kind }) => kind !== "FOLLOW_UP" || conference.followUp.length > 0);
   return (
     <div>
-      <PageStrip title={conference.title} who={data.viewer.displayName} />
+      <PageStrip />
       <main className="page files">
         <h1>{t("files.title")}</h1>
         <p className="quiet">{t("files.words")}</p>

@@ -24,7 +24,7 @@ export default function RecordPage({ id }: { readonly id: string }) {
   return (
     <TimesProvider conference={roundTable.conference}>
       <div className="record">
-        <PageStrip title={roundTable.conference.title} who={data.viewer.displayName} />
+        <PageStrip />
         <main className="page files">
           <p className="row-of-buttons">
             <Link className="button" href={`/conference/${roundTable.conference.id}/files`}>

@@ -1,6 +1,6 @@
 import { FollowUpPageDocument } from "../../api/generated/follow-up.js";
 import { locale } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { FollowUp } from "./follow-up.js";
 
@@ -12,6 +12,6 @@ export default function FollowUpDesk({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  if (!data?.conference) return <Loading error={error} retry={reload} />;
+  if (!data?.conference) return <LoadingContent error={error} retry={reload} />;
   return <FollowUp conference={data.conference} reload={reload} />;
 }

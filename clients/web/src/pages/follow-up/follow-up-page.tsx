@@ -22,7 +22,7 @@ export default function FollowUpPage({ id }: { readonly id: string }) {
   return (
     <TimesProvider conference={conference}>
       <div>
-        <PageStrip title={conference.title} who={data.viewer.displayName} />
+        <PageStrip />
         <main className="page">
           <FollowUp conference={conference} reload={() => execute({ requestPolicy: "network-only" })} />
         </main>

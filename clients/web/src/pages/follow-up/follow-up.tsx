@@ -1,6 +1,7 @@
 import "./follow-up.css";
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
+import { Empty } from "../../parts/empty.js";
 import { ConclusionCard } from "./conclusion-card.js";
 import { Progress } from "./progress.js";
 import type { FollowUpConference } from "./types.js";
@@ -20,7 +21,7 @@ export function FollowUp({ conference, reload }: FollowUpProps) {
   return (
     <div className="follow-up">
       <h1>{t("followUp.title")}</h1>
-      {editions.length === 0 && <p className="panel">{t("followUp.none")}</p>}
+      {editions.length === 0 && <Empty title={t("followUp.none")}>{t("followUp.noneWords")}</Empty>}
       {editions.length > 0 && !isSecretariat && (
         <p className="quiet">{t(mayReportProgress ? "followUp.words" : "followUp.whoReports")}</p>
       )}

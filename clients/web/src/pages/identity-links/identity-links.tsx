@@ -9,7 +9,7 @@ import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { LimitedInput } from "../../parts/limited-field.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { searchable } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
@@ -28,7 +28,7 @@ export default function IdentityLinks({ id }: { readonly id: string }) {
   const [search, setSearch] = useState("");
   const [wrong, setWrong] = useState<readonly string[]>([]);
   const draft = useDraft(`identity links ${id} ${kind}`, "{}");
-  if (!described || error) return <Loading error={error} retry={reload} />;
+  if (!described || error) return <LoadingContent error={error} retry={reload} />;
   const entries = JSON.parse(draft.text) as Entries;
   const enter = (more: Entries): void => draft.write(JSON.stringify({ ...entries, ...more }));
   const people = described.map(({ person }) => person);

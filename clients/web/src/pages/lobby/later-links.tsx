@@ -15,20 +15,20 @@ export default function LaterLinks({ conferenceId }: { readonly conferenceId: st
   return (
     <>
       <li>
-        <Link href="/search" className="lobby-table">
+        <Link href="/search" className="lobby-link">
           <strong>{t("page.search")}</strong>
           <span className="quiet">{t("search.lobby")}</span>
         </Link>
       </li>
       <li>
-        <Link href={`/conference/${conferenceId}/files`} className="lobby-table">
+        <Link href={`/conference/${conferenceId}/files`} className="lobby-link">
           <strong>{t("files.title")}</strong>
           <span className="quiet">{t("files.lobby")}</span>
         </Link>
       </li>
       {consultations.length > 0 && (
         <li>
-          <Link href={`/conference/${conferenceId}/consultation`} className="lobby-table">
+          <Link href={`/conference/${conferenceId}/consultation`} className="lobby-link">
             <strong>{t("consultation.title")}</strong>
             <span className="quiet">{t(isOpen ? "consultation.lobbyOpen" : "consultation.lobbyClosed")}</span>
           </Link>
@@ -36,7 +36,7 @@ export default function LaterLinks({ conferenceId }: { readonly conferenceId: st
       )}
       {followUp.length > 0 && (
         <li>
-          <Link href={`/conference/${conferenceId}/follow-up`} className="lobby-table">
+          <Link href={`/conference/${conferenceId}/follow-up`} className="lobby-link">
             <strong>{t("followUp.title")}</strong>
             <span className="quiet">{t("followUp.lobby")}</span>
           </Link>

@@ -2,6 +2,13 @@ import { type ReloadOptions, useReloadAfterChanges } from "../programme/use-relo
 
 const KINDS: ReloadOptions["kinds"] = [
   "ANY_SITTING",
+  "AGENDA_ITEM_TAKEN_UP",
+  "AGENDA_ITEM_SUSPENDED",
+  "AGENDA_ITEM_DEFERRED",
+  "AGENDA_ITEM_CLOSED",
+  "BALLOT_OPENED",
+  "BALLOT_CLOSED",
+  "BALLOT_CANCELLED",
   "PROGRAMME_CHANGED",
   "CONCLUSIONS_PUBLISHED",
   "DRAFTING_GROUP_FORMED",
@@ -14,7 +21,7 @@ const KINDS: ReloadOptions["kinds"] = [
 /** No event tells that the own admission has ended: its round table just falls silent. In milliseconds. */
 const INTERVAL = 300_000;
 
-/** Keeps the lobby up to date. It is a component so that it is loaded later: every page contains the lobby's code. */
+/** Keeps the lobby up to date. It is a component so that it is loaded after the lobby has appeared. */
 export default function LobbyChanges(options: Pick<ReloadOptions, "conference" | "reload" | "isLoading">): null {
   useReloadAfterChanges({ ...options, kinds: KINDS, interval: INTERVAL });
   return null;

@@ -1,21 +1,19 @@
 import "./lobby.css";
-import { Suspense, useRef } from "react";
+import { Suspense, useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
-import type { LobbyQuery } from "../../api/generated/types.js";
-import { TimesProvider, useApp } from "../../parts/app-context.js";
-import { enumLabel } from "../../parts/action.js";
-import { Languages } from "../../parts/languages.js";
-import { nameOf } from "../../parts/names.js";
-import { ConferenceTimes, day } from "../../messages/formats.js";
+import { day } from "../../messages/formats.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
+import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { causeOf } from "../../parts/failure.js";
 import { lazy } from "../../parts/lazy.js";
-import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
-import { NoticesButton } from "../../parts/notices.js";
-import { useNow } from "../../parts/use-now.js";
+import { LoadingContent } from "../../parts/loading.js";
+import { nameOf } from "../../parts/names.js";
+import { PageStrip } from "../../parts/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { NextSitting } from "./next-sitting.js";
+import { RoundTables } from "./round-tables.js";
+import type { Conference, Participation } from "./types.js";
 
 /** They come last in their list, so that no link moves when they have loaded. */
 const LaterLinks = lazy(() =>
@@ -23,130 +21,107 @@ const LaterLinks = lazy(() =>
 );
 const LobbyChanges = lazy(() => import("./lobby-changes.js"));
 
-type Participation = LobbyQuery["viewer"]["participations"][number];
-type RoundTable = Participation["conference"]["roundTables"][number];
-
-/** The round tables that the user may enter, those in session first. */
+/** The home page: what is happening now, the round tables that the user may enter, and the other pages of the conference. */
 export function Lobby() {
-  const { session } = useApp();
   const [{ data, error, fetching, stale }, refetch] = useQuery({
     query: LobbyDocument,
     variables: { locale: locale() },
     requestPolicy: "cache-and-network",
   });
-  const reload = (): void => refetch({ requestPolicy: "network-only" });
-  const conference = data?.viewer.participations[0]?.conference;
+  const [reloadCount, setReloadCount] = useState(0);
+  const reload = (): void => {
+    refetch({ requestPolicy: "network-only" });
+    setReloadCount((count) => count + 1);
+  };
+  const participation = data?.viewer.participations[0];
   return (
-    <main className="page lobby">
-      <header className="lobby-head">
-        <div>
-          <h1>{t("lobby.title")}</h1>
-          {data && <p>{t("lobby.youAre", { name: data.viewer.displayName })}</p>}
-        </div>
-        <div className="lobby-side">
-          {conference && (
-            <TimesProvider conference={conference}>
-              <NoticesButton conferenceId={conference.id} />
-            </TimesProvider>
-          )}
-          <Languages />
-          <button type="button" className="button" onClick={() => void session.signOut()}>
-            {t("page.signOut")}
-          </button>
-        </div>
-      </header>
-      {!data && fetching && <p>{t("page.loading")}</p>}
-      {!data && error && !fetching && (
-        <p className="notice is-wrong" role="alert">
-          {causeOf(error)}{" "}
-          <button type="button" className="button is-small" onClick={reload}>
-            {t("page.tryAgain")}
-          </button>
-        </p>
-      )}
-      {data?.viewer.participations.map((one) => (
-        <Conference key={one.id} participation={one} />
-      ))}
-      <ErrorBoundary>
-        <Suspense>
-          {data?.viewer.participations.map(({ id, conference }) => (
-            <LobbyChanges key={id} conference={conference} reload={reload} isLoading={fetching || (stale && !error)} />
-          ))}
-        </Suspense>
-      </ErrorBoundary>
-      {data?.viewer.isAdmin && (
-        <p>
-          <Link className="button" href="/conference/new">
-            {t("lobby.import")}
-          </Link>
-        </p>
-      )}
-      {data?.viewer.participations.length === 0 && !data.viewer.isAdmin && <p>{t("lobby.nothing")}</p>}
-    </main>
+    <div>
+      <PageStrip />
+      <main className="page lobby">
+        {!data && <LoadingContent error={fetching ? undefined : error} retry={reload} />}
+        {data && !participation && <NoConference isAdmin={data.viewer.isAdmin} />}
+        {participation && (
+          <>
+            <Headline participation={participation} />
+            <NextSitting conference={participation.conference} />
+            <RoundTables roundTables={participation.conference.roundTables} reloadCount={reloadCount} />
+            <OtherPages conference={participation.conference} />
+            <ErrorBoundary>
+              <Suspense>
+                <LobbyChanges
+                  conference={participation.conference}
+                  reload={reload}
+                  isLoading={fetching || (stale && !error)}
+                />
+              </Suspense>
+            </ErrorBoundary>
+          </>
+        )}
+        {data?.viewer.isAdmin && (
+          <p>
+            <Link className={participation ? "button" : "button is-main"} href="/conference/new">
+              {t("lobby.import")}
+            </Link>
+          </p>
+        )}
+      </main>
+    </div>
   );
 }
 
-function Conference({ participation }: { readonly participation: Participation }) {
-  const { conference, delegation, isSecretariat, isCredentialsOfficer } = participation;
-  // The order stays while the page is open, so that no link moves when somebody is about to press it.
-  const order = useRef<string[]>([]);
-  for (const { id } of conference.roundTables.toSorted((a, b) => weight(a) - weight(b)))
-    if (!order.current.includes(id)) order.current.push(id);
-  const roundTables = conference.roundTables.toSorted(
-    (a, b) => order.current.indexOf(a.id) - order.current.indexOf(b.id),
-  );
+function NoConference({ isAdmin }: { readonly isAdmin: boolean }) {
   return (
-    <section className="lobby-conference" aria-labelledby={conference.id}>
-      <h2 id={conference.id} dir="auto">
-        {conference.title}
-      </h2>
-      <p className="quiet">
-        <bdi>{conference.city}</bdi> · {day(conference.startsOn)} – {day(conference.endsOn)}
-        {delegation && (
-          <>
-            {" · "}
-            <bdi>{nameOf(delegation)}</bdi>
-          </>
-        )}
-      </p>
-      <ul className="lobby-tables">
-        {(isSecretariat || isCredentialsOfficer) && (
-          <li>
-            <Link href={`/conference/${conference.id}`} className="lobby-table is-secretariat">
-              <strong>{t("lobby.secretariat")}</strong>
-              <span className="quiet">{t("lobby.secretariatWords")}</span>
-            </Link>
-          </li>
-        )}
-        {conference.sittings.length > 0 && <Programme conference={conference} />}
+    <>
+      <h1>{t("page.home")}</h1>
+      <Empty title={t(isAdmin ? "lobby.admin" : "lobby.nothing")}>
+        {t(isAdmin ? "lobby.adminWords" : "lobby.nothingWords")}
+      </Empty>
+    </>
+  );
+}
+
+function Headline({ participation }: { readonly participation: Participation }) {
+  const { conference, delegation, isSecretariat, isCredentialsOfficer } = participation;
+  const count = conference.roundTables.filter(({ state }) => state === "OPEN").length;
+  return (
+    <header className="lobby-head">
+      <div>
+        <h1>{conference.state === "CLOSED" ? t("lobby.ended") : t("lobby.inSession", { count })}</h1>
+        <p>
+          <bdi>{conference.title}</bdi>
+        </p>
+        <p className="quiet">
+          <bdi>{conference.city}</bdi> · {day(conference.startsOn)} – {day(conference.endsOn)}
+          {delegation && (
+            <>
+              {" · "}
+              <bdi>{nameOf(delegation)}</bdi>
+            </>
+          )}
+        </p>
+      </div>
+      {(isSecretariat || isCredentialsOfficer) && (
+        <Link href={`/conference/${conference.id}`} className="button is-main">
+          {t("lobby.secretariat")}
+        </Link>
+      )}
+    </header>
+  );
+}
+
+function OtherPages({ conference }: { readonly conference: Conference }) {
+  return (
+    <section aria-labelledby="lobby-pages">
+      <h2 id="lobby-pages">{t("lobby.pages")}</h2>
+      <ul className="lobby-links">
         {conference.conclusionsPublishedAt && (
           <li>
-            <Link href={`/conference/${conference.id}/conclusions`} className="lobby-table">
+            <Link href={`/conference/${conference.id}/conclusions`} className="lobby-link">
               <strong>{t("lobby.conclusions")}</strong>
               <span className="quiet">{t("lobby.conclusionsWords")}</span>
             </Link>
           </li>
         )}
-        {roundTables.map((roundTable) => (
-          <li key={roundTable.id}>
-            <Link
-              href={`/${roundTable.myAdmission.standing === "OBSERVER" ? "hall" : "table"}/${roundTable.id}`}
-              className="lobby-table"
-            >
-              <span className="state-mark" data-state={roundTable.state}>
-                {enumLabel("tableState", roundTable.state)}
-              </span>
-              <strong dir="auto">{roundTable.title}</strong>
-              <span className="quiet">
-                {t(
-                  roundTable.myAdmission.mayPreside
-                    ? "lobby.asFacilitator"
-                    : `lobby.as.${roundTable.myAdmission.standing}`,
-                )}
-              </span>
-            </Link>
-          </li>
-        ))}
         <ErrorBoundary>
           <Suspense>
             <LaterLinks conferenceId={conference.id} />
@@ -156,32 +131,3 @@ function Conference({ participation }: { readonly participation: Participation }
     </section>
   );
 }
-
-/** The link to the programme. It says where the user has to be now, or next. */
-function Programme({ conference }: { readonly conference: Participation["conference"] }) {
-  const now = useNow();
-  const next = findNextSitting(conference.sittings, now);
-  const times = new ConferenceTimes(conference);
-  return (
-    <li>
-      <Link href={`/conference/${conference.id}/programme`} className="lobby-table">
-        <strong>{t("lobby.programme")}</strong>
-        {next ? (
-          <span>
-            {t(phaseOf(next, now) === "now" ? "lobby.now" : "lobby.next", { sitting: next.title })}
-            <br />
-            <strong>
-              {times.start(next.startsAt!, now)}
-              {next.room && <bdi> · {next.room}</bdi>}
-            </strong>
-          </span>
-        ) : (
-          <span className="quiet">{t("lobby.programmeWords")}</span>
-        )}
-      </Link>
-    </li>
-  );
-}
-
-const ORDER = ["OPEN", "SUSPENDED", "SCHEDULED", "CLOSED", "CANCELLED"];
-const weight = (roundTable: RoundTable): number => ORDER.indexOf(roundTable.state);

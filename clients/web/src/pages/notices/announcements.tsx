@@ -15,6 +15,7 @@ import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Empty } from "../../parts/empty.js";
 import { AnnouncementText } from "./notice-row.js";
 
 type Conference = NonNullable<SecretariatAnnouncementsQuery["conference"]>;
@@ -36,6 +37,9 @@ export default function Announcements({ id }: { readonly id: string }) {
       <h1>{t("desk.announcements")}</h1>
       <p>{t("announcement.words")}</p>
       {conference ? <Form conference={conference} onSent={reload} /> : <Loading error={error} retry={reload} />}
+      {conference?.announcements?.length === 0 && (
+        <Empty title={t("announcement.none")}>{t("announcement.noneWords")}</Empty>
+      )}
       {conference?.announcements?.map((one) => (
         <Made key={one.id} announcement={one} />
       ))}

@@ -6,6 +6,7 @@ import { Dialog } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
+import { Empty } from "../../parts/empty.js";
 import { useNoticeFeed } from "./notice-feed.js";
 import { type Notice, rowsOf } from "./notice-list.js";
 import { NoticeContent } from "./notice-row.js";
@@ -64,7 +65,7 @@ function NoticesDialog({ conferenceId, onClose }: { readonly conferenceId: strin
         ))}
       </ul>
       {(next === undefined || error) && <Loading error={error} retry={() => void feed.load(next)} />}
-      {next === null && rows.length === 0 && <p className="quiet">{t("notices.none")}</p>}
+      {next === null && rows.length === 0 && <Empty title={t("notices.none")}>{t("notices.noneWords")}</Empty>}
       {next && !error && (
         <button type="button" className="button" onClick={() => void feed.load(next)}>
           {t("notices.older")}

@@ -38,7 +38,7 @@ export default function AgendaPage({ id }: { readonly id: string }) {
   return (
     <TimesProvider conference={roundTable.conference}>
       <div className="agenda-page">
-        <PageStrip title={roundTable.title} who={data.viewer.displayName} />
+        <PageStrip title={roundTable.title} />
         <main className="page">
           <AgendaEditor roundTable={roundTable} reload={() => execute({ requestPolicy: "network-only" })} />
         </main>

@@ -7,7 +7,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Programme, type Sitting } from "../programme/programme.js";
@@ -45,7 +45,7 @@ export default function ProgrammeEditor({ id }: { readonly id: string }) {
   const reload = (): void => execute({ requestPolicy: "network-only" });
   const plan = data?.conference;
   useReloadAfterChanges({ conference: plan, kinds: PROGRAMME_KINDS, reload, isLoading: fetching });
-  if (!plan) return <Loading error={error} retry={reload} />;
+  if (!plan) return <LoadingContent error={error} retry={reload} />;
   return <Editor plan={plan} reload={reload} />;
 }
 

@@ -11,10 +11,11 @@ import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../files/downloads.js";
+import { Empty } from "../../parts/empty.js";
 import { type Desk, DeleteDialog, PlaceDialog, type Row, TitlesDialog } from "./desk-dialogs.js";
 import { PageTable } from "./shown-table.js";
 import { useLiveTable } from "./use-live-table.js";
@@ -32,7 +33,7 @@ export default function PriorityDesk({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const conference = data?.conference;
-  if (!conference) return <Loading error={error} retry={() => refetch({ requestPolicy: "network-only" })} />;
+  if (!conference) return <LoadingContent error={error} retry={() => refetch({ requestPolicy: "network-only" })} />;
   const plenary = conference.roundTables.find(({ kind }) => kind === "PLENARY");
   const themes = conference.consultations.flatMap(({ state, themes }) => (state === "PUBLISHED" ? themes : []));
   return (
@@ -57,7 +58,7 @@ function Arrangement({ plenaryId, languages, themes }: ArrangementProps) {
     PriorityRowsEventsDocument,
   );
   const table = plenary?.priorityTable;
-  if (!table) return <Loading error={error} retry={reload} />;
+  if (!table) return <LoadingContent error={error} retry={reload} />;
   const desk = { plenaryId, languages, table, isOver: plenary.state === "CLOSED" || plenary.state === "CANCELLED" };
   // Not by total, which would move a row with each change. Ids grow with time.
   const rows = table.rows.filter(({ isArranged }) => isArranged).toSorted((a, b) => (a.id < b.id ? -1 : 1));
@@ -67,7 +68,7 @@ function Arrangement({ plenaryId, languages, themes }: ArrangementProps) {
       <div className="arrangement-of-rows">
         <section aria-labelledby="reports">
           <h2 id="reports">{t("priorities.desk.reports")}</h2>
-          {table.reports.length === 0 && <p className="quiet">{t("priorities.none")}</p>}
+          {table.reports.length === 0 && <Empty title={t("priorities.none")}>{t("priorities.noneWords")}</Empty>}
           {table.reports.map((report) => (
             <ReportPanel key={report.id} desk={desk} report={report} />
           ))}

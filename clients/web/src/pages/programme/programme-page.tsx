@@ -13,13 +13,13 @@ const Secretariat = lazy(() => withMessages("secretariat", import("../secretaria
 
 /** The programme of a conference. The secretariat sees it as one of its pages, where it can change it. */
 export default function ProgrammePage({ id }: { readonly id: string }) {
-  const { conference, viewer, error, isLoading } = useProgramme(id);
+  const { conference, error, isLoading } = useProgramme(id);
   if (!conference) return <MissingPage isLoading={isLoading} error={error} reason="refusal.NOT_FOUND" />;
   if (conference.programmeVersion !== null) return <Secretariat id={id} page="programme" />;
   return (
     <TimesProvider conference={conference}>
       <div className="programme-page">
-        <PageStrip title={conference.title} who={viewer!.displayName} />
+        <PageStrip />
         <main className="page">
           <Programme conference={conference} />
           <ErrorBoundary>

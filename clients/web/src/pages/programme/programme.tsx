@@ -10,6 +10,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
+import { Empty } from "../../parts/empty.js";
 import { groupByDay } from "./days.js";
 
 /** Loaded when it is opened, with the library for QR codes. */
@@ -61,7 +62,7 @@ export function Programme({ conference, children, extraOf }: ProgrammeProps) {
           </Suspense>
         </ErrorBoundary>
       )}
-      {days.length === 0 && <p className="panel">{t("programme.empty")}</p>}
+      {days.length === 0 && <Empty title={t("programme.empty")}>{t("programme.emptyWords")}</Empty>}
       {days.map(({ date, sittings: ofDay }) => (
         <section key={date} className="programme-day" aria-labelledby={`day-${date}`}>
           <h2 id={`day-${date}`}>{date === null ? t("programme.noTime") : weekday(date)}</h2>

@@ -27,5 +27,5 @@ export function useProgramme(id: string) {
     isLoading: fetching || (stale && !error),
     interval: INTERVAL,
   });
-  return { conference, viewer: data?.viewer, error, isLoading: fetching };
+  return { conference, error, isLoading: fetching };
 }

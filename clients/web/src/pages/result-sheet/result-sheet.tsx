@@ -7,12 +7,13 @@ import { enumLabel } from "../../parts/action.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { decisionSentence, quorumSentence, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { CHOICES } from "../../parts/ballot/tally-bars.js";
-import { causeOf } from "../../parts/failure.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../files/downloads.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
+import { MissingPage } from "../../parts/missing-page.js";
+import { PageStrip } from "../../parts/page-strip.js";
 
 type Ballot = NonNullable<ResultSheetQuery["ballot"]>;
 
@@ -24,15 +25,13 @@ export default function ResultSheet({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const ballot = data?.ballot;
-  if (!ballot)
-    return (
-      <main className="page">
-        <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("page.nothing")}</p>
-      </main>
-    );
+  if (!ballot) return <MissingPage isLoading={fetching} error={error} reason="page.nothing" />;
   return (
     <TimesProvider conference={ballot.roundTable.conference}>
-      <Sheet ballot={ballot} />
+      <div>
+        <PageStrip title={ballot.roundTable.title} />
+        <Sheet ballot={ballot} />
+      </div>
     </TimesProvider>
   );
 }

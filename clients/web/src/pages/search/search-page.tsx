@@ -23,7 +23,10 @@ export default function SearchPage() {
   const [typed, setTyped] = useState(wordsInAddress);
   const [search, setSearch] = useState({ text: typed.trim(), attempt: 0 });
   const conference = data?.viewer.participations[0]?.conference;
-  if (!conference) return <MissingPage isLoading={fetching} error={error} reason="search.noConference" />;
+  if (!conference)
+    return (
+      <MissingPage isLoading={fetching} error={error} reason="search.noConference" advice="search.noConferenceWords" />
+    );
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     history.replaceState(history.state, "", `#${new URLSearchParams({ words: typed })}`);
@@ -33,7 +36,7 @@ export default function SearchPage() {
   const isTooLong = [...search.text].length > MAX_LENGTH || words.size > MAX_WORDS;
   return (
     <div>
-      <PageStrip title={conference.title} who={data.viewer.displayName} />
+      <PageStrip title={conference.title} />
       <main className="page search">
         <h1 id="search-title">{t("page.search")}</h1>
         <form role="search" onSubmit={submit}>

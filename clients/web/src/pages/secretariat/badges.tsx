@@ -5,7 +5,7 @@ import type { SecretariatBadgeNamesQuery } from "../../api/generated/types.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { searchable } from "../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
 import type { Conference } from "./types.js";
@@ -41,7 +41,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
   const [replace, setReplace] = useState(false);
   const [badges, setBadges] = useState<readonly Badge[] | null>(null);
-  if (!described || !names) return <Loading error={error} retry={reload} />;
+  if (!described || !names) return <LoadingContent error={error} retry={reload} />;
   const shown = described.filter(
     ({ person, lines }) =>
       searchable([person.displayName, ...lines].join(" ")).includes(searchable(search)) &&

@@ -5,10 +5,11 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf, searchable, sortByName } from "../../parts/names.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
-import { causeOf } from "../../parts/failure.js";
 import { DelegationDialog } from "./delegation-dialog.js";
 import type { Conference, Delegation } from "./types.js";
 import { useQuery } from "../../parts/use-query.js";
+import { LoadingContent } from "../../parts/loading.js";
+import { Empty } from "../../parts/empty.js";
 
 /** All delegations, with a search field. A click on a delegation opens its dialog. */
 export function Delegations({ conference }: { readonly conference: Conference }) {
@@ -27,7 +28,7 @@ export function Delegations({ conference }: { readonly conference: Conference })
     return searchable(words.join(" ")).includes(searchable(search));
   });
   const chosen = delegations.find(({ id }) => id === openId);
-  if (!data) return <p role="status">{fetching ? t("page.loading") : causeOf(error)}</p>;
+  if (!data) return <LoadingContent error={fetching ? undefined : error} retry={() => refetch()} />;
   return (
     <>
       <h1>{t("desk.delegations")}</h1>
@@ -38,6 +39,7 @@ export function Delegations({ conference }: { readonly conference: Conference })
       <p className="quiet" role="status">
         {t("people.shown", { shown: number(shown.length), all: number(delegations.length) })}
       </p>
+      {shown.length === 0 && <Empty title={t("people.none")}>{t("people.noneWords")}</Empty>}
       <ul className="sheet delegations">
         {shown.map((one) => (
           <Row key={one.id} delegation={one} onOpen={() => open(one.id)} />

@@ -1,19 +1,21 @@
+import "./overview.css";
 import { useCallback, useMemo, useState } from "react";
 import { SecretariatDelegationsDocument, SecretariatRoundTablesDocument } from "../../api/generated/secretariat.js";
 import { useApp } from "../../parts/app-context.js";
 import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { RoundTableRow } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
-import { TaskItem } from "./task-item.js";
-import { findTasks, type Sitting } from "./tasks.js";
+import { TaskGroup } from "./task-group.js";
+import { findTasks, groupTasks, type Sitting } from "./tasks.js";
 import type { Conference } from "./types.js";
 
-/** What needs the secretariat now, and all round tables at a glance. */
+/** All round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
 export function Overview({ conference }: { readonly conference: Conference }) {
   const variables = { id: conference.id };
-  const [{ data }] = useQuery({ query: SecretariatRoundTablesDocument, variables });
+  const [{ data, error }, refetch] = useQuery({ query: SecretariatRoundTablesDocument, variables });
   const [{ data: people }] = useQuery({
     query: SecretariatDelegationsDocument,
     variables: { ...variables, locale: locale() },
@@ -37,15 +39,40 @@ export function Overview({ conference }: { readonly conference: Conference }) {
     pendingIds: pending.map(({ id }) => id),
     now,
   });
+  const groups = groupTasks(tasks);
   return (
     <>
-      <h1>{isComplete ? t("task.title", { count: tasks.length }) : t("desk.overview")}</h1>
-      {isComplete && tasks.length > 0 && (
+      <h1>{t("lobby.title")}</h1>
+      {!roundTables ? (
+        <LoadingContent error={error} retry={() => refetch()} />
+      ) : (
+        <div className="sheet">
+          <table className="list glance">
+            <Columns />
+            <tbody>
+              {roundTables.map(({ id, kind }) => (
+                <RoundTableRow
+                  key={id}
+                  id={id}
+                  appointsIn={conference.myParticipation?.isSecretariat ? conference.id : null}
+                  needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
+                  now={now}
+                  transport={transport}
+                  onChange={update}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+      {isComplete && <h2>{t("task.title", { count: groups.length })}</h2>}
+      {isComplete && groups.length === 0 && <p className="quiet">{t("task.noneWords")}</p>}
+      {isComplete && groups.length > 0 && (
         <ul className="sheet tasks">
-          {tasks.map((task, index) => (
-            <TaskItem
-              key={JSON.stringify([task.kind, "sitting" in task && task.sitting.id, "text" in task && task.text.id])}
-              task={task}
+          {groups.map((equal, index) => (
+            <TaskGroup
+              key={equal[0]!.kind}
+              tasks={equal}
               isFirst={index === 0}
               conference={conference}
               delegations={pending}
@@ -53,34 +80,28 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           ))}
         </ul>
       )}
-      <h2>{t("lobby.title")}</h2>
-      <div className="sheet">
-        <table className="list glance">
-          <thead>
-            <tr>
-              <th scope="col">{t("glance.table")}</th>
-              <th scope="col">{t("glance.presence")}</th>
-              <th scope="col">{t("glance.agenda")}</th>
-              <th scope="col">{t("glance.now")}</th>
-              <td />
-            </tr>
-          </thead>
-          <tbody>
-            {roundTables?.map(({ id, kind }) => (
-              <RoundTableRow
-                key={id}
-                id={id}
-                appointsIn={conference.myParticipation?.isSecretariat ? conference.id : null}
-                needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
-                now={now}
-                transport={transport}
-                onChange={update}
-              />
-            ))}
-          </tbody>
-        </table>
-      </div>
     </>
+  );
+}
+
+function Columns() {
+  return (
+    <thead>
+      <tr>
+        <th scope="col">{t("glance.table")}</th>
+        <th scope="col">{t("glance.presence")}</th>
+        <th scope="col">{t("glance.agenda")}</th>
+        <th scope="col">{t("glance.speaker")}</th>
+        <th scope="col">{t("glance.now")}</th>
+        <th scope="col" className="glance-new">
+          {t("glance.ideas")}
+        </th>
+        <th scope="col" className="glance-new">
+          {t("glance.comments")}
+        </th>
+        <td />
+      </tr>
+    </thead>
   );
 }
 

@@ -1,27 +1,19 @@
 import { useEffect, useMemo } from "react";
 import { Link } from "wouter";
-import {
-  SecretariatBallotDocument,
-  SecretariatRoundTableDocument,
-  SecretariatTranslationsDocument,
-} from "../../api/generated/secretariat.js";
-import type { SecretariatRoundTableQuery, SecretariatTranslationsQuery } from "../../api/generated/types.js";
-import { FeedProvider, useApp, useFeedState, useTimes } from "../../parts/app-context.js";
-import { enumLabel } from "../../parts/action.js";
-import { Countdown } from "../../parts/countdown.js";
+import { SecretariatRoundTableDocument, SecretariatTranslationsDocument } from "../../api/generated/secretariat.js";
+import type { SecretariatTranslationsQuery } from "../../api/generated/types.js";
+import { FeedProvider, useFeedState } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { nameOf } from "../../parts/names.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
+import { type RoundTable, RoundTableCells } from "./round-table-cells.js";
 import type { shareSubscription } from "./share-subscription.js";
 import { isDue, type Sitting } from "./tasks.js";
-
-type RoundTable = NonNullable<SecretariatRoundTableQuery["roundTable"]>;
 
 interface RowProps {
   readonly id: string;
@@ -78,7 +70,7 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
   if (!roundTable)
     return (
       <tr>
-        <td colSpan={5}>{error ? causeOf(error) : t("page.loading")}</td>
+        <td colSpan={8}>{error ? causeOf(error) : t("page.loading")}</td>
       </tr>
     );
   const name = nameOfRoundTable(roundTable);
@@ -87,32 +79,29 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
     <tr>
       <th scope="row">
         <bdi>{name}</bdi>
-        {appointsIn && (
-          <button
-            type="button"
-            className="button is-small is-plain"
-            onClick={() =>
-              openDialog((close) => (
-                <AppointmentsDialog conferenceId={appointsIn} roundTableId={id} name={name} onClose={close} />
-              ))
-            }
-          >
-            {t("appointment.open")}
-            <span className="unseen"> {name}</span>
-          </button>
-        )}
       </th>
-      <td className="number">{(!isPlanned || roundTable.presentCount > 0) && <Presence roundTable={roundTable} />}</td>
-      <td dir="auto">
-        <Item roundTable={roundTable} isPlanned={isPlanned} />
-      </td>
-      <td className="quiet">
-        <Now roundTable={roundTable} isPlanned={isPlanned} />
-      </td>
+      <RoundTableCells roundTable={roundTable} isPlanned={isPlanned} />
       <td>
-        <Link className="glance-enter" href={`/table/${id}`} aria-label={t("glance.enter", { table: name })}>
-          <Icon name="forward" />
-        </Link>
+        <div className="glance-actions">
+          {appointsIn && (
+            <button
+              type="button"
+              className="button is-plain"
+              title={t("appointment.open")}
+              aria-label={`${t("appointment.open")} ${name}`}
+              onClick={() =>
+                openDialog((close) => (
+                  <AppointmentsDialog conferenceId={appointsIn} roundTableId={id} name={name} onClose={close} />
+                ))
+              }
+            >
+              <Icon name="people" />
+            </button>
+          )}
+          <Link className="button is-plain" href={`/table/${id}`} aria-label={t("glance.enter", { table: name })}>
+            <Icon name="forward" />
+          </Link>
+        </div>
       </td>
     </tr>
   );
@@ -140,65 +129,4 @@ function sittingOf(roundTable: RoundTable, translations: SecretariatTranslations
       }))
       .filter(({ missing }) => missing.length > 0),
   };
-}
-
-function Presence({ roundTable: { presentCount, quorum } }: { readonly roundTable: RoundTable }) {
-  return (
-    <span className="fact" data-short={!quorum.isMet || undefined}>
-      <Icon name={quorum.isMet ? "check" : "warning"} />
-      {t("glance.present", { present: presentCount, base: quorum.baseCount })}
-    </span>
-  );
-}
-
-interface CellProps {
-  readonly roundTable: RoundTable;
-  /** Whether the sitting begins later. */
-  readonly isPlanned: boolean;
-}
-
-function Item({ roundTable: { agendaItems, state, startsAt }, isPlanned }: CellProps) {
-  const times = useTimes();
-  if (isPlanned && startsAt) return times.moment(startsAt);
-  if (state === "SCHEDULED" || state === "CLOSED" || state === "CANCELLED") return enumLabel("tableState", state);
-  return agendaItems.findLast((one) => one.state === "UNDER_DISCUSSION")?.title ?? t("glance.noItem");
-}
-
-function Now({ roundTable, isPlanned }: CellProps) {
-  const { phase, upToDateUntil, ended } = useFeedState();
-  const { clock } = useApp();
-  const times = useTimes();
-  const { agendaItems, state, quorum, speaker, resumesAt } = roundTable;
-  if (phase === "behind" || ended) {
-    const at = times.clock(clock.now() - (performance.now() - upToDateUntil));
-    return <span role="status">{t("connection.behind", { at })}</span>;
-  }
-  const ballots = agendaItems.flatMap(({ recommendations }) => recommendations.flatMap((text) => text.ballots));
-  const ballot = ballots.find((one) => one.state === "OPEN" || one.state === "LOCKING");
-  if (ballot) return <OpenBallot id={ballot.id} />;
-  if (ballots.some((one) => one.state === "CLOSED")) return t("glance.result");
-  if (state === "SUSPENDED")
-    return resumesAt
-      ? t("page.resumesAt", { at: times.start(resumesAt, clock.now()) })
-      : enumLabel("tableState", state);
-  if (state === "OPEN" && speaker) return t("glance.floor", { name: nameOf(speaker.delegation) });
-  if (!isPlanned && (state === "SCHEDULED" || state === "OPEN") && !quorum.isMet)
-    return t("glance.missing", { count: quorum.requiredCount - quorum.presentCount });
-  return state === "OPEN" ? enumLabel("tableState", state) : null;
-}
-
-function OpenBallot({ id }: { readonly id: string }) {
-  const { data } = useRoundTableQuery(
-    SecretariatBallotDocument,
-    { id },
-    { changedBy: (event) => event.__typename === "BallotLockingEvent" && event.ballot.id === id },
-  );
-  const ballot = data?.ballot;
-  if (!ballot) return t("page.loading");
-  return (
-    <span className="number">
-      {t("tally.voted", { voted: ballot.turnout.voted, eligible: ballot.turnout.eligible })}{" "}
-      {ballot.closesAt && <Countdown until={ballot.closesAt} label={t("glance.closes")} />}
-    </span>
-  );
 }

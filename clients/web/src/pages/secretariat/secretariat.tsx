@@ -1,15 +1,14 @@
 import "./secretariat.css";
 import { type ReactNode, Suspense, useEffect } from "react";
-import { Link } from "wouter";
 import { SecretariatConferenceDocument, SecretariatViewerDocument } from "../../api/generated/secretariat.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { NoticesButton } from "../../parts/notices.js";
+import { MissingPage } from "../../parts/missing-page.js";
+import { PageLoading } from "../../parts/page-loading.js";
 import { PageStrip } from "../../parts/page-strip.js";
-import { type Key, t, withMessages } from "../../messages/messages.js";
-import { causeOf } from "../../parts/failure.js";
+import { t, withMessages } from "../../messages/messages.js";
 import { Badges } from "./badges.js";
 import { ConferenceFile } from "./conference-file.js";
 import { Delegations } from "./delegations.js";
@@ -35,24 +34,24 @@ const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-to
 const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
 
-/** The sub-pages; those that are needed most often come first. */
-const PAGES = {
-  overview: "desk.overview",
-  programme: "lobby.programme",
-  announcements: "desk.announcements",
-  consultation: "desk.consultation",
-  priorities: "desk.priorities",
-  texts: "desk.texts",
-  "follow-up": "desk.followUp",
-  delegations: "desk.delegations",
-  list: "desk.list",
-  badges: "desk.badges",
-  "set-up": "desk.setUp",
-  "api-tokens": "desk.apiTokens",
-  webhooks: "desk.webhooks",
-  rehearsal: "desk.rehearsal",
-} as const satisfies Record<string, Key>;
-type Page = keyof typeof PAGES;
+/** The pages that are shown here. parts/desk-pages.ts puts them into the groups of the navigation. */
+const PAGES = [
+  "overview",
+  "programme",
+  "announcements",
+  "consultation",
+  "priorities",
+  "texts",
+  "follow-up",
+  "delegations",
+  "list",
+  "badges",
+  "set-up",
+  "api-tokens",
+  "webhooks",
+  "rehearsal",
+] as const;
+type Page = (typeof PAGES)[number];
 
 /** Not for credentials officers and administrators, who see the other pages. */
 const SECRETARIAT_ONLY: readonly string[] = [
@@ -65,7 +64,7 @@ const SECRETARIAT_ONLY: readonly string[] = [
   "webhooks",
 ];
 
-const isPage = (page: string): page is Page => page in PAGES;
+const isPage = (page: string): page is Page => PAGES.includes(page as Page);
 
 /** The secretariat page. At /conference/new, administrators create a conference. */
 export default function Secretariat({ id, page = "overview", path = "" }: SecretariatProps) {
@@ -83,14 +82,14 @@ interface SecretariatProps {
 /** The form for a new conference, or the upload of a finished conference file. */
 function NewConference({ isFile }: { readonly isFile: boolean }) {
   const [{ data, error }] = useQuery({ query: SecretariatViewerDocument, requestPolicy: "network-only" });
-  if (!data) return <Waiting message={error ? causeOf(error) : t("page.loading")} />;
-  const { isAdmin, displayName } = data.viewer;
+  if (!data) return <MissingPage isLoading={!error} error={error} reason="refusal.NOT_FOUND" />;
+  const { isAdmin } = data.viewer;
   return (
-    <Layout title={t("lobby.import")} who={displayName}>
+    <Layout>
       {!isAdmin && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
       {isAdmin && isFile && <ConferenceFile />}
       {isAdmin && !isFile && (
-        <Suspense fallback={<p role="status">{t("page.loading")}</p>}>
+        <Suspense fallback={<PageLoading />}>
           <ConferenceForm />
         </Suspense>
       )}
@@ -112,39 +111,18 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
     requestPolicy: "cache-and-network",
   });
   const conference = data?.conference;
-  if (!conference || !data)
-    return (
-      <Waiting message={fetching ? t("page.loading") : error ? causeOf(error) : t("refusal.NOT_FOUND")}>
-        {!fetching && (
-          <button type="button" className="button" onClick={() => refetch({ requestPolicy: "network-only" })}>
-            {t("page.tryAgain")}
-          </button>
-        )}
-      </Waiting>
-    );
+  const retry = (): void => refetch({ requestPolicy: "network-only" });
+  if (!conference) return <MissingPage isLoading={fetching} error={error} reason="refusal.NOT_FOUND" retry={retry} />;
   const { viewer } = data;
   const { isSecretariat, isCredentialsOfficer } = conference.myParticipation ?? {};
   // For example somebody who signed in where the secretariat has signed out.
   if (!isSecretariat && !isCredentialsOfficer && !viewer.isAdmin)
-    return (
-      <Waiting message={t("desk.notForYou")}>
-        <Link className="button" href="/">
-          {t("page.toLobby")}
-        </Link>
-      </Waiting>
-    );
-  const who = conference.myParticipation?.displayName ?? viewer.displayName;
+    return <MissingPage isLoading={false} error={undefined} reason="desk.notForYou" />;
   return (
     <TimesProvider conference={conference}>
-      <Layout
-        title={conference.title}
-        who={who}
-        conference={conference}
-        isSecretariat={isSecretariat ?? false}
-        current={current}
-      >
+      <Layout>
         <ErrorBoundary key={current}>
-          <Suspense fallback={<p role="status">{t("page.loading")}</p>}>
+          <Suspense fallback={<PageLoading />}>
             {current === "overview" && <Overview conference={conference} />}
             {current === "programme" && <ProgrammeEditor id={id} />}
             {SECRETARIAT_ONLY.includes(current) && !isSecretariat && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
@@ -168,49 +146,10 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
   );
 }
 
-function Waiting({ message, children }: { readonly message: string; readonly children?: ReactNode }) {
-  return (
-    <main className="page">
-      <p role="status">{message}</p>
-      {children}
-    </main>
-  );
-}
-
-interface LayoutProps {
-  readonly title: string;
-  readonly who: string;
-  readonly conference?: { readonly id: string; readonly isDemo: boolean; readonly allowsWebhooks: boolean };
-  readonly isSecretariat?: boolean;
-  readonly current?: Page;
-  readonly children: ReactNode;
-}
-
-function Layout({ title, who, conference, isSecretariat, current, children }: LayoutProps) {
-  const pages = Object.entries(PAGES).filter(([page]) => {
-    if (page === "webhooks" && !conference?.allowsWebhooks) return false;
-    if (SECRETARIAT_ONLY.includes(page)) return isSecretariat;
-    // Only servers with demo data can play simulated conferences.
-    return page !== "rehearsal" || conference?.isDemo;
-  });
+function Layout({ children }: { readonly children: ReactNode }) {
   return (
     <div className="desk">
-      <PageStrip title={title} who={who}>
-        {conference && (
-          <nav className="desk-pages" aria-label={t("desk.pages")}>
-            {pages.map(([page, key]) => (
-              <Link
-                key={page}
-                href={`/conference/${conference.id}/${page}`}
-                aria-current={page === current ? "page" : undefined}
-              >
-                {t(key)}
-              </Link>
-            ))}
-          </nav>
-        )}
-        {conference && <NoticesButton conferenceId={conference.id} />}
-      </PageStrip>
+      <PageStrip />
       <main className="desk-main">
         <Dialogs>{children}</Dialogs>
       </main>

@@ -6,12 +6,12 @@ import { day, list, number } from "../../messages/formats.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { majorityLabel } from "../../parts/ballot/majority-label.js";
 import { locale, t } from "../../messages/messages.js";
-import { causeOf } from "../../parts/failure.js";
 import { ConferenceState } from "./conference-state.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
 import { HallScreenDialog } from "./hall-screen-dialog.js";
 import type { Conference } from "./types.js";
 import { useQuery } from "../../parts/use-query.js";
+import { LoadingContent } from "../../parts/loading.js";
 
 type SetUpConference = NonNullable<SecretariatSetUpQuery["conference"]>;
 
@@ -21,9 +21,9 @@ type SetUpConference = NonNullable<SecretariatSetUpQuery["conference"]>;
  */
 export function SetUp({ conference }: { readonly conference: Conference }) {
   const variables = { id: conference.id, locale: locale() };
-  const [{ data, fetching, error }] = useQuery({ query: SecretariatSetUpDocument, variables });
+  const [{ data, fetching, error }, refetch] = useQuery({ query: SecretariatSetUpDocument, variables });
   const full = data?.conference;
-  if (!full) return <p role="status">{fetching ? t("page.loading") : causeOf(error)}</p>;
+  if (!full) return <LoadingContent error={fetching ? undefined : error} retry={() => refetch()} />;
   return (
     <>
       <h1>{t("desk.setUp")}</h1>

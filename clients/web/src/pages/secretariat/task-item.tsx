@@ -13,7 +13,7 @@ import { OpenConference } from "./conference-state.js";
 import type { Task } from "./tasks.js";
 import type { Conference, Delegation } from "./types.js";
 
-interface TaskItemProps {
+export interface TaskItemProps {
   readonly task: Task;
   /** The first task has the filled button. */
   readonly isFirst: boolean;
@@ -29,16 +29,16 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
   const style = isFirst ? "button is-main" : "button";
   if (task.kind === "OPEN_CONFERENCE")
     return (
-      <Layout title={t("task.conference")} explanation={t("task.conferenceWords")}>
+      <TaskLayout title={t("task.conference")} explanation={t("task.conferenceWords")}>
         <OpenConference conference={conference} className={style} />
-      </Layout>
+      </TaskLayout>
     );
   if (task.kind === "EXAMINE_CREDENTIALS") {
     const [first] = delegations;
     const count = delegations.length;
     const page = `/conference/${conference.id}/delegations`;
     return (
-      <Layout
+      <TaskLayout
         title={t("task.credentials", { count, name: first ? nameOf(first) : "" })}
         explanation={t("task.credentialsWords", { count })}
       >
@@ -50,7 +50,7 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
         >
           {t(conference.myParticipation?.isCredentialsOfficer ? "task.decide" : "task.show")}
         </Link>
-      </Layout>
+      </TaskLayout>
     );
   }
   const { id, name, state, startsAt, quorum } = task.sitting;
@@ -58,7 +58,7 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
     const { text } = task;
     const languages = list(text.missing.map((one) => enumLabel("language", one)));
     return (
-      <Layout
+      <TaskLayout
         title={t("task.translation", { title: text.title, languages })}
         explanation={t("task.translationWords", { table: name })}
       >
@@ -70,13 +70,13 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
             {t("task.translate")}
           </Link>
         )}
-      </Layout>
+      </TaskLayout>
     );
   }
   const planned = state === "SCHEDULED" && startsAt ? `${t("task.planned", { at: times.moment(startsAt) })} ` : "";
   if (task.kind === "FIND_CHAIR")
     return (
-      <Layout title={t("task.chair", { table: name })} explanation={planned + t("task.chairWords")}>
+      <TaskLayout title={t("task.chair", { table: name })} explanation={planned + t("task.chairWords")}>
         <button
           type="button"
           className={style}
@@ -89,11 +89,11 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
           {t("task.showChairs")}
           <span className="unseen"> {name}</span>
         </button>
-      </Layout>
+      </TaskLayout>
     );
   const missing = quorum.requiredCount - quorum.presentCount;
   return (
-    <Layout
+    <TaskLayout
       title={t(state === "OPEN" ? "task.quorumToVote" : "task.quorumToBegin", { table: name, missing })}
       explanation={planned + t("task.absent", { count: quorum.baseCount - quorum.presentCount })}
     >
@@ -105,17 +105,18 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
         {t("task.showAbsent")}
         <span className="unseen"> {name}</span>
       </button>
-    </Layout>
+    </TaskLayout>
   );
 }
 
-interface LayoutProps {
+interface TaskLayoutProps {
   readonly title: string;
   readonly explanation: string;
   readonly children: ReactNode;
 }
 
-function Layout({ title, explanation, children }: LayoutProps) {
+/** One line of the list of tasks. */
+export function TaskLayout({ title, explanation, children }: TaskLayoutProps) {
   return (
     <li>
       <Icon name="warning" />

@@ -24,9 +24,13 @@ export interface Sitting {
 /** Something that the secretariat should do. */
 export type Task =
   | { readonly kind: "OPEN_CONFERENCE" }
-  | { readonly kind: "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
-  | { readonly kind: "TRANSLATE"; readonly sitting: Sitting; readonly text: Sitting["untranslated"][number] }
+  | SittingTask
   | { readonly kind: "EXAMINE_CREDENTIALS"; readonly delegationIds: readonly string[] };
+
+/** A task that concerns one round table. Only these can occur several times. */
+export type SittingTask =
+  | { readonly kind: "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
+  | { readonly kind: "TRANSLATE"; readonly sitting: Sitting; readonly text: Sitting["untranslated"][number] };
 
 interface Situation {
   readonly conference: ConferenceState;
@@ -47,6 +51,12 @@ export function findTasks({ conference, sittings, pendingIds, now }: Situation):
     ...byTime.flatMap((sitting) => sitting.untranslated.map((text) => ({ kind: "TRANSLATE", sitting, text }) as const)),
     ...(pendingIds.length > 0 ? [{ kind: "EXAMINE_CREDENTIALS", delegationIds: pendingIds } as const] : []),
   ];
+}
+
+/** Puts tasks of the same kind together, where the first of them stands. */
+export function groupTasks(tasks: readonly Task[]): Task[][] {
+  const kinds = new Set(tasks.map(({ kind }) => kind));
+  return [...kinds].map((kind) => tasks.filter((task) => task.kind === kind));
 }
 
 /** Returns whether the sitting is open, or should be by now. A suspended sitting is waiting for nobody. */

@@ -16,6 +16,7 @@ import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { Conference } from "../secretariat/types.js";
+import { Empty } from "../../parts/empty.js";
 import { type Arrangement, arrangementOf, rebase, type SavedConclusions } from "./arrangement.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
 import { PublishDialog } from "./publish-dialog.js";
@@ -76,7 +77,7 @@ function LoadedConclusions({ conference, plenary }: LoadedConclusionsProps) {
         </Link>
       </>
     );
-  if (endorsed.length === 0) return <p>{t("conclusions.empty")}</p>;
+  if (endorsed.length === 0) return <Empty title={t("conclusions.empty")}>{t("conclusions.emptyWords")}</Empty>;
   return <Draft conference={conference} saved={saved} endorsed={endorsed} onSaved={setAnswer} refetch={refetch} />;
 }
 

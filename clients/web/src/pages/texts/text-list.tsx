@@ -13,6 +13,7 @@ import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { Conference } from "../secretariat/types.js";
+import { Empty } from "../../parts/empty.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
 import { isVotable, type ListedText } from "./text-state.js";
 
@@ -69,18 +70,13 @@ function TextsOfRoundTable({ conferenceId, roundTable, needsTranslations, isFirs
           {roundTable.startsAt && <span className="small quiet">{times.moment(roundTable.startsAt)}</span>}
         </h2>
         {roundTable.kind === "PLENARY" && (
-          <>
-            <Link className="button is-plain" href={`/conference/${conferenceId}/texts/merge`}>
-              {t("texts.merge")}
-            </Link>
-            <Link className="button is-plain" href={`/conference/${conferenceId}/texts/conclusions`}>
-              {t("conclusions.title")}
-            </Link>
-          </>
+          <Link className="button is-plain" href={`/conference/${conferenceId}/texts/merge`}>
+            {t("texts.merge")}
+          </Link>
         )}
       </div>
       {!texts && <Loading error={error} retry={refetch} />}
-      {texts?.length === 0 && <p className="quiet">{t("texts.none")}</p>}
+      {texts?.length === 0 && <Empty title={t("texts.none")}>{t("texts.noneWords")}</Empty>}
       {texts && texts.length > 0 && (
         <ul className="sheet tasks">
           {texts.map((text, index) => (

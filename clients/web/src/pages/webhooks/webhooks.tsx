@@ -6,8 +6,9 @@ import { t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { Loading } from "../../parts/loading.js";
+import { LoadingContent } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Empty } from "../../parts/empty.js";
 import { DeliveryLog } from "./delivery-log.js";
 import { NewWebhookDialog } from "./new-webhook-dialog.js";
 
@@ -20,7 +21,7 @@ export default function Webhooks({ id }: { readonly id: string }) {
     requestPolicy: "cache-and-network",
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
-  if (!data?.conference?.webhooks) return <Loading error={error} retry={reload} />;
+  if (!data?.conference?.webhooks) return <LoadingContent error={error} retry={reload} />;
   const { allowsWebhooks, webhooks } = data.conference;
   const add = (): void => openDialog((close) => <NewWebhookDialog conferenceId={id} reload={reload} onClose={close} />);
   return (
@@ -34,7 +35,7 @@ export default function Webhooks({ id }: { readonly id: string }) {
       ) : (
         <p className="notice is-warning">{t("webhooks.off")}</p>
       )}
-      {webhooks.length === 0 && <p className="quiet">{t("webhooks.none")}</p>}
+      {webhooks.length === 0 && <Empty title={t("webhooks.none")}>{t("webhooks.noneWords")}</Empty>}
       {webhooks.map((webhook) => (
         <WebhookPanel key={webhook.id} conferenceId={id} webhook={webhook} reload={reload} />
       ))}
