@@ -66,6 +66,7 @@ import { AddMotions1764000181000 } from "./1764000181000-AddMotions.js";
 import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.js";
 import { WriteTogether1764000191000 } from "./1764000191000-WriteTogether.js";
 import { CreateDraftingGroup1764000192000 } from "./1764000192000-CreateDraftingGroup.js";
+import { AddMasthead1764000200000 } from "./1764000200000-AddMasthead.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -137,4 +138,5 @@ export const MIGRATIONS = [
   DraftOnTheScreen1764000190000,
   WriteTogether1764000191000,
   CreateDraftingGroup1764000192000,
+  AddMasthead1764000200000,
 ];

@@ -110,6 +110,7 @@ describe("free text and the audit trail", () => {
 
     const texts = ["AR", "EN", "ES", "FR"].map((locale) => ({ locale, text: TEXT }));
     await send(secretariat!, "makeAnnouncement", { conferenceId, texts });
+    await send(secretariat!, "setOrganisationName", { conferenceId, names: TRANSLATIONS });
     await send(secretariat!, "createApiToken", { conferenceId, name: TEXT });
     const url = `http://127.0.0.1:9/${mark("createWebhook.url").replaceAll(" ", "-")}`;
     await send(secretariat!, "createWebhook", { conferenceId, url, eventTypes: ["ROUND_TABLE_OPENING_UNDONE"] });

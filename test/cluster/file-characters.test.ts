@@ -88,7 +88,8 @@ describe("the conclusions as files", () => {
 
 describe("a text that was stored without being cleaned", () => {
   const text = "Approves:\nZambia\t12\t500\nMali\t7\t250\n\uf0b7\tin time\u2028end";
-  const pagesOf = (...blocks: Block[]) => ({ language: "en", title: "Title", blocks });
+  const masthead = { conferenceId: "", organisation: "", conference: "", symbol: "", details: [], emblem: null };
+  const pagesOf = (...blocks: Block[]) => ({ language: "en", title: "Title", masthead, blocks });
 
   it("has aligned columns, line breaks and bullets", async () => {
     const pages = pagesOf({ kind: "paragraph", text });

@@ -2,6 +2,7 @@ import { afterEach, beforeAll, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../src/config.js";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
 import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
+import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
@@ -18,6 +19,7 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "time to send the headers": CONNECTION_INTERVALS.headersTimeout,
   "time to send a request": CONNECTION_INTERVALS.requestTimeout,
   "time to send slides": UPLOAD_MS,
+  "time to send an emblem": EMBLEM_UPLOAD_MS,
   "idle HTTP connection": CONNECTION_INTERVALS.keepAliveTimeout,
   "time until `connection_init`": CONNECTION_INTERVALS.initWait,
   "socket without a token": CONNECTION_INTERVALS.signInWait,

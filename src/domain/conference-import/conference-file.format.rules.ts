@@ -44,6 +44,7 @@ const conference = z.strictObject({
   number: z.int().min(1).max(9999),
   title: line(300),
   theme: z.exactOptional(line(300)),
+  organisation: z.exactOptional(perLanguage(line(200))),
   city: line(100),
   startsOn: day,
   endsOn: day,

@@ -1,4 +1,4 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, LessThan } from "typeorm";
 import { insertInBatches, writePart } from "../../platform/database/batch-insert.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -31,7 +31,10 @@ export class ConferenceExists extends Error {
   }
 }
 
-/** Creates the conference with its regions. Also creates its series and rule set if they do not exist yet. */
+/**
+ * Creates the conference with its regions, and with the masthead of the previous edition. Also creates its series and rule set if
+ * they do not exist yet.
+ */
 export async function importConference(
   tx: EntityManager,
   file: ConferenceFile,
@@ -41,7 +44,11 @@ export async function importConference(
   const seriesId = await writePart(["series"], () => lockSeries(tx, file));
   await requireNewEdition(tx, seriesId, file);
   const ruleSetId = await writePart(["ruleSet"], () => importRuleSet(tx, seriesId, file.ruleSet));
-  const { attendance, theme, workingLanguages, ...columns } = file.conference;
+  const { attendance, theme, workingLanguages, organisation, ...columns } = file.conference;
+  const previous = await tx.findOne(Conference, {
+    where: { seriesId, number: LessThan(columns.number) },
+    order: { number: "DESC" },
+  });
   const row = {
     ...columns,
     id: conferenceId,
@@ -49,14 +56,19 @@ export async function importConference(
     ruleSetId,
     isDemo,
     theme: theme ?? null,
+    organisationNames: organisation ?? previous?.organisationNames ?? {},
     workingLanguages: workingLanguages.map(localeOf),
     state: ConferenceState[file.state],
     officialsAttended: attendance?.officials ?? null,
     countriesAttended: attendance?.countries ?? null,
   };
   await writePart(["conference"], () => tx.insert(Conference, row));
+  if (previous) await tx.query(COPY_EMBLEM, [previous.id, conferenceId]);
   return { conferenceId, file, regions: await importRegions(tx, conferenceId, file) };
 }
+
+const COPY_EMBLEM = `INSERT INTO emblem (conference_id, width, height, png)
+  SELECT $2, width, height, png FROM emblem WHERE conference_id = $1`;
 
 export function localeOf(tag: ConferenceFile["conference"]["workingLanguages"][number]): Locale {
   return Locale[tag.toUpperCase() as Uppercase<typeof tag>];

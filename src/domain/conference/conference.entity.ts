@@ -3,7 +3,7 @@ import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from 
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Day } from "../../platform/graphql/scalars.js";
-import { Locale } from "../../platform/graphql/locale.js";
+import { Locale, type Translations } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { RuleSet } from "./rule-set.entity.js";
 import { Series } from "./series.entity.js";
@@ -51,6 +51,10 @@ export class Conference {
   @Field(() => String, { nullable: true, description: "Theme of the edition; null if it has none." })
   @Column({ type: "text", nullable: true })
   theme!: string | null;
+
+  /** The name of the organisation that holds it, for the masthead of its files. */
+  @Column({ type: "jsonb", default: () => "'{}'" })
+  organisationNames!: Translations;
 
   @Field(() => String, { description: "City where the conference takes place." })
   @Column({ type: "text" })

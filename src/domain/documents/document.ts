@@ -14,7 +14,28 @@ export interface Pages {
   /** A language tag, such as `ar`. */
   readonly language: string;
   readonly title: string;
+  readonly masthead: Masthead;
   readonly blocks: readonly Block[];
+}
+
+/** The top of the first page. */
+export interface Masthead {
+  readonly conferenceId: string;
+  readonly organisation: string;
+  /** The title of the conference. */
+  readonly conference: string;
+  /** The symbol of the document, which the other pages repeat. */
+  readonly symbol: string;
+  /** Short lines below the symbol, such as the place and the days. */
+  readonly details: readonly string[];
+  readonly emblem: Picture | null;
+}
+
+/** A PNG file with its size in pixels. */
+export interface Picture {
+  readonly dataUrl: string;
+  readonly width: number;
+  readonly height: number;
 }
 
 export type Block = TextBlock | TableBlock;

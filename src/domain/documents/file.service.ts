@@ -20,9 +20,10 @@ import { readNegotiatingText } from "./contents/negotiating-text.js";
 import { readPriorities } from "./contents/priorities.js";
 import type { Query } from "./contents/query.js";
 import { readSummaryRecord } from "./contents/summary-record.js";
+import { withEmblem } from "./contents/with-emblem.js";
 import type { Document } from "./document.js";
 import { FileFormat, FileKind } from "./file.enums.js";
-import { Renderer } from "./formats/renderer.js";
+import type { Renderer } from "./formats/renderer.js";
 
 const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Document>> = {
   CONCLUSIONS: readConclusions,
@@ -49,13 +50,13 @@ const DOWNLOAD_MS = 60_000;
  * show more than the API.
  */
 export class FileService {
-  private readonly renderer = new Renderer();
   /** Few files are read at the same time, so that votes find free connections when a whole conference downloads. */
   private readonly reading = new Semaphore(2, 30_000);
 
   constructor(
     private readonly schema: GraphQLSchema,
     private readonly contextFor: (principal: Principal) => Context,
+    private readonly renderer: Renderer,
   ) {}
 
   readonly route: HttpRoute = {
@@ -76,7 +77,7 @@ export class FileService {
     const document = await CONTENTS[kind](query, locale);
     const pages = (format === FileFormat.DOCX && document.trackedPages) || document.pages;
     const content = await this.renderer.render(
-      format === FileFormat.CSV ? { format, data: document.data! } : { format, pages: pages! },
+      format === FileFormat.CSV ? { format, data: document.data! } : { format, pages: await withEmblem(query, pages!) },
     );
     const name = [pathSegment(kind), document.reference.replace(/\W+/g, "-"), pathSegment(locale)].join("-");
     response

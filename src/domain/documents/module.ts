@@ -7,6 +7,11 @@ import {
   RoundTableFilesResolver,
 } from "./file.fields.js";
 import { FileService } from "./file.service.js";
+import { Renderer } from "./formats/renderer.js";
+import { Emblem } from "./masthead/emblem.entity.js";
+import { ConferenceMastheadResolver, EmblemResolver } from "./masthead/masthead.fields.js";
+import { MastheadMutations } from "./masthead/masthead.mutations.js";
+import { MastheadService } from "./masthead/masthead.service.js";
 import { SummaryNote } from "./summary-record/summary-note.entity.js";
 import { SummaryNoteMutations } from "./summary-record/summary-note.mutations.js";
 import { SummaryNoteService } from "./summary-record/summary-note.service.js";
@@ -14,22 +19,31 @@ import {
   RoundTableRecordResolver,
   SummaryRecordResolver,
   SummarySectionResolver,
+  SummarySentenceResolver,
 } from "./summary-record/summary-record.fields.js";
 
 export const documentsModule: DomainModule = {
-  entities: [SummaryNote],
-  create: ({ transactions }) => ({
-    resolvers: [
-      new ConferenceFilesResolver(),
-      new RoundTableFilesResolver(),
-      new BallotFilesResolver(),
-      new RecommendationFilesResolver(),
-      new ConsultationFilesResolver(),
-      new RoundTableRecordResolver(),
-      new SummaryRecordResolver(),
-      new SummarySectionResolver(),
-      new SummaryNoteMutations(new SummaryNoteService(transactions)),
-    ],
-    routes: ({ schema, contextOf }) => [new FileService(schema, contextOf).route],
-  }),
+  entities: [SummaryNote, Emblem],
+  create: ({ transactions }) => {
+    const renderer = new Renderer();
+    const mastheads = new MastheadService(transactions, renderer);
+    return {
+      resolvers: [
+        new ConferenceFilesResolver(),
+        new RoundTableFilesResolver(),
+        new BallotFilesResolver(),
+        new RecommendationFilesResolver(),
+        new ConsultationFilesResolver(),
+        new RoundTableRecordResolver(),
+        new SummaryRecordResolver(),
+        new SummarySectionResolver(),
+        new SummarySentenceResolver(),
+        new ConferenceMastheadResolver(),
+        new EmblemResolver(),
+        new MastheadMutations(mastheads),
+        new SummaryNoteMutations(new SummaryNoteService(transactions)),
+      ],
+      routes: ({ schema, contextOf }) => [new FileService(schema, contextOf, renderer).route, mastheads.route],
+    };
+  },
 };

@@ -49,9 +49,10 @@ export class Wording {
     return dateFormat(TAGS[this.language], options).format(new Date(at));
   }
 
-  /** `day` has the form 2019-04-09. */
-  day(day: string): string {
-    return dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: "UTC" }).format(new Date(day));
+  /** Days have the form 2019-04-09. */
+  days(first: string, last: string): string {
+    const format = dateFormat(TAGS[this.language], { dateStyle: "long", timeZone: "UTC" });
+    return format.formatRange(new Date(first), new Date(last));
   }
 
   list(names: readonly string[]): string {

@@ -123,13 +123,14 @@ async function signedInAccount(
 }
 
 /** Returns what the client receives. Throws errors that are neither expected nor temporary. */
-function errorFor(error: unknown): { readonly code: string; readonly message: string } {
-  if (error instanceof RequestError) return { code: error.extensions["code"] as string, message: error.message };
+function errorFor(error: unknown): { readonly code: string; readonly message: string; readonly reason?: unknown } {
+  if (error instanceof RequestError)
+    return { code: error.extensions["code"] as string, message: error.message, reason: error.extensions["reason"] };
   if (error instanceof Refusal && error.reason instanceof DomainError) return error.reason;
   if (!isTemporary(error)) throw error;
   return { code: "UNAVAILABLE", message: UNAVAILABLE_MESSAGE };
 }
 
-function sendError(response: ServerResponse, { code, message }: ReturnType<typeof errorFor>): void {
-  sendJson(response, STATUS[code] ?? 409, { errors: [{ message, extensions: { code } }] });
+function sendError(response: ServerResponse, { code, message, reason }: ReturnType<typeof errorFor>): void {
+  sendJson(response, STATUS[code] ?? 409, { errors: [{ message, extensions: { code, reason } }] });
 }

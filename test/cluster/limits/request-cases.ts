@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { Client } from "../../support/client.js";
 import { buildConference } from "../../support/conference.js";
+import { picture } from "../../support/emblems.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { SOME_UUID } from "../../support/published-schema.js";
 import { errorCodes, RawSocket } from "../../support/raw-requests.js";
@@ -26,6 +27,13 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
   slides: {
     attempt: (scene, size) => putSlides(scene, size, size),
     farPast: (scene) => putSlides(scene, 10_000_000_000, 100),
+  },
+  "file of an emblem": {
+    attempt: async (scene, size) => putEmblem(scene, Buffer.concat([await picture(9, 9).png().toBuffer()], size)),
+    farPast: (scene) => request(scene, `PUT /emblems/${scene.conference.id}`, scene.secretariat, 10_000_000_000, ""),
+  },
+  "width or height of an emblem in pixels": {
+    attempt: async (scene, size) => putEmblem(scene, await picture(size, size).jpeg().toBuffer()),
   },
   "body of the last step of single sign-on": withFarPast(async ({ server }, size) => {
     const request = { method: "POST", headers: { "content-type": "application/json" } };
@@ -186,6 +194,12 @@ function body(sender: (scene: Scene) => Client): Case {
 function putSlides(scene: Scene, declared: number, sent: number): Promise<string> {
   const pdf = `${"%PDF-1.7\n".padEnd(sent - 6, "x")}%%EOF\n`;
   return request(scene, `PUT /slides/${scene.presentationId}/en`, scene.secretariat, declared, pdf);
+}
+
+async function putEmblem({ server, conference, secretariat }: Scene, file: Buffer): Promise<string> {
+  const put = { method: "PUT", headers: { authorization: `Bearer ${secretariat.token}` }, body: new Uint8Array(file) };
+  const response = await fetch(new URL(`/emblems/${conference.id}`, server.url), put);
+  return response.ok ? ACCEPTED : refusalIn({ status: response.status, text: await response.text() });
 }
 
 function request({ server }: Scene, line: string, { token }: Client, declared: number, text: string): Promise<string> {

@@ -8,8 +8,8 @@ import {
   nameOf,
   pagesOf,
   type Query,
-  referenceOf,
   ROUND_TABLE,
+  roundTableReferenceOf,
   type RoundTableData,
   sortByName,
   type WithDelegation,
@@ -25,9 +25,10 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
   const attended = members.filter((seat) => seat.firstCheckedInAt).length;
   // A past conference that was imported has no check-ins, which does not mean that nobody attended.
   const isRecorded = seats.some((seat) => seat.firstCheckedInAt);
+  const reference = roundTableReferenceOf(roundTable);
   return {
-    reference: `${referenceOf(roundTable.conference)}/${roundTable.code}`,
-    pages: pagesOf(wording, wording.text("attendance.title"), roundTable, [
+    reference,
+    pages: pagesOf(wording, { title: wording.text("attendance.title"), symbol: `${reference}/INF` }, roundTable, [
       ...optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional")),
       {
         kind: "paragraph",

@@ -22,9 +22,10 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   const wording = new Wording(locale, roundTable.conference.timeZone);
   const votes = sortByName(votesOf(ballot), wording);
   const { symbol } = ballot.amendment ?? ballot.recommendation;
+  const suffix = ballot.motion ? "MOTION" : ballot.round > 1 ? `VOTE.${ballot.round}` : "VOTE";
   return {
     reference: ballot.motion ? `${symbol}/motion` : ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol,
-    pages: pagesOf(wording, wording.text("ballot.title"), roundTable, [
+    pages: pagesOf(wording, { title: wording.text("ballot.title"), symbol: `${symbol}/${suffix}` }, roundTable, [
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
       ...optionalBlock("paragraph", ballot.meaningOfYes),

@@ -2,9 +2,10 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
-import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
+import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
 
 /** A text without a conformed translation appears in its original language, with a remark. */
@@ -21,9 +22,10 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap(rowsOf);
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
+  const symbol = `${referenceOf(conference)}/CONCL`;
   return {
     reference: referenceOf(conference),
-    pages: pagesOf(wording, wording.text("conclusions.title"), { conference }, [
+    pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference }, [
       ...optionalBlock("strong", !publishedAt && wording.text("conclusions.draft")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
@@ -58,17 +60,9 @@ function blocksOf(item: Item, wording: Wording): Block[] {
     { kind: "heading", label: `${number}.`, text: wording.list([title]) },
     { kind: "small", text: wording.list([origins.length > 0 ? `${symbol} (${origins.join(", ")})` : symbol]) },
     ...optionalBlock("small", translated.some(({ text }) => text === null) && wording.text("conclusions.original")),
-    ...paragraphsOf(item).map(blockOf),
+    ...paragraphsOf(item).map((paragraph) => paragraphBlock(paragraph)),
   ];
 }
-
-function blockOf({ level, label, text }: Paragraph): Block {
-  if (level === ParagraphLevel.ANNEX) return { kind: "subheading", text: `${label}\n${text}` };
-  if (level === ParagraphLevel.HEADING) return { kind: "subheading", label, text };
-  return { kind: "paragraph", label, text, indent: INDENTS[level] ?? 0 };
-}
-
-const INDENTS: Partial<Record<ParagraphLevel, number>> = { SUBPARAGRAPH: 1, SUB_SUBPARAGRAPH: 2 };
 
 function rowsOf(item: Item): DataRow[] {
   const { number, symbol, title } = item;

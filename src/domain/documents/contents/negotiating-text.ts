@@ -5,6 +5,7 @@ import { type Block, type Document, optionalBlock, type Pages, type TextBlock } 
 import { Wording } from "../wording.js";
 import { bracketedTexts } from "./bracketed-texts.rules.js";
 import { type Proposal, type Row, symbolsOf } from "./negotiated-row.rules.js";
+import { INDENTS } from "./paragraph-block.rules.js";
 import { nameOf, pagesOf, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
 import { trackedTexts } from "./tracked-texts.rules.js";
 
@@ -17,7 +18,7 @@ export async function readNegotiatingText(query: Query, locale: Locale): Promise
   const count = rows.filter(({ kind }) => kind === "CURRENT").length;
   const state = { symbol, version: currentVersion.number, agreed: agreedParagraphIds.length, count };
   const pages = (textsOf: typeof trackedTexts, legend: string): Pages =>
-    pagesOf(wording, wording.text("negotiating.title"), agendaItem.roundTable, [
+    pagesOf(wording, { title: wording.text("negotiating.title"), symbol }, agendaItem.roundTable, [
       { kind: "small", text: wording.text("negotiating.state", state) },
       ...optionalBlock(
         "small",
@@ -47,8 +48,6 @@ function styleOf({ kind, level }: Row): Pick<TextBlock, "kind" | "indent"> {
   if (level === ParagraphLevel.ANNEX || level === ParagraphLevel.HEADING) return { kind: "subheading" };
   return { kind: "paragraph", indent: INDENTS[level] ?? 0 };
 }
-
-const INDENTS: Partial<Record<ParagraphLevel, number>> = { SUBPARAGRAPH: 1, SUB_SUBPARAGRAPH: 2 };
 
 function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendation): Row[] {
   const byId = new Map(

@@ -4,7 +4,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import { type Block, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
-import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData } from "./query.js";
+import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
 
 /** More regions continue in a further table, because the page is too narrow. */
 const REGIONS_IN_TABLE = 5;
@@ -23,9 +23,10 @@ export async function readPriorities(query: Query, locale: Locale): Promise<Docu
   ];
   for (let first = 0; first < reports.length; first += REGIONS_IN_TABLE)
     blocks.push(tableOf(wording, { reports, rows }, first));
+  const symbol = `${roundTableReferenceOf(plenary)}/PRI`;
   return {
     reference: referenceOf(plenary.conference),
-    pages: pagesOf(wording, wording.text("priorities.title"), plenary, blocks),
+    pages: pagesOf(wording, { title: wording.text("priorities.title"), symbol }, plenary, blocks),
     data: {
       columns: ["subject", "total", "region", "question", "topic", "rank", "count", "answer_count"],
       rows: rows.flatMap(({ title: subject, total, cells }) =>

@@ -1,5 +1,5 @@
 import type { DocumentNode } from "graphql";
-import type { Block, DataRow, Pages } from "../document.js";
+import { type Block, type DataRow, type Masthead, optionalBlock, type Pages } from "../document.js";
 import { isolate } from "../text-direction.rules.js";
 import type { Wording } from "../wording.js";
 
@@ -9,16 +9,19 @@ import type { Wording } from "../wording.js";
  */
 export type Query = <Root>(document: DocumentNode, variables?: object) => Promise<Root>;
 
-export const CONFERENCE = "number title city startsOn endsOn timeZone series { code }";
+export const CONFERENCE =
+  "id number title city startsOn endsOn timeZone organisationName(locale: $locale) series { code title }";
 
 export interface ConferenceData {
+  readonly id: string;
   readonly number: number;
   readonly title: string;
   readonly city: string;
   readonly startsOn: string;
   readonly endsOn: string;
   readonly timeZone: string;
-  readonly series: { readonly code: string };
+  readonly organisationName: string | null;
+  readonly series: { readonly code: string; readonly title: string };
 }
 
 export const ROUND_TABLE = `code state title(locale: $locale) conference { ${CONFERENCE} }`;
@@ -54,21 +57,26 @@ export function sortByName<Row extends WithDelegation>(rows: readonly Row[], { l
 
 export const referenceOf = ({ series, number }: ConferenceData): string => `${series.code}/${number}`;
 
-/** Puts the name of the conference, the title, and the name of the round table if there is one, above the blocks. */
+export const roundTableReferenceOf = ({ conference, code }: RoundTableData): string =>
+  `${referenceOf(conference)}/${code}`;
+
+/** Puts the masthead, the name of the round table if there is one, and the title above the blocks. */
 export function pagesOf(
   wording: Wording,
-  title: string,
+  { title, symbol }: { readonly title: string; readonly symbol: string },
   { conference, title: roundTable }: { readonly conference: ConferenceData; readonly title?: string },
   blocks: readonly Block[],
 ): Pages {
   const { language } = wording;
-  const { city, startsOn, endsOn, timeZone } = conference;
-  const days = [...new Set([startsOn, endsOn])].map((day) => wording.day(day)).join(" – ");
-  const head: Block[] = [
-    { kind: "strong", text: isolate(conference.title, language) },
-    { kind: "small", text: [isolate(city, language), days, wording.text("timeZone", { timeZone })].join(" | ") },
-    { kind: "title", text: title },
-  ];
-  if (roundTable) head.push({ kind: "strong", text: isolate(roundTable, language) });
-  return { language, title, blocks: [...head, ...blocks] };
+  const { id, city, startsOn, endsOn, timeZone, organisationName, series } = conference;
+  const masthead: Masthead = {
+    conferenceId: id,
+    organisation: organisationName ?? (series.title === conference.title ? "" : series.title),
+    conference: conference.title,
+    symbol,
+    details: [city, wording.days(startsOn, endsOn), wording.text("timeZone", { timeZone })],
+    emblem: null,
+  };
+  const body = optionalBlock("strong", roundTable && isolate(roundTable, language));
+  return { language, title, masthead, blocks: [...body, { kind: "title", text: title }, ...blocks] };
 }

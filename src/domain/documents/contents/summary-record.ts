@@ -2,43 +2,62 @@ import { parse } from "graphql";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
-import { pagesOf, type Query, referenceOf, ROUND_TABLE, type RoundTableData } from "./query.js";
+import { type LabelledParagraph, paragraphBlock } from "./paragraph-block.rules.js";
+import { pagesOf, type Query, ROUND_TABLE, type RoundTableData, roundTableReferenceOf } from "./query.js";
 
-/** Numbers the sentences, and lists the source of each number at the end. */
+/** Numbers the sentences. Only the CSV file has their sources. */
 export async function readSummaryRecord(query: Query, locale: Locale): Promise<Document> {
   const roundTable = await query<RoundTable>(SUMMARY_RECORD);
   const wording = new Wording(locale, roundTable.conference.timeZone);
   const blocks: Block[] = optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional"));
-  const sources: string[][] = [];
   const rows: DataRow[] = [];
+  let number = 0;
   for (const { title: section, sentences, note } of roundTable.summaryRecord.sections) {
     blocks.push({ kind: "heading", text: section });
-    for (const { text, source } of sentences) {
-      const number = sources.length + 1;
-      sources.push([String(number), source.type, source.id]);
+    for (const { text, source, adoptedText } of sentences) {
+      number += 1;
+      const cells = { section, number, source_type: source.type, source_id: source.id };
       blocks.push({ kind: "paragraph", label: `${number}.`, text });
-      rows.push({ record: "SENTENCE", section, number, text, source_type: source.type, source_id: source.id });
+      rows.push({ record: "SENTENCE", ...cells, text });
+      if (!adoptedText) continue;
+      blocks.push(...blocksOf(adoptedText, wording));
+      rows.push({ record: "ADOPTED_TEXT", ...cells, text: plainTextOf(adoptedText) });
     }
     if (!note) continue;
     blocks.push({ kind: "small", text: wording.text("record.note") }, { kind: "note", text: note.text });
     rows.push({ record: "NOTE", section, text: note.text });
   }
-  blocks.push(
-    { kind: "heading", text: wording.text("record.sources") },
-    { kind: "table", widths: [10, 30, 60], rows: sources },
-  );
+  const reference = roundTableReferenceOf(roundTable);
   return {
-    reference: `${referenceOf(roundTable.conference)}/${roundTable.code}`,
-    pages: pagesOf(wording, wording.text("record.title"), roundTable, blocks),
+    reference,
+    pages: pagesOf(wording, { title: wording.text("record.title"), symbol: `${reference}/SR` }, roundTable, blocks),
     data: { columns: ["record", "section", "number", "text", "source_type", "source_id"], rows },
   };
 }
+
+/** Two steps set the numbers of its paragraphs apart from those of the record. */
+const QUOTED = 2;
+
+function blocksOf({ locale, title, paragraphs }: AdoptedText, wording: Wording): Block[] {
+  const caption = wording.text(locale === wording.locale ? "record.adoptedText" : "record.adoptedOriginal");
+  return [
+    { kind: "small", text: caption, indent: QUOTED },
+    { kind: "subheading", text: title, indent: QUOTED },
+    ...paragraphs.map((paragraph) => paragraphBlock(paragraph, QUOTED)),
+  ];
+}
+
+const plainTextOf = ({ title, paragraphs }: AdoptedText): string =>
+  [title, ...paragraphs.map(({ label, text }) => (label ? `${label} ${text}` : text))].join("\n\n");
 
 const SUMMARY_RECORD = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE}
     summaryRecord(locale: $locale) {
-      sections { title note { text } sentences { text source { type: __typename id } } }
+      sections {
+        title note { text }
+        sentences { text source { type: __typename id } adoptedText { locale title paragraphs { level label text } } }
+      }
     }
   }
 }`);
@@ -48,7 +67,13 @@ interface RoundTable extends RoundTableData {
     sections: {
       title: string;
       note: { text: string } | null;
-      sentences: { text: string; source: { type: string; id: string } }[];
+      sentences: { text: string; source: { type: string; id: string }; adoptedText: AdoptedText | null }[];
     }[];
   };
+}
+
+interface AdoptedText {
+  locale: Locale;
+  title: string;
+  paragraphs: LabelledParagraph[];
 }

@@ -1,25 +1,22 @@
 import {
   DeletedTextRun,
   Document,
-  Footer,
   InsertedTextRun,
   type IParagraphOptions,
-  type IRunOptions,
   Packer,
-  PageNumber,
   Paragraph,
-  Tab,
   Table,
   TableCell,
   TableRow,
   TextRun,
 } from "docx";
 import type { Pages, Revision, Revisions, TableBlock, TextBlock, TrackedPart } from "../document.js";
-import { directionRuns, isolate, isRightToLeft } from "../text-direction.rules.js";
+import { isolate, isRightToLeft } from "../text-direction.rules.js";
+import { mastheadTable, pageMargins, TEXT_WIDTH } from "./docx-masthead.js";
+import { runOptions, runs } from "./docx-runs.js";
 import { printable } from "./printable.rules.js";
 
-/** Distances are in twentieths of a point, and sizes of letters in halves of a point. This is A4 without its margins. */
-const TEXT_WIDTH = 9026;
+/** Distances are in twentieths of a point, and sizes of letters in halves of a point. */
 const INDENT = 567;
 /** A generous width of one letter, and the gap between columns that tabs separate. */
 const LETTER_WIDTH = 140;
@@ -36,11 +33,8 @@ const STYLES: Record<TextBlock["kind"], IParagraphOptions> = {
   note: { style: "Normal", border: { left: { ...RULE, size: 12, space: 8 }, right: { ...RULE, size: 12, space: 8 } } },
 };
 
-export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> {
-  const pageNumber = new Paragraph({
-    alignment: "center",
-    children: [new TextRun({ children: [PageNumber.CURRENT] })],
-  });
+export function renderDocx(pages: Pages): Promise<Buffer> {
+  const { language, title, blocks } = pages;
   const tracker = new Tracker();
   const children = blocks.flatMap((block): (Table | Paragraph)[] =>
     block.kind === "table" ? [table(block, language)] : paragraphs(block, language, tracker),
@@ -58,9 +52,9 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
             language: { value: language === "ar" ? "en" : language, bidirectional: "ar-SA" },
           },
         },
-        title: { run: { size: 40, bold: true } },
+        title: { run: { size: 34, bold: true }, paragraph: { spacing: { before: 240, after: 120 } } },
         heading1: {
-          run: { size: 26, bold: true },
+          run: { size: 25, bold: true },
           paragraph: { keepNext: true, outlineLevel: 0, spacing: { before: 320, after: 120 } },
         },
         heading2: {
@@ -70,7 +64,13 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
       },
       paragraphStyles: [
         { id: "Normal", name: "Normal", paragraph: { spacing: { before: 100, after: 100 } } },
-        { id: "Important", name: "Important", basedOn: "Normal", run: { bold: true } },
+        {
+          id: "Important",
+          name: "Important",
+          basedOn: "Normal",
+          run: { bold: true },
+          paragraph: { spacing: { before: 200, after: 100 } },
+        },
         {
           id: "Details",
           name: "Details",
@@ -80,7 +80,7 @@ export function renderDocx({ language, title, blocks }: Pages): Promise<Buffer> 
         },
       ],
     },
-    sections: [{ footers: { default: new Footer({ children: [pageNumber] }) }, children }],
+    sections: [{ ...pageMargins(pages), children: [mastheadTable(pages), ...children] }],
   });
   return Packer.toBuffer(document);
 }
@@ -181,18 +181,4 @@ function table({ widths, header, rows }: TableBlock, language: string): Table {
     borders: { top: RULE, bottom: RULE, insideHorizontal: RULE, left: none, right: none, insideVertical: none },
     rows: (header ? [header, ...rows] : rows).map(row),
   });
-}
-
-function runs(text: string, rightToLeft: boolean, style: IRunOptions = {}): TextRun[] {
-  return runOptions(text, rightToLeft, style).map((run) => new TextRun(run));
-}
-
-function runOptions(text: string, rightToLeft: boolean, style: IRunOptions = {}): IRunOptions[] {
-  return printable(text)
-    .split(/([\n\t])/)
-    .flatMap((part): IRunOptions | IRunOptions[] => {
-      if (part === "\n") return { break: 1 };
-      if (part === "\t") return { rightToLeft, children: [new Tab()] };
-      return directionRuns(part, rightToLeft).map((run) => ({ ...style, ...run }));
-    });
 }

@@ -1,18 +1,31 @@
-import type { Block, Pages, TextBlock } from "../document.js";
+import type { Block, Masthead, Pages, TextBlock } from "../document.js";
 import { isolate, isRightToLeft } from "../text-direction.rules.js";
 import { compiler, replacingBoxes, SET_FONTS } from "./pdf-fonts.js";
 import { splitLines, withGaps } from "./pdf-lines.rules.js";
+import { placeEmblem } from "./place-emblem.rules.js";
 import { printable } from "./printable.rules.js";
 
 /** Returns a PDF file. The texts reach Typst as JSON and never as part of the template, so markup in them does nothing. */
-export function renderPdf({ language, title, blocks }: Pages): Buffer {
+export function renderPdf(pages: Pages): Buffer {
   try {
-    const whole = printable(blocks.flatMap(textsOf).join("\n"));
+    return compile(pages);
+  } catch (error) {
+    // Uploads are converted, so this needs a damaged database. Even then, a conference must get its files.
+    if (!pages.masthead.emblem) throw error;
+    return compile({ ...pages, masthead: { ...pages.masthead, emblem: null } });
+  }
+}
+
+function compile({ language, title, masthead, blocks }: Pages): Buffer {
+  try {
+    const { organisation, conference, symbol, details } = masthead;
+    const whole = printable([organisation, conference, symbol, ...details, ...blocks.flatMap(textsOf)].join("\n"));
     const replaceBoxes = replacingBoxes(whole);
     const hasColumns = whole.split("\t").length <= MAX_ALIGNED_TABS;
     const show = (text: string): string => replaceBoxes(printable(hasColumns ? text : withGaps(text)));
     const prepared = blocks.map((block) => prepare(block, language, show));
-    const inputs = { pages: JSON.stringify({ language, title, blocks: prepared }) };
+    const top = prepareMasthead(masthead, (text) => isolate(show(text), language));
+    const inputs = { pages: JSON.stringify({ language, title, masthead: top, blocks: prepared }) };
     return compiler.pdf({ mainFileContent: TEMPLATE, inputs });
   } finally {
     compiler.evictCache(0);
@@ -29,7 +42,27 @@ const textsOf = (block: Block): readonly string[] =>
 const TEXT_WIDTH = 470;
 const INDENT = 28;
 const CELL = { size: 9.5, inset: 4 };
-const SIZES: Partial<Record<TextBlock["kind"], number>> = { title: 20, heading: 12.6, subheading: 11, small: 9 };
+const SIZES: Partial<Record<TextBlock["kind"], number>> = { title: 17, heading: 12.6, subheading: 11, small: 9 };
+
+const SYMBOL_WIDTH = 150;
+const GAP = 14;
+
+function prepareMasthead(masthead: Masthead, show: (text: string) => string): object {
+  const emblem = masthead.emblem && placeEmblem(masthead.emblem);
+  const part = (text: string, size: number, width: number): object => ({
+    size,
+    width,
+    lines: splitLines(show(text), width / size),
+  });
+  const rest = TEXT_WIDTH - SYMBOL_WIDTH - GAP;
+  return {
+    organisation: part(masthead.organisation, 12, rest),
+    symbol: show(masthead.symbol),
+    conference: part(masthead.conference, 15, rest - (emblem ? emblem.width + GAP : 0)),
+    details: masthead.details.map((text) => part(text, 9, SYMBOL_WIDTH)),
+    emblem: emblem && { bytes: [...emblem.png], width: emblem.width, height: emblem.height },
+  };
+}
 
 function prepare(block: Block, language: string, show: (text: string) => string): object {
   if (block.kind === "table") {
@@ -51,7 +84,15 @@ function prepare(block: Block, language: string, show: (text: string) => string)
 const TEMPLATE = String.raw`
 #let pages = json(bytes(sys.inputs.pages))
 #set document(title: pages.title)
-#set page(paper: "a4", margin: 22mm, numbering: "1")
+#let masthead = pages.masthead
+#set page(
+  paper: "a4",
+  margin: (x: 22mm, top: 25mm, bottom: 22mm),
+  header: context if here().page() > 1 {
+    block(width: 100%, inset: (bottom: 5pt), stroke: (bottom: 0.5pt), align(end, text(8.5pt, weight: 600, masthead.symbol)))
+  },
+  footer: context align(center, text(8.5pt, dir: ltr, counter(page).display("1/1", both: true))),
+)
 ${SET_FONTS}
 #set text(size: 10.5pt, lang: pages.language)
 #set par(leading: 0.85em, spacing: 1.3em)
@@ -74,6 +115,25 @@ ${SET_FONTS}
   let width = part.width * 1pt
   let groups = part.lines.map(lines => if lines.rows == none { wrapped(lines.pieces, width) } else { aligned(lines, width) })
   if groups.len() == 1 { groups.first() } else { for group in groups { block(width: 100%, spacing: 0.85em, group) } }
+}
+
+#{
+  set par(leading: 0.6em, spacing: 0pt)
+  let sized(part, weight) = text(part.size * 1pt, weight: weight, body(part))
+  let emblem = masthead.emblem
+  let picture = if emblem == none { () } else {
+    (image(bytes(emblem.bytes), format: "png", width: emblem.width * 1pt, height: emblem.height * 1pt),)
+  }
+  block(below: 0pt, inset: (bottom: 7pt), stroke: (bottom: 0.5pt), grid(
+    columns: (1fr, auto), column-gutter: ${GAP}pt, align: (start + bottom, end + bottom),
+    sized(masthead.organisation, 600), text(12pt, weight: 600, masthead.symbol),
+  ))
+  block(above: 0pt, below: 18pt, inset: (y: 11pt), stroke: (bottom: 1.75pt), grid(
+    columns: picture.map(_ => auto) + (1fr, ${SYMBOL_WIDTH}pt), column-gutter: ${GAP}pt, align: start + horizon,
+    ..picture,
+    sized(masthead.conference, 600),
+    align(end, stack(spacing: 6pt, ..masthead.details.map(one => sized(one, 400)))),
+  ))
 }
 
 #for part in pages.blocks {

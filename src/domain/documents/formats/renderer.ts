@@ -3,11 +3,16 @@ import { createHash } from "node:crypto";
 import { lowerPriority } from "../../../platform/kernel/lower-priority.js";
 import { Overloaded, Semaphore } from "../../../platform/kernel/semaphore.js";
 import type { DataTable, Pages } from "../document.js";
+import { emblemError, type EmblemProblem } from "../masthead/emblem-problems.js";
 
 export type RenderTask =
-  { readonly format: "CSV"; readonly data: DataTable } | { readonly format: "PDF" | "DOCX"; readonly pages: Pages };
+  | { readonly format: "CSV"; readonly data: DataTable }
+  | { readonly format: "PDF" | "DOCX"; readonly pages: Pages }
+  /** An uploaded picture, which becomes a PNG file. */
+  | { readonly format: "EMBLEM"; readonly base64: string };
 
-export type RenderResult = { readonly content: Uint8Array } | { readonly error: string };
+export type RenderResult =
+  { readonly content: Uint8Array } | { readonly error: string } | { readonly problem: EmblemProblem };
 
 const RENDER_MS = 60_000;
 /** After this time without work, the process ends and the system gets back its memory. */
@@ -45,6 +50,7 @@ export class Renderer {
         child.send(task, (error) => error && reject(new Overloaded()));
       });
       if ("error" in result) throw new Error(`A file could not be rendered: ${result.error}`);
+      if ("problem" in result) throw emblemError(result.problem);
       return result.content;
     } finally {
       child.removeAllListeners("message").removeAllListeners("exit");

@@ -3,7 +3,8 @@ import { textIn } from "../../../platform/graphql/locale.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
 import { allBallotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
-import { maySeeDecision } from "../../ballot/ballot.policy.js";
+import { maySeeDecision, maySeeVotes } from "../../ballot/ballot.policy.js";
+import { intentionsOf } from "../../ballot/procedure/procedure.loaders.js";
 import { tallyOf } from "../../ballot/proof.js";
 import { participationById } from "../../conference/conference.loaders.js";
 import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
@@ -17,6 +18,7 @@ import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { recommendationsOfItem, versionsOf } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
+import { type RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
 import type { InterventionKind } from "../../speakers-list/speakers-list.enums.js";
 import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
@@ -25,6 +27,8 @@ import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
 import { groupSentences, isAdoptedByGroup, proposalSentences } from "./drafting-sentences.js";
+import { itemStateSentence } from "./item-state-sentence.js";
+import { pollSentences } from "./poll-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { speechesOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
@@ -32,8 +36,13 @@ import { meaningOfYes } from "../../ballot/meaning-of-yes.rules.js";
 import { resultOf } from "../../ballot/motion.rules.js";
 import { Motion } from "../../ballot/motion.types.js";
 
-/** Returns the sentences about an agenda item: its presentation and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
-export async function itemSentences(context: Context, wording: Wording, item: AgendaItem): Promise<SummarySentence[]> {
+/** Returns the sentences about an agenda item: its presentation, polls and breakout, then texts, speakers, straw polls and decisions by time, then what became of them. */
+export async function itemSentences(
+  context: Context,
+  wording: Wording,
+  roundTable: RoundTable,
+  item: AgendaItem,
+): Promise<SummarySentence[]> {
   const writer = new SentenceWriter(context, wording);
   const speeches = await context.load(speechesOf, item.id);
   const polls = await context.load(strawPollsOf, item.id);
@@ -45,12 +54,22 @@ export async function itemSentences(context: Context, wording: Wording, item: Ag
     ...speeches.map((one) => writer.speech(one)),
     ...polls.filter(({ closedAt }) => closedAt).map((one) => writer.strawPoll(one)),
   ]);
+  const asked = [
+    ...(await pollSentences(context, wording, item)),
+    ...(await breakoutSentences(context, wording, item)),
+  ];
+  const facts = {
+    state: item.state,
+    texts,
+    wasDiscussed: asked.length + speeches.length + polls.length > 0,
+    isRoundTableClosed: roundTable.state === RoundTableState.CLOSED,
+  };
   return [
     ...(await writer.presentation(item)),
-    ...(await breakoutSentences(context, wording, item)),
+    ...asked,
     ...timed.flat().sort((a, b) => a.at.getTime() - b.at.getTime()),
     ...texts.flatMap((text) => writer.finalState(text, text.symbol)),
-    { source: item, text: wording.text(`item.${item.state}`) },
+    { source: item, text: itemStateSentence(wording, facts) },
   ];
 }
 
@@ -131,12 +150,15 @@ class SentenceWriter {
       source.state === RecommendationState.WITHDRAWN && ballots.length === 0 ? "record.withdrawnText" : proposed,
     ];
     // Conference files can contain texts that were adopted without Rotunda.
-    const isAdopted = [RecommendationState.ADOPTED, RecommendationState.ENDORSED].includes(source.state);
+    const isAdopted = [RecommendationState.ADOPTED, RecommendationState.FORWARDED].includes(source.state);
     if (isAdopted && ballots.length === 0) keys.push("record.adoptedWithoutBallot");
-    const sentences = [
+    const sentences: TimedSentence[] = [
       ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
       ...others.flat(),
     ];
+    const adopting = ballots.findLast((one) => one.state === BallotState.DECLARED && !one.amendmentId && !one.motionId);
+    const reporting = ballots.length > 0 ? sentences.find((one) => one.source === adopting) : sentences[1];
+    if (isAdopted && reporting) reporting.adoption = { text: source, locale: wording.locale };
     const last = ballots.findLast(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
     if (source.state === RecommendationState.NOT_ADOPTED && last?.motionId && last.declaredAt)
       sentences.push({ source, at: last.declaredAt, text: wording.text("record.nothingRetained", { symbol }) });
@@ -177,11 +199,12 @@ class SentenceWriter {
     }
     const decision = (await context.load(decisionOf, source.id))!;
     const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
-    const result = wording.result(
+    const counted = wording.result(
       source.mode,
       { outcome, tally: tallyOf(decision), objectionCount: decision.objections },
       source.motionKind && resultOf(source.motionKind, source.mode, outcome),
     );
+    const result = [counted, ...(await this.intentions(source))].join(" ");
     const [at, mode] = [source.closedAt!, wording.text(`mode.${source.mode}`)];
     const question = textIn(wording.locale, source.question, source.questionTranslations);
     if (source.motionId !== null)
@@ -189,6 +212,20 @@ class SentenceWriter {
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
     return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
+  }
+
+  /** Corrections belong to the sentence of their ballot, so that a late one does not change the numbers that people cite. */
+  private async intentions(ballot: Ballot): Promise<string[]> {
+    const { context, wording } = this;
+    const intentions = maySeeVotes("OBSERVER", ballot) ? await context.load(intentionsOf, ballot.id) : [];
+    const parts: string[] = [];
+    for (const { delegationId, choice, statement } of intentions) {
+      parts.push(
+        wording.text(`record.intended.${choice}`, { name: await delegationName(context, wording, delegationId) }),
+      );
+      if (statement) parts.push(wording.text("record.intentionStatement", { statement }));
+    }
+    return parts.length > 0 ? [...parts, wording.text("record.resultStands")] : [];
   }
 
   private async entryByStaff(source: Recommendation): Promise<TimedSentence[]> {

@@ -7,13 +7,14 @@ import { admissionOf } from "../../round-table/admission.policy.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
 import { agendaOf } from "../../round-table/round-table.loaders.js";
 import { Wording } from "../wording.js";
+import { loadAdoptedText } from "./adopted-text.js";
 import { priorityTableSentences } from "./breakout-sentences.js";
 import { itemSentences } from "./item-sentences.js";
 import { openingSentences } from "./opening-sentences.js";
 import { SummaryNote } from "./summary-note.entity.js";
 import { mayWriteNotes } from "./summary-note.policy.js";
 import { notesOf } from "./summary-record.loaders.js";
-import { SummaryRecord, SummarySection, SummarySentence } from "./summary-record.types.js";
+import { AdoptedText, SummaryRecord, SummarySection, SummarySentence } from "./summary-record.types.js";
 
 @Resolver(() => RoundTable)
 export class RoundTableRecordResolver {
@@ -57,7 +58,7 @@ export class SummarySectionResolver {
   async sentences(@Root() { record, agendaItem }: SummarySection, @Ctx() context: Context): Promise<SummarySentence[]> {
     const { roundTable, wording } = record;
     const priorities = await priorityTableSentences(context, wording, roundTable, agendaItem);
-    if (agendaItem) return [...priorities, ...(await itemSentences(context, wording, agendaItem))];
+    if (agendaItem) return [...priorities, ...(await itemSentences(context, wording, roundTable, agendaItem))];
     return [...(await openingSentences(context, wording, roundTable)), ...priorities];
   }
 
@@ -80,6 +81,18 @@ export class SummarySectionResolver {
   async noteVersion(@Root() section: SummarySection, @Ctx() context: Context): Promise<number> {
     const notes = await notesIn(context, section);
     return notes.find(({ locale }) => locale === section.record.wording.locale)?.version ?? 0;
+  }
+}
+
+@Resolver(() => SummarySentence)
+export class SummarySentenceResolver {
+  @shareable
+  @FieldResolver(() => AdoptedText, {
+    nullable: true,
+    description: "The wording, if the sentence reports the adoption of a recommendation; otherwise null.",
+  })
+  adoptedText(@Root() { adoption }: SummarySentence, @Ctx() context: Context): Promise<AdoptedText> | null {
+    return adoption ? loadAdoptedText(context, adoption.text, adoption.locale) : null;
   }
 }
 

@@ -1,6 +1,11 @@
 import { Field, ObjectType } from "type-graphql";
+import { Locale } from "../../../platform/graphql/locale.js";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Wording } from "../wording.js";
@@ -37,4 +42,38 @@ export class SummarySentence {
 
   @Field(() => Node, { description: "The object from which the sentence was written, for example a ballot." })
   source!: { readonly id: string };
+
+  /** The text whose adoption the sentence reports, and the language of the record. */
+  adoption?: { readonly text: Recommendation; readonly locale: Locale };
+}
+
+@guard(inherited)
+@smallRows
+@shareable
+@ObjectType({ description: "A paragraph of an adopted text." })
+class AdoptedParagraph {
+  @Field(() => ParagraphLevel, { description: "Its place in the structure of the text." })
+  level!: ParagraphLevel;
+
+  @Field(() => String, { nullable: true, description: "As `Paragraph.label`." })
+  label!: string | null;
+
+  @Field(() => String, { description: "Plain text." })
+  text!: string;
+}
+
+@guard(inherited)
+@shareable
+@ObjectType({ description: "The wording of a recommendation as it was adopted, with its adopted amendments." })
+export class AdoptedText {
+  @Field(() => Locale, {
+    description: "The language of the record, or the original language if there is no checked translation.",
+  })
+  locale!: Locale;
+
+  @Field(() => String, { description: "The title." })
+  title!: string;
+
+  @Field(() => [AdoptedParagraph], { description: "The paragraphs, in order." })
+  paragraphs!: AdoptedParagraph[];
 }

@@ -1,0 +1,82 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Transactions } from "../../../event-log/transactions.js";
+import { requireTranslations } from "../../../platform/graphql/translations.js";
+import type { HttpRoute, RouteRequest } from "../../../platform/http/routes.js";
+import { Conference } from "../../conference/conference.entity.js";
+import { lockConference } from "../../conference/lock-conference.js";
+import type { Viewer } from "../../identity/viewer.policy.js";
+import type { Renderer } from "../formats/renderer.js";
+import { Emblem } from "./emblem.entity.js";
+import { emblemError, MAX_EMBLEM_BYTES, sizeOfPng, signatureProblem } from "./emblem-problems.js";
+import type { SetOrganisationNameInput } from "./masthead.mutations.js";
+
+/** Enough for the largest file with 300 kbit/s. */
+export const EMBLEM_UPLOAD_MS = 60_000;
+const ACTION = "Changing the masthead";
+
+/** Changes the name and the emblem of the organisation. They decide nothing, so no event is published. */
+export class MastheadService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly renderer: Renderer,
+  ) {}
+
+  readonly route: HttpRoute = {
+    method: "PUT",
+    path: /^\/emblems\/(?<conferenceId>[\w-]+)$/,
+    template: "/emblems/{conferenceId}",
+    access: "token",
+    parallelRequests: 2,
+    requestTimeout: EMBLEM_UPLOAD_MS,
+    handle: (request, response) => this.uploadEmblem(request, response),
+  };
+
+  setOrganisationName(viewer: Viewer, { conferenceId, names }: SetOrganisationNameInput): Promise<Conference> {
+    return this.transactions.run(viewer, async (tx) => {
+      const conference = await lockConference(tx, viewer, conferenceId, ACTION);
+      const lines = names.map(({ locale, text }) => ({ locale, text: text.replace(/[\t\r\n]+/g, " ") }));
+      const organisationNames = requireTranslations("names", lines, 200);
+      await tx.update(Conference, { id: conference.id }, { organisationNames });
+      return { ...conference, organisationNames };
+    });
+  }
+
+  removeEmblem(viewer: Viewer, conferenceId: string): Promise<Conference> {
+    return this.transactions.run(viewer, async (tx) => {
+      const conference = await lockConference(tx, viewer, conferenceId, ACTION);
+      await tx.delete(Emblem, { conferenceId: conference.id });
+      return conference;
+    });
+  }
+
+  private async uploadEmblem({ message, parameters, principal }: RouteRequest, response: ServerResponse) {
+    const viewer = principal as Viewer;
+    // Only the secretariat can make the server read and decode a file.
+    const { id: conferenceId } = await this.transactions.run(viewer, (tx) =>
+      lockConference(tx, viewer, parameters["conferenceId"]!, ACTION),
+    );
+    const file = await readPicture(message);
+    const png = Buffer.from(await this.renderer.render({ format: "EMBLEM", base64: file.toString("base64") }));
+    await this.transactions.run(viewer, async (tx) => {
+      await lockConference(tx, viewer, conferenceId, ACTION);
+      await tx.upsert(Emblem, { conferenceId, png, ...sizeOfPng(png) }, ["conferenceId"]);
+    });
+    response.writeHead(204).end();
+  }
+}
+
+/** Reads a file that starts like a PNG or JPEG file. Stops reading as soon as it is too large. */
+async function readPicture(message: IncomingMessage): Promise<Buffer> {
+  if (Number(message.headers["content-length"]) > MAX_EMBLEM_BYTES) throw emblemError("EMBLEM_TOO_LARGE");
+  const parts: Buffer[] = [];
+  let size = 0;
+  for await (const part of message.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    parts.push(part);
+    size += part.length;
+    if (size > MAX_EMBLEM_BYTES) throw emblemError("EMBLEM_TOO_LARGE");
+  }
+  const file = Buffer.concat(parts);
+  const problem = signatureProblem(file);
+  if (problem) throw emblemError(problem);
+  return file;
+}
