@@ -75,6 +75,7 @@ const server = {
   proxy: {
     "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
     "/files/": API,
+    "/emblems/": API,
     "/single-sign-on": API,
   },
 };

@@ -1,11 +1,13 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { picture } from "../support/emblems.js";
 import { step } from "../support/step.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
   describeInBrowser,
   expectAccessible,
   expectNoSidewaysScroll,
+  expectValue,
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
@@ -29,6 +31,7 @@ describeInBrowser("files and the summary record", () => {
       await page.getByRole("link", { name: "Files and records" }).click();
       const link = page.getByRole("region", { name: "Africa" }).getByRole("link");
       await link.waitFor();
+      expect(await page.getByRole("region", { name: "Masthead" }).count()).toBe(0);
       await expectAccessible(page, "the files");
       await expectNoSidewaysScroll(page, "the files");
       const [file] = await Promise.all([
@@ -40,6 +43,7 @@ describeInBrowser("files and the summary record", () => {
     });
 
     await step("the secretariat saves a note first, and the rapporteur loses no words", async () => {
+      await page.locator("blockquote").getByRole("heading", { name: "Border posts" }).waitFor();
       await press("Add a note");
       await page.getByLabel("Your note").fill("The debate was lively.");
       const note = { roundTableId: roundTable.id, locale: "EN", text: "It began late.", expectedVersion: 0 };
@@ -59,6 +63,37 @@ describeInBrowser("files and the summary record", () => {
       expect(file.suggestedFilename()).toMatch(/^ballot-result-HNCB-15-AFR-R-\d+-en\.csv$/);
       expect(readFileSync(await file.path(), "utf8")).toContain("AO,Angola,FOR");
     });
+    expect(environment.errors).toEqual([]);
+  });
+
+  it("lets the secretariat name the organisation, and upload, replace and remove its emblem", async () => {
+    const { data } = await (
+      await environment.client("demo-secretariat")
+    ).send("{ conferences(first: 1) { nodes { id } } }");
+    const path = `/conference/${data.conferences.nodes[0].id}/files`;
+    const { page } = await environment.visit("demo-secretariat", path, { width: 360 });
+    const masthead = page.getByRole("region", { name: "Masthead of the files" });
+    const emblem = masthead.getByRole("img");
+    const choose = (buffer: Buffer): Promise<void> =>
+      masthead.locator("[type=file]").setInputFiles({ name: "emblem.png", mimeType: "image/png", buffer });
+    const expectWidth = (width: number): Promise<void> =>
+      expectValue(() => emblem.evaluate((one: HTMLImageElement) => one.naturalWidth), width);
+
+    await masthead.getByLabel("Français").fill("Commission des fleuves");
+    await masthead.getByRole("button", { name: "Save the name" }).click();
+    await masthead.getByText("The name is saved.").waitFor();
+    await choose(await picture(30, 20).png().toBuffer());
+    await expectWidth(30);
+    await choose(Buffer.from("<svg/>"));
+    await masthead.getByRole("alert").getByText("This is an SVG file.").waitFor();
+    await expectAccessible(page, "the masthead");
+    await expectNoSidewaysScroll(page, "the masthead");
+    await choose(await picture(50, 20).jpeg().toBuffer());
+    await expectWidth(50);
+    await page.reload();
+    expect(await masthead.getByLabel("Français").inputValue()).toBe("Commission des fleuves");
+    await masthead.getByRole("button", { name: "Remove the emblem" }).click();
+    await emblem.waitFor({ state: "detached" });
     expect(environment.errors).toEqual([]);
   });
 });

@@ -7,6 +7,7 @@ import { MissingPage } from "../../parts/missing-page.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "./downloads.js";
+import { Masthead } from "./masthead.js";
 
 /** The files of a conference in the language of the page. */
 export default function FilesPage({ id }: { readonly id: string }) {
@@ -56,6 +57,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
             <Downloads kind="CONSULTATION" files={consultation.files} />
           </section>
         ))}
+        {conference.myParticipation?.isSecretariat && <Masthead id={id} />}
       </main>
     </div>
   );

@@ -7,6 +7,7 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { MissingPage } from "../../parts/missing-page.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { AdoptedText } from "./adopted-text.js";
 import { Downloads } from "./downloads.js";
 import { Note, NoteEditor, type Section } from "./note.js";
 
@@ -57,12 +58,13 @@ function Sections({ roundTable, reload }: { readonly roundTable: RoundTable; rea
       <section key={id} className="panel" aria-labelledby={id}>
         <h2 id={id}>{section.title}</h2>
         <ol start={start}>
-          {section.sentences.map(({ text, source }, place) => (
+          {section.sentences.map(({ text, source, adoptedText }, place) => (
             <li key={place}>
               {text}{" "}
               <Link className="small" href={pageOf(source, roundTable)}>
                 {t(source.__typename === "Ballot" ? "sheet.link" : "record.source")}
               </Link>
+              {adoptedText && <AdoptedText text={adoptedText} />}
             </li>
           ))}
         </ol>
