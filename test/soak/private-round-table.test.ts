@@ -149,6 +149,10 @@ describe("a round table that does not admit the viewer", () => {
     // The only fields that are one step further away, or whose type is an interface.
     for (const [query, selection] of [
       ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
+      [
+        "roundTable",
+        "{ summaryRecord { sections { sentences { adoptedText { locale title paragraphs { level label text } } } } } }",
+      ],
       ["recommendation", "{ currentVersion { languages { outdated { pieces { op text } } } } }"],
       [
         "roundTable",
