@@ -103,6 +103,28 @@ describeInBrowser("the drafting screens", () => {
     await expectText(nextStep(chair), "Agree on “Invites”");
   });
 
+  it("tell the chair that the quorum is missing in the place of the button that agrees a change", async () => {
+    await room.nextText();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.focus(6);
+    const chair = await openChair();
+    await expectText(nextStep(chair), "Agree on");
+    const { id: roundTableId, chair: client } = room.table.demo;
+    const query = "query($id: ID!) { roundTable(id: $id) { seats { isPresent delegation { id } } } }";
+    const { seats } = (await client.send(query, { id: roundTableId })).data.roundTable;
+    const leaving = seats.filter(({ isPresent }: any) => isPresent).slice(24);
+    const record = (isPresent: boolean): Promise<void> => {
+      const entries = leaving.map(({ delegation }: any) => ({ delegationId: delegation.id, isPresent }));
+      return room.table.asChair("callAttendance", { roundTableId, entries });
+    };
+    await record(false);
+    await expectText(nextStep(chair), "No quorum to agree: 24 present, 25 needed");
+    await expectCount(chair.locator("button", { hasText: "Agree on" }), 0);
+    await record(true);
+    await takeStep(chair, /^Agree on/);
+    await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+  });
+
   it("lead from a contradicted amendment to the ruling, and keep a wording that was typed over an older one", async () => {
     await room.nextText();
     await room.replace("ml", 6, "Urges", "Invites");

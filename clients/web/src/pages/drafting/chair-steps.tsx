@@ -45,6 +45,7 @@ interface TrackProps extends WithPageParts {
 function Track({ desk, text, page }: TrackProps) {
   const actions = useChairActions();
   const openDialog = useDialogs();
+  const { quorum } = useRoundTable().roundTable;
   const [isBusy, setBusy] = useState(false);
   const { focus } = desk.outline;
   const step = draftingStep(desk.outline);
@@ -65,9 +66,15 @@ function Track({ desk, text, page }: TrackProps) {
     setBusy(false);
   };
   const number = focus ? numberIn(focus) : "";
+  const lacksQuorum = step.kind === "agree" && !quorum.isMet;
   return [1, 2, 3].map((one) => (
     <li key={one} data-now={one === place || undefined}>
-      {one === place && (
+      {one === place && lacksQuorum && (
+        <p className="drafting-no-quorum" role="status">
+          {t("drafting.noQuorum", { present: quorum.presentCount, required: quorum.requiredCount })}
+        </p>
+      )}
+      {one === place && !lacksQuorum && (
         <page.StepButton
           key={`${step.kind} ${amendmentId}`}
           label={givesBack ? `${t("drafting.giveBack")} …` : labelOf(step, (amendment?.contradictions.length ?? 0) > 0)}
@@ -95,6 +102,7 @@ function labelOf(step: DraftingStep, isContradicted: boolean): string {
 /** With these, the chair agrees changes in another order or rules them out, undoes an agreement later, or leaves. */
 function useOtherSteps(id: string, desk: Desk | null): readonly OtherStep[] {
   const { agree, undoAgreement, leave } = useChairActions();
+  const { quorum } = useRoundTable().roundTable;
   const openDialog = useDialogs();
   const focus = desk?.outline.focus;
   const leaving: OtherStep = [true, t("drafting.leave"), () => leave(id, focus?.id ?? null)];
@@ -108,7 +116,7 @@ function useOtherSteps(id: string, desk: Desk | null): readonly OtherStep[] {
     const name = { change: `${nameOfChange(change)} (${numberOf(amendment)})` };
     const ruleOut = (): void => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />);
     return [
-      [mayAgree(change) && !isNext, t("drafting.step.agree", name), () => agree(desk, change)],
+      [quorum.isMet && mayAgree(change) && !isNext, t("drafting.step.agree", name), () => agree(desk, change)],
       [amendment.state === "PROPOSED", t("drafting.ruleOut", name), ruleOut],
     ];
   });
