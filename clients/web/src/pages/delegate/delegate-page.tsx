@@ -9,7 +9,7 @@ import { useHeld } from "../../parts/use-held.js";
 import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
-import { useNotices, useTextLink } from "../../parts/notices.js";
+import { useNotices } from "../../parts/notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
 import { objectionDraft } from "./consensus.js";
@@ -20,25 +20,18 @@ import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./lazy-straw-poll.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
-import { breakoutItem, currentBallots, currentItem, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
+import { currentBallots, currentItem, type Item, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
 import { useOwnEvents } from "./ballot-query.js";
+import { useReading } from "./use-reading.js";
 
 const loadText = () => withMessages("comments", import("./text.js"));
 const TextPanel = lazy(loadText);
-
-interface Reading {
-  readonly tab: Tab;
-  readonly text: string | null;
-}
 
 const PHONE_TABS: readonly Tab[] = ["now", "agenda", "floor"];
 /** A wide screen always shows what is asked now, so it needs no tab for it. */
 const WIDE_TABS: readonly Tab[] = ["text", "agenda", "floor", "delegation"];
 /** On a phone, these are reached from another tab, which stays marked. */
 const PARENTS: Partial<Record<Tab, Tab>> = { text: "agenda", delegation: "now" };
-
-/** The open tab and text, by round table. They are kept when the user changes the language. */
-const reading = new Map<string, Reading>();
 
 const WIDE = matchMedia("(min-width: 1024px)");
 const watchWide = (watcher: () => void): (() => void) => {
@@ -57,7 +50,7 @@ export function DelegatePage({
 }) {
   const { roundTable } = viewer;
   const isWide = useSyncExternalStore(watchWide, () => WIDE.matches);
-  const { chosen, chosenText, readingDuring, go } = useReading(roundTable, linkedText);
+  const { chosen, chosenText, readingDuring, go, edit } = useReading(roundTable, linkedText);
   const hasFloor = roundTable.speaker?.delegation.id === viewer.delegation.id;
   const tab = isWide && chosen === "now" ? "text" : chosen;
   const showsNow = isWide || tab === "now";
@@ -117,10 +110,10 @@ export function DelegatePage({
               {tab === "text" &&
                 (textId && !isRemoved ? (
                   <Suspense fallback={<p className="panel">{t("page.loading")}</p>}>
-                    <TextPanel id={textId} viewer={viewer} onPropose={() => read(textId)} key={textId} />
+                    <TextPanel id={textId} viewer={viewer} onEdit={edit} key={textId} />
                   </Suspense>
                 ) : (
-                  <NoText isRemoved={isRemoved} />
+                  <NoText isRemoved={isRemoved} item={currentItem(roundTable)} />
                 ))}
               {tab === "agenda" && <Agenda linkedId={linkedText} viewer={viewer} read={read} onSent={showSent} />}
               {tab === "floor" && <FloorPanel viewer={viewer} item={currentItem(roundTable)} />}
@@ -140,33 +133,6 @@ export function DelegatePage({
 function preloadText(): () => void {
   const timer = setTimeout(() => void loadText().catch(() => undefined), 3_000);
   return () => clearTimeout(timer);
-}
-
-/** Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. */
-function useReading(roundTable: Viewer["roundTable"], linkedText: string | undefined) {
-  const [{ tab: chosen, text: chosenText }, setReading] = useState<Reading>(
-    () => reading.get(roundTable.id) ?? (linkedText ? readingOf(roundTable, linkedText) : { tab: "now", text: null }),
-  );
-  /** The speech during which the user has opened a tab, for example to read the text aloud. */
-  const [readingDuring, setReadingDuring] = useState<string | null>(null);
-  const go = (tab: Tab, text: string | null = chosenText): void => {
-    setReadingDuring(roundTable.speaker?.id ?? null);
-    reading.set(roundTable.id, { tab, text });
-    setReading({ tab, text });
-    scrollTo(0, 0);
-  };
-  useTextLink(linkedText, (id) => {
-    const { tab, text } = readingOf(roundTable, id);
-    go(tab, text);
-  });
-  return { chosen, chosenText, readingDuring, go };
-}
-
-/** Returns where a link to a text or to a breakout leads. The agenda opens a breakout that is not under way. */
-function readingOf(roundTable: Viewer["roundTable"], id: string): Reading {
-  const item = roundTable.agendaItems.find(({ breakout }) => breakout?.id === id);
-  if (!item) return { tab: "text", text: id };
-  return { tab: item === breakoutItem(roundTable) ? "now" : "agenda", text: null };
 }
 
 interface TextNoticeProps {
@@ -200,9 +166,13 @@ function TextNotice({ textId, sentText, discussed, viewer, read }: TextNoticePro
   );
 }
 
-const NoText = ({ isRemoved }: { readonly isRemoved: boolean }) => (
+const NoText = ({ isRemoved, item }: { readonly isRemoved: boolean; readonly item: Item | undefined }) => (
   <p className="panel" role="status">
-    {t(isRemoved ? "delegate.text.removed" : "delegate.text.none")}
+    {isRemoved
+      ? t("delegate.text.removed")
+      : item
+        ? t("delegate.text.noneForItem", { number: item.position })
+        : t("delegate.text.none")}
   </p>
 );
 

@@ -137,7 +137,7 @@ const isOnList = ({ roundTable, delegation }: Viewer): boolean =>
 /** The item under discussion, when nothing is asked of the delegation. */
 function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | "read">) {
   const item = currentItem(roundTable);
-  const textId = item && item.recommendations.length > 0 ? currentText(roundTable) : undefined;
+  const textId = item && currentText(roundTable);
   return (
     <section className="asked" aria-labelledby="asked">
       <p className="small">{item ? t("delegate.now.item") : enumLabel("tableState", roundTable.state)}</p>

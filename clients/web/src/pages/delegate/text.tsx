@@ -29,17 +29,15 @@ const AmendmentForm = lazy(() => import("./amendment-form.js"));
 
 type Version = Text["currentVersion"];
 
-/** A text in the current language, with its changes, amendments and comments. */
-export default function TextPanel({
-  id,
-  viewer,
-  onPropose,
-}: {
+interface TextPanelProps {
   readonly id: string;
   readonly viewer: Viewer;
-  /** Called when the user begins to write an amendment, so that the page stays with this text. */
-  readonly onPropose: () => void;
-}) {
+  /** Called with the id when the user begins an amendment or a revision, so that the page stays with this text, and then with null. */
+  readonly onEdit: (id: string | null) => void;
+}
+
+/** A text in the current language, with its changes, amendments and comments. */
+export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   const [amended, setAmended] = useState<string | null>(null);
   const [isRevising, setRevising] = useState(false);
   const [proposed, setProposed] = useState<string | null>(null);
@@ -58,6 +56,7 @@ export default function TextPanel({
           text={text}
           paragraphId={amended}
           onClose={(amendmentId) => {
+            onEdit(null);
             setAmended(null);
             setProposed(amendmentId);
           }}
@@ -67,7 +66,13 @@ export default function TextPanel({
   if (isRevising)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <RevisedText text={text} onClose={() => setRevising(false)} />
+        <RevisedText
+          text={text}
+          onClose={() => {
+            onEdit(null);
+            setRevising(false);
+          }}
+        />
       </Suspense>
     );
   const lastBallot = text.ballots.findLast(({ state, isAgreement }) => state === "DECLARED" && !isAgreement);
@@ -76,11 +81,11 @@ export default function TextPanel({
   const mayPropose = isOpen && !isVoting && maySpeakForDelegation(viewer) && viewer.roundTable.state === "OPEN";
   const user = { participationId: viewer.participationId, delegationId: viewer.delegation.id, isStaff: false };
   const amend = (paragraphId: string): void => {
-    onPropose();
+    onEdit(id);
     setAmended(paragraphId);
   };
   const revise = (): void => {
-    onPropose();
+    onEdit(id);
     setRevising(true);
   };
   return (

@@ -123,13 +123,12 @@ export const isVoting = ({ agendaItems }: RoundTable): boolean =>
 
 const TEXT_ORDER = ["UNDER_CONSIDERATION", "PROPOSED", "ADOPTED", "DRAFT"];
 
-/** Returns the id of the text that is most relevant now. */
+/** Returns the id of the text that is most relevant now. While an item is under discussion, it is one of its texts. */
 export function currentText(roundTable: RoundTable): string | undefined {
   const focused = focusedText(roundTable);
   if (focused) return focused.id;
   const all = roundTable.agendaItems.flatMap(({ recommendations }) => recommendations);
-  const own = currentItem(roundTable)?.recommendations ?? [];
-  const texts = own.length > 0 ? own : all;
+  const texts = currentItem(roundTable)?.recommendations ?? all;
   const order = (state: string): number => (TEXT_ORDER.indexOf(state) + 100) % 100;
   return texts.toSorted((a, b) => order(a.state) - order(b.state))[0]?.id;
 }
