@@ -49,7 +49,7 @@ const codeSplitting = {
     { name: "controls", test: /\/parts\/(problem|loading|use-draft|use-held|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|turnout|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
     },
     {
       name: "dialogs",

@@ -143,3 +143,22 @@ describe("events about a voter", () => {
     }
   });
 });
+
+describe("a decision", () => {
+  const server = useServer();
+
+  it("counts the delegations that were absent at the close, but not one that left after its vote", async () => {
+    const roundTable = await openRoundTable(await buildConference(server));
+    const { id: roundTableId, chair, heads } = roundTable;
+    const ballotId = await openBallot(roundTable);
+    await heads.get("head-ke")!.execute("CastVote", { ballotId, choice: "FOR" });
+    for (const ref of ["head-ke", "head-zm"]) await heads.get(ref)!.mutate("checkOut", { roundTableId });
+    await chair.mutate("closeBallot", { ballotId });
+    await heads.get("head-zm")!.mutate("checkIn", { roundTableId });
+    const query = "query($id: ID!) { ballot(id: $id) { decision { eligibleCount absentCount } } }";
+    expect((await chair.send(query, { id: ballotId })).data.ballot.decision).toEqual({
+      eligibleCount: 6,
+      absentCount: 1,
+    });
+  });
+});

@@ -15,6 +15,7 @@ const open: Situation = {
   isCalling: false,
   question: null,
   mayForward: false,
+  hasCurrentItem: false,
   hasNextItem: false,
 };
 const ballot = (state: "OPEN" | "LOCKING" | "CLOSED", mode: "RECORDED" | "CONSENSUS" | "ROLL_CALL" = "RECORDED") => ({
@@ -80,6 +81,8 @@ describe("the next step of the facilitator", () => {
     ["amendments are left", { question: "AMENDMENT" }, "voteOnAmendment", 1],
     ["no amendments are left", { question: "TEXT", hasNextItem: true }, "voteOnText", 1],
     ["the text is adopted", { mayForward: true, hasNextItem: true }, "forward", 1],
+    ["nothing is left to decide", { hasCurrentItem: true, hasNextItem: true }, "finishItem", 1],
+    ["nothing is left to decide in the last item", { hasCurrentItem: true }, "finishItem", 1],
     ["the item is finished", { hasNextItem: true }, "nextItem", 1],
     ["the last item is finished", {}, "closeSitting", 2],
   ] as const)("if %s", (_, change, step, place) => {
@@ -89,6 +92,7 @@ describe("the next step of the facilitator", () => {
 
   it("can be left out if it sends an adopted text to the plenary", () => {
     expect(alternativeStep({ ...open, mayForward: true, hasNextItem: true })).toBe("nextItem");
+    expect(alternativeStep({ ...open, mayForward: true, hasCurrentItem: true })).toBe("finishItem");
     expect(alternativeStep({ ...open, mayForward: true })).toBeNull();
   });
 

@@ -160,7 +160,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         .waitFor();
       await eventually("the chair sees it", async () => (await tallyOf(chair.page))["FOR"] === 1);
       await eventually("the hall screen counts it", async () =>
-        /\b1 of 49 have voted/.test(await hallScreen.page.locator("main").innerText()),
+        /\b1 of 35 have voted/.test(await hallScreen.page.locator("main").innerText()),
       );
     });
 
@@ -179,14 +179,14 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
       expect(counted).toBe(25);
       await eventually(
         "the facilitator page shows the correct tally",
-        async () => (await tallyOf(chair.page))["none"] === 24,
+        async () => (await tallyOf(chair.page))["none"] === 10,
         30_000,
       );
-      await expectValue(() => tallyOf(chair.page), { FOR: 13, AGAINST: 8, ABSTAIN: 4, none: 24 });
+      await expectValue(() => tallyOf(chair.page), { FOR: 13, AGAINST: 8, ABSTAIN: 4, none: 10 });
       expect(await getBallot()).toMatchObject({ turnout: { voted: 25 }, tally: { for: 13, against: 8, abstain: 4 } });
       await eventually(
         "the hall screen counts them",
-        async () => /\b25 of 49 have voted/.test(await hallScreen.page.locator("main").innerText()),
+        async () => /\b25 of 35 have voted/.test(await hallScreen.page.locator("main").innerText()),
         30_000,
       );
       await delegate.page
@@ -204,10 +204,10 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         expect(counted).toBe(6);
         await eventually(
           "the facilitator page shows the correct tally",
-          async () => (await tallyOf(chair.page))["none"] === 18,
+          async () => (await tallyOf(chair.page))["none"] === 4,
           40_000,
         );
-        await expectValue(() => tallyOf(chair.page), { FOR: 19, AGAINST: 8, ABSTAIN: 4, none: 18 });
+        await expectValue(() => tallyOf(chair.page), { FOR: 19, AGAINST: 8, ABSTAIN: 4, none: 4 });
         await chair.page.getByRole("button", { name: "Close the vote …" }).click();
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
         await chair.page.locator(".verdict").waitFor();

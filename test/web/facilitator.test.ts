@@ -52,17 +52,17 @@ describeInBrowser("the facilitator page", () => {
     await page.getByText("The sitting is open.").waitFor();
     await page.getByRole("button", { name: "Undo" }).click();
     await page.getByRole("button", { name: "Open the sitting" }).click();
-    await page.getByRole("button", { name: "Next: item 2" }).click();
-    await page.getByText("Item 2 is open.").waitFor();
+    await page.getByRole("button", { name: "Finish item 1" }).click();
+    await page.getByText("Item 1 is finished. Item 2 is open.").waitFor();
     // Undo brings back item 1.
     await page.getByRole("button", { name: "Undo" }).click();
     await page.locator(".item[data-current]").getByText("Within 24 hours").waitFor();
-    await page.getByRole("button", { name: "Next: item 2" }).click();
+    await page.getByRole("button", { name: "Finish item 1" }).click();
     // In the demo, this item has an open breakout.
     await page.getByRole("button", { name: "Ask for priorities" }).waitFor();
     await page.getByText("Other steps").click();
     await page.getByRole("button", { name: "End the breakout" }).click();
-    await page.getByRole("button", { name: "Next: item 3" }).click();
+    await page.getByRole("button", { name: "Finish item 2" }).click();
     await page.getByRole("button", { name: "Vote on the text" }).click();
     // The dialog says what will apply before the vote opens.
     const dialog = page.getByRole("dialog");
@@ -72,7 +72,7 @@ describeInBrowser("the facilitator page", () => {
     await dialog.getByRole("combobox", { name: "What the room sees during the vote" }).selectOption("LIVE");
     await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
     await page.locator(".timing .countdown").waitFor();
-    await expectValue(() => tallyOf(page), { FOR: 0, AGAINST: 0, ABSTAIN: 0, none: 49 });
+    await expectValue(() => tallyOf(page), { FOR: 0, AGAINST: 0, ABSTAIN: 0, none: 30 });
 
     const open = (
       await roundTable.chair.send(
@@ -87,8 +87,8 @@ describeInBrowser("the facilitator page", () => {
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 15), "FOR");
     await roundTable.castVotes(ballotId, PRESENT.slice(15, 20), "AGAINST");
     await roundTable.castVotes(ballotId, PRESENT.slice(20, 22), "ABSTAIN");
-    await eventually("all votes are shown", async () => (await tallyOf(page))["none"] === 27);
-    await expectValue(() => tallyOf(page), { FOR: 15, AGAINST: 5, ABSTAIN: 2, none: 27 });
+    await eventually("all votes are shown", async () => (await tallyOf(page))["none"] === 8);
+    await expectValue(() => tallyOf(page), { FOR: 15, AGAINST: 5, ABSTAIN: 2, none: 8 });
     // The list shows the vote of each delegation.
     const seat = (name: string) => page.locator(".seat").filter({ hasText: `${name}:` });
     await expectText(seat("Angola"), "Yes");
@@ -115,7 +115,7 @@ describeInBrowser("the facilitator page", () => {
     expect((await roundTable.getBallot(ballotId)).state).toBe("CLOSED");
     await page.getByRole("button", { name: "Announce the result" }).click();
     await page.getByRole("button", { name: "Send it to the plenary" }).waitFor();
-    await page.getByRole("button", { name: /^Next: item \d$/ }).waitFor();
+    await page.getByRole("button", { name: "Finish item 3" }).waitFor();
     expect((await roundTable.getBallot(ballotId)).state).toBe("DECLARED");
 
     // The result of a decided text stays in view.
@@ -293,7 +293,7 @@ describeInBrowser("the facilitator page", () => {
       );
       await page.waitForTimeout(120);
     }
-    await eventually("the votes are shown", async () => (await tallyOf(page))["none"] === 19);
+    await eventually("the votes are shown", async () => (await tallyOf(page))["none"] === 0);
     await page.getByText("All present have voted").waitFor();
     // A growing number moves inside its own table cell. Nothing else may move.
     const shifted = (await page.evaluate("window.shifted")) as string[];
@@ -322,7 +322,7 @@ describeInBrowser("the facilitator page", () => {
     await page.locator(".connection[data-phase=back]").waitFor({ timeout: 20_000 });
     // A busy server may send the missed votes a moment later.
     await eventually("the missed votes are shown", async () => (await tallyOf(page))["FOR"] === 20);
-    await expectValue(() => tallyOf(page), { FOR: 20, AGAINST: 0, ABSTAIN: 0, none: 29 });
+    await expectValue(() => tallyOf(page), { FOR: 20, AGAINST: 0, ABSTAIN: 0, none: 10 });
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
     await context.close();

@@ -80,7 +80,7 @@ describeInBrowser("the hall screen", () => {
       mode: "RECORDED",
       tallyVisibility: "HIDDEN",
     });
-    await expectText(page, /Vote on the whole text[^]*0 of 194 have voted\s+Voting is open/);
+    await expectText(page, /Vote on the whole text[^]*0 of 194 have voted\s+Nobody is absent\s+Voting is open/);
     await plenary.castVotes(ballotId, { AD: "FOR", AE: "FOR", AF: "AGAINST", AG: "FOR", AL: "ABSTAIN" });
     await expectText(page, /5 of 194 have voted/);
     await page.reload();
@@ -119,7 +119,7 @@ describeInBrowser("the hall screen", () => {
     });
     await expectText(page, /0 of 194 have voted[^]*Yes/);
     await plenary.castVotes(ballotId, { AD: "FOR", AE: "AGAINST", AF: "AGAINST" });
-    await expectText(page, /3 of 194 have voted\s+Yes\s+1\s+No\s+2/);
+    await expectText(page, /3 of 194 have voted\s+Nobody is absent\s+Yes\s+1\s+No\s+2/);
     expect((await watched.jsonValue()).shifts).toBeLessThan(0.01);
     await plenary.mutateAsChair("lockBallot", { ballotId, seconds: 5 });
     await expectText(page, /00:0\d[^]*Voting closes/);
@@ -146,7 +146,7 @@ describeInBrowser("the hall screen", () => {
     await expectText(page, /^(?![^]*Secret ballot)/);
   });
 
-  it("names the delegations that have not voted once they fit on the screen, unless the tally is live", async () => {
+  it("names the delegations that have not voted once they fit on the screen, unless an observer sees the tally live", async () => {
     const { page } = hall;
     const voters = ["CA", "FR", "ZM"];
     const record = (isPresent: boolean): Promise<void> => {
@@ -160,7 +160,7 @@ describeInBrowser("the hall screen", () => {
       await record(false);
       if (tallyVisibility === "TURNOUT") await expectText(page, /Not voted yet\s+Canada\s+France\s+Zambia/);
       await plenary.castVotes(ballotId, { FR: "FOR" });
-      await expectText(page, tallyVisibility === "TURNOUT" ? /Not voted yet\s+Canada\s+Zambia/ : /1 of 194[^]*Yes\s+1/);
+      await expectText(page, tallyVisibility === "TURNOUT" ? /Not voted yet\s+Canada\s+Zambia/ : /1 of 3 [^]*Yes\s+1/);
       if (tallyVisibility === "LIVE") expect(await screenText(page)).not.toContain("Canada");
       await plenary.mutateAsChair("cancelBallot", { ballotId, reason: "tried" });
       await record(true);

@@ -38,6 +38,11 @@ interface Row {
 export const OF_QUORUM_BASE = `(d.kind = 'MEMBER' AND
   (${ACCREDITED_DELEGATION} OR coalesce(r.rules->'quorum'->>'basis', 'MEMBERS') = 'MEMBERS'))`;
 
+/** SQL condition: the delegation of `e` (ballot_eligibility) voted or objected. False if it was not eligible. */
+export const TOOK_PART = `(coalesce(e.has_voted, false)
+  OR EXISTS (SELECT FROM vote v WHERE v.ballot_id = e.ballot_id AND v.delegation_id = e.delegation_id)
+  OR EXISTS (SELECT FROM consensus_objection o WHERE o.ballot_id = e.ballot_id AND o.delegation_id = e.delegation_id))`;
+
 // Every number is counted from the rows. There are no stored counters that could become wrong. Arrays take the place of
 // joins. With a join and no statistics, as after an import, PostgreSQL reads all seats for each delegation.
 const COUNTS = `

@@ -8,7 +8,7 @@ import { BallotClosedEvent } from "./ballot.events.js";
 import { isLive } from "./ballot.policy.js";
 import { BallotMode } from "./ballot.enums.js";
 import { nameOf } from "./ballot-terms.js";
-import { countBallot, OF_QUORUM_BASE } from "./ballot-counts.js";
+import { countBallot, OF_QUORUM_BASE, TOOK_PART } from "./ballot-counts.js";
 import { decide, type DecisionInput, type Verdict, withoutCounts } from "./decision.rules.js";
 import { Decision } from "./decision.entity.js";
 import { proofOf, rollOf } from "./proof.js";
@@ -152,8 +152,3 @@ async function recordPresenceAtClose(
   );
   return { quorumBase: row!.base, presentAtClose: row!.present, eligiblePresent: row!.eligible };
 }
-
-/** SQL condition: the delegation of `e` (ballot_eligibility) voted or objected. False if it was not eligible. */
-const TOOK_PART = `(coalesce(e.has_voted, false)
-  OR EXISTS (SELECT FROM vote v WHERE v.ballot_id = e.ballot_id AND v.delegation_id = e.delegation_id)
-  OR EXISTS (SELECT FROM consensus_objection o WHERE o.ballot_id = e.ballot_id AND o.delegation_id = e.delegation_id))`;

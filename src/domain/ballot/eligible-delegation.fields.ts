@@ -1,4 +1,4 @@
-import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { guard } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -11,6 +11,7 @@ import { nameOf } from "./ballot-terms.js";
 import { countsIn } from "./ballot.loaders.js";
 import { areVotesChangeable, maySeeProof, maySeeTally, visibleTo } from "./ballot.policy.js";
 import { BallotMode, Outlook } from "./ballot.enums.js";
+import { Decision } from "./decision.entity.js";
 import { outlookOf } from "./outlook.rules.js";
 import * as load from "./eligible-delegation.loaders.js";
 import { EligibleDelegation } from "./eligible-delegation.types.js";
@@ -75,5 +76,16 @@ export class EligibleDelegationsResolver {
   })
   async provenRoll(@Root() ballot: Ballot, @Ctx() context: Context): Promise<string> {
     return canonicalJson(await context.load(load.provenRoll, ballot.id));
+  }
+}
+
+@Resolver(() => Decision)
+export class DecisionAbsenceResolver {
+  @shareable
+  @FieldResolver(() => Int, {
+    description: "Delegations that were entitled to vote, took no part and were absent at the close.",
+  })
+  absentCount(@Root() decision: Decision, @Ctx() context: Context): Promise<number> {
+    return context.load(load.absentCountOf, decision.ballotId);
   }
 }

@@ -3,6 +3,7 @@ import { type Context, joinKey, orderByKey } from "../../platform/graphql/contex
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
+import { TOOK_PART } from "./ballot-counts.js";
 import type { Ballot } from "./ballot.entity.js";
 import { rollsOf } from "./proof.js";
 import type { RollLine } from "./proof.rules.js";
@@ -19,6 +20,18 @@ export const eligibilityOf = rowBy(BallotEligibility, ["ballotId", "delegationId
 /** The lists whose hash is the `rollHash` of the decisions. */
 export async function provenRoll(reader: Reader, ballotIds: readonly string[]): Promise<RollLine[][]> {
   return reader.read((tx) => rollsOf(tx, ballotIds));
+}
+
+/** How many eligible delegations of each closed ballot were absent at the close and took no part. */
+export async function absentCountOf(reader: Reader, ballotIds: readonly string[]): Promise<number[]> {
+  const rows: { id: string; absent: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT e.ballot_id AS id, count(*)::int AS absent FROM ballot_eligibility e
+       WHERE e.ballot_id = ANY($1) AND NOT e.present_at_close AND NOT ${TOOK_PART} GROUP BY e.ballot_id`,
+      [ballotIds],
+    ),
+  );
+  return orderByKey(ballotIds, rows, (row) => row.id).map((row) => row?.absent ?? 0);
 }
 
 /** `Ballot.subject`, which is not loaded with the ballot. */

@@ -29,7 +29,7 @@ import { ReadInVoteService } from "./procedure/read-in-vote.service.js";
 import { RollCallVoteService } from "./procedure/roll-call-vote.service.js";
 import { VoteIntentionService } from "./procedure/vote-intention.service.js";
 import { DecisionRecountResolver, RecountResolver } from "./recount.fields.js";
-import { EligibleDelegationsResolver } from "./eligible-delegation.fields.js";
+import { DecisionAbsenceResolver, EligibleDelegationsResolver } from "./eligible-delegation.fields.js";
 import { KeyCleanupService } from "./secret/key-cleanup.service.js";
 import { SealingService } from "./secret/sealing.service.js";
 import { SecretVotingService } from "./secret/secret-voting.service.js";
@@ -85,6 +85,7 @@ export const ballotModule: DomainModule = {
         new RecommendationMotionsResolver(),
         new BallotScheduleMutations(closing),
         new BallotResolver(),
+        new DecisionAbsenceResolver(),
         new EligibleDelegationsResolver(),
         new VoteResolver(),
         new DecisionResolver(),

@@ -1,6 +1,7 @@
 import { Link } from "wouter";
 import { decisionSentence, quorumSentence, ruleSentence } from "../../parts/ballot/decision-sentences.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
+import { turnoutOf } from "../../parts/ballot/turnout.js";
 import { t } from "../../messages/messages.js";
 import type { Ballot } from "./viewer.js";
 
@@ -20,7 +21,12 @@ export function Result({ ballot }: { readonly ballot: Ballot }) {
       {state === "ANNULLED" && <p className="notice is-warning">{t("delegate.result.annulled")}</p>}
       <p className="result-sentence">{decisionSentence(decision, ballot)}</p>
       {ballot.tally && ballot.mode !== "CONSENSUS" && (
-        <TallyBars turnout={ballot.turnout} tally={ballot.tally} caption={t("tally.title")} />
+        <TallyBars
+          turnout={ballot.turnout}
+          expected={turnoutOf(ballot, []).expected}
+          tally={ballot.tally}
+          caption={t("tally.title")}
+        />
       )}
       <p className="quiet">{ruleSentence(decision, ballot.majorityRule)}</p>
       <p className="quiet">{quorumSentence(decision)}</p>

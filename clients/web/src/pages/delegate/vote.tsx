@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef } from "react";
 import { Mark } from "../../parts/ballot/mark.js";
 import type { VoteChoice } from "../../api/generated/types.js";
+import { absenceSentence, turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { t } from "../../messages/messages.js";
 import { useVoting } from "./use-voting.js";
 import { DisclosureRules } from "./disclosure-rules.js";
@@ -58,9 +59,7 @@ export function Vote({ ballot, viewer }: { readonly ballot: Ballot; readonly vie
             {t("delegate.vote.change")}
           </button>
         )}
-        <p className="quiet figures number">
-          {t("tally.voted", { voted: ballot.turnout.voted, eligible: ballot.turnout.eligible })}
-        </p>
+        <Turnout ballot={ballot} viewer={viewer} />
         <p className="quiet">{t("delegate.vote.waiting")}</p>
       </>
     );
@@ -71,6 +70,17 @@ export function Vote({ ballot, viewer }: { readonly ballot: Ballot; readonly vie
       {ballot.disclosure && <DisclosureRules {...ballot.disclosure} />}
       <VotingForm ballot={ballot} voting={voting} hint={t(voteChangeMessage(viewer, ballot))} />
     </>
+  );
+}
+
+function Turnout({ ballot, viewer }: { readonly ballot: Ballot; readonly viewer: Viewer }) {
+  const turnout = turnoutOf(ballot, viewer.roundTable.seats);
+  return (
+    <div className="figures">
+      <p className="number">{turnoutSentence(turnout)}</p>
+      <p className="small quiet">{absenceSentence(turnout)}</p>
+      {turnout.isRounded && <p className="small quiet">{t("tally.rounded")}</p>}
+    </div>
   );
 }
 

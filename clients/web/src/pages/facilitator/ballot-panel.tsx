@@ -6,6 +6,7 @@ import {
   FacilitatorStopCountdownDocument,
 } from "../../api/generated/facilitator-actions.js";
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
+import { absenceSentence, turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { majorityLabel } from "../../parts/ballot/majority-label.js";
 import { Countdown, useSecondsUntil } from "../../parts/countdown.js";
 import { enumLabel, useAction } from "../../parts/action.js";
@@ -174,20 +175,23 @@ function outlookOf(ballot: Ballot, seats: ReadonlyMap<string, Seat>): string {
 
 function Tally({ ballot }: { readonly ballot: Ballot }) {
   const { seats } = useRoundTable();
-  const { voted, eligible } = ballot.turnout;
-  const message = t("tally.voted", { voted, eligible });
+  const turnout = turnoutOf(ballot, seats.values());
+  const { voted, expected } = turnout;
+  const message = turnoutSentence(turnout);
   const takesVotes = ballot.state === "OPEN" || ballot.state === "LOCKING";
   useEffect(() => {
     if (takesVotes && voted > 0) announceFigures(message);
   }, [message, takesVotes, voted]);
   return (
     <>
-      <TallyBars turnout={ballot.turnout} tally={ballot.tally} caption={t("tally.title")} />
+      <TallyBars turnout={ballot.turnout} expected={expected} tally={ballot.tally} caption={t("tally.title")} />
+      <p className="quiet figures">{absenceSentence(turnout)}</p>
       {takesVotes && (
         <p className="quiet">
           {majorityLabel(ballot.majority, ballot.majorityRule)}. {outlookOf(ballot, seats)}
         </p>
       )}
+      {turnout.isRounded && <p className="quiet">{t("tally.rounded")}</p>}
     </>
   );
 }

@@ -2,6 +2,7 @@ import {
   FacilitatorCloseBallotDocument,
   FacilitatorLockBallotDocument,
 } from "../../api/generated/facilitator-actions.js";
+import { turnoutOf } from "../../parts/ballot/turnout.js";
 import { useTimes } from "../../parts/app-context.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
@@ -29,7 +30,6 @@ interface CloseVoteDialogProps {
 export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
   const ballot = useBallot(opened.id) ?? opened;
   const question = useQuestion(ballot);
-  const { seats } = useRoundTable();
   const times = useTimes();
   const close = useAction(FacilitatorCloseBallotDocument);
   const lock = useAction(FacilitatorLockBallotDocument);
@@ -67,7 +67,7 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
       {isConsensus ? (
         <p>{t("consensus.objections", { count: ballot.objections.length })}</p>
       ) : (
-        <WithoutVote ballot={ballot} names={presentWithoutVote(ballot, seats)} />
+        <WithoutVote ballot={ballot} />
       )}
       {unconfirmed.length > 0 && (
         <p className="notice is-warning">{t("close.unconfirmed", { count: unconfirmed.length })}</p>
@@ -83,9 +83,16 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
   );
 }
 
-function WithoutVote({ ballot, names }: { readonly ballot: Ballot; readonly names: readonly string[] }) {
-  const { voted, eligible } = ballot.turnout;
-  if (ballot.mode === "SECRET") return <p>{t("tally.missing", { missing: Math.max(0, eligible - voted) })}</p>;
+function WithoutVote({ ballot }: { readonly ballot: Ballot }) {
+  const { seats } = useRoundTable();
+  const { voted, expected, isRounded } = turnoutOf(ballot, seats.values());
+  if (ballot.mode === "SECRET" && voted < expected)
+    return (
+      <p>
+        {t("tally.missing", { missing: expected - voted })}. {isRounded && t("tally.rounded")}
+      </p>
+    );
+  const names = presentWithoutVote(ballot, seats);
   if (names.length === 0) return <p className="notice is-good">{t("close.everybodyVoted")}</p>;
   const rest = names.length - MAX_NAMED;
   return (

@@ -4,6 +4,7 @@ import {
   FacilitatorCallAttendanceDocument,
 } from "../../api/generated/facilitator-actions.js";
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
+import { turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
@@ -23,6 +24,7 @@ interface Row {
   readonly name: string;
   readonly mark: MarkKind;
   readonly isPresent: boolean;
+  readonly isEligible: boolean;
   /** Whether the ballot waits for its vote. */
   readonly isAwaited: boolean;
   /** Whether it came after the opening and could be admitted. */
@@ -65,6 +67,7 @@ function rowsOf({ seats, conference }: RoundTable, ballot: Ballot | null): Row[]
       name: nameOf(delegation),
       mark: objected.has(delegation.id) ? "AGAINST" : (entry?.vote?.choice ?? (entry?.hasVoted ? "voted" : "none")),
       isPresent,
+      isEligible: entry !== undefined,
       isAwaited: entry?.hasVoted === false && isPresent,
       isLate: takesVotes && !entry && isPresent && delegation.mayVote && conference.ruleSet.allowsLateAdmission,
       isCalled: delegation.id === called,
@@ -84,7 +87,7 @@ function noteFor(delegation: Seat["delegation"], ballot: Ballot | null, isEligib
 }
 
 function Voters({ ballot, rows }: { readonly ballot: Ballot; readonly rows: readonly Row[] }) {
-  const { mayPreside } = useRoundTable();
+  const { mayPreside, seats } = useRoundTable();
   const admit = useAction(FacilitatorAdmitToBallotDocument);
   /**
    * The delegations without a vote when the chair asked for them; null to show all. They stay in place when they vote or
@@ -95,11 +98,10 @@ function Voters({ ballot, rows }: { readonly ballot: Ballot; readonly rows: read
   const late = rows.filter(({ isLate }) => isLate);
   /** They may have no working device, so the chair must find them among the others without a vote. */
   const absent = rows.filter((row) => !row.isPresent && row.mayBeRecorded);
-  const { voted, eligible } = ballot.turnout;
   return (
     <>
       <div className="top">
-        <h2 id="delegations-title">{t("tally.voted", { voted, eligible })}</h2>
+        <h2 id="delegations-title">{turnoutSentence(turnoutOf(ballot, seats.values()))}</h2>
       </div>
       {ballot.mode === "SECRET" ? (
         <p className="quiet">{t("delegations.secret")}</p>
@@ -177,9 +179,10 @@ function Voter({ row, ballot }: { readonly row: Row; readonly ballot: Ballot }) 
   const openDialog = useDialogs();
   const record = (): void => openDialog((close) => <ReadInDialog ballot={ballot} delegationId={id} onClose={close} />);
   const state = [t(MARKS[mark]), isPresent ? null : t("seat.absent"), note].filter(Boolean).join(", ");
+  const isOut = mark === "none" && !(isPresent && row.isEligible);
   return (
-    <li className="seat" data-absent={!isPresent || undefined} data-called={isCalled || undefined} title={note}>
-      {isPresent || mark !== "none" ? <Mark kind={mark} /> : <i className="mark" />}
+    <li className="seat" data-absent={isOut || undefined} data-called={isCalled || undefined} title={note}>
+      {isOut ? <i className="mark" /> : <Mark kind={mark} />}
       {mayPreside && row.mayBeRecorded ? (
         <button type="button" className="seat-name item-button" title={t("readIn.note")} onClick={record}>
           <bdi>{name}</bdi>
@@ -241,12 +244,11 @@ function Attendance({ roundTable, rows }: { readonly roundTable: RoundTable; rea
             <label>
               <input
                 type="checkbox"
-                className="unseen"
                 checked={row.isPresent}
-                disabled={!mayPreside || isOver || record.isBusy}
+                disabled={!mayPreside || isOver}
+                aria-disabled={record.isBusy || undefined}
                 onChange={() => void change(row)}
               />
-              {row.isPresent ? <Icon name="check" /> : <i className="mark" />}
               <bdi className="seat-name" title={row.name}>
                 {row.name}
               </bdi>

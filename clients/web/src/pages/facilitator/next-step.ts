@@ -17,6 +17,7 @@ export interface Situation {
   readonly question: "AGAIN" | "AMENDMENT" | "TEXT" | null;
   /** Whether the adopted text can go to the plenary. */
   readonly mayForward: boolean;
+  readonly hasCurrentItem: boolean;
   readonly hasNextItem: boolean;
 }
 
@@ -52,6 +53,7 @@ export const PLACES = {
   voteOnText: 1,
   motion: 1,
   forward: 1,
+  finishItem: 1,
   nextItem: 1,
   backToBoard: 1,
   showText: 1,
@@ -83,7 +85,12 @@ export function nextStep(situation: Situation): Step | null {
   if (draft === "OPEN") return "showText";
   if (breakout === "LOADING") return null;
   if (breakout) return breakout === "HIDDEN" ? "backToBoard" : breakoutStep(breakout, draft !== undefined);
-  return textStep(situation) ?? (draft ? "showText" : situation.hasNextItem ? "nextItem" : "closeSitting");
+  return textStep(situation) ?? (draft ? "showText" : (itemStep(situation) ?? "closeSitting"));
+}
+
+/** Finishing an item takes up the next one. The last item is finished too, because the end of the sitting leaves it pending. */
+function itemStep({ hasCurrentItem, hasNextItem }: Situation): Step | null {
+  return hasCurrentItem ? "finishItem" : hasNextItem ? "nextItem" : null;
 }
 
 /** Returns what can be done with the text. During a breakout, it is one of the other steps. */
@@ -109,7 +116,7 @@ function breakoutStep({ ideaCount, topicCount, ranking, needsText }: BreakoutSit
 export function alternativeStep(situation: Situation): Step | null {
   const next = nextStep(situation);
   if (next === "voteOnText" || next === "voteOnAmendment") return "motion";
-  return next === "forward" && situation.hasNextItem ? "nextItem" : null;
+  return next === "forward" ? itemStep(situation) : null;
 }
 
 /**

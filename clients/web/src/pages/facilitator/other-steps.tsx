@@ -30,6 +30,7 @@ import { type RoundTable, useRoundTable } from "./round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
 import type { Ballot, OtherStep, TextDetails } from "./types.js";
 import { useReportChange } from "./undo.js";
+import { useNextItem } from "./use-next-item.js";
 import { useWritingSteps } from "./writing-steps.js";
 
 interface OtherStepsProps {
@@ -47,6 +48,7 @@ interface OtherStepsProps {
 export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {
   const openDialog = useDialogs();
   const simple = useSimpleSteps(roundTable);
+  const finish = useNextItem(roundTable);
   const writing = useWritingSteps(text);
   useShortcuts();
   const { presidingOfficer, myAdmission } = roundTable;
@@ -87,6 +89,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       t("other.item"),
       () => openDialog((close) => <ChooseItemDialog roundTable={roundTable} onClose={close} />),
     ],
+    [isFree && item !== undefined, t("steps.finishItem", { number: item?.position ?? 0 }), finish.run],
     [
       isFree && item !== undefined,
       t("other.defer", { number: item?.position ?? 0 }),
@@ -125,7 +128,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       () => openDialog((close) => <CloseSittingDialog roundTable={roundTable} onClose={close} />),
     ],
   ];
-  return <StepsMenu steps={steps} problem={simple.problem} />;
+  return <StepsMenu steps={steps} problem={simple.problem ?? finish.problem} />;
 }
 
 /** The step that starts the drafting screens, or returns to them. */

@@ -44,11 +44,12 @@ export function Result({ ballot, children: votes }: { readonly ballot: Ballot; r
       </>
     );
   const isWaiting = ballot.state === "CLOSED";
+  const isLive = ballot.tallyVisibility === "LIVE" && ballot.mode !== "SECRET";
   return (
     <div className="result figures">
       {isWaiting && (
         <h1 className="above" id={`question-${ballot.id}`}>
-          {t(mayPreside ? "result.readOut" : "result.waiting")}
+          {t(!mayPreside ? "result.waiting" : isLive ? "result.readOutLive" : "result.readOut")}
         </h1>
       )}
       <blockquote className="verdict" data-outcome={decision.outcome}>

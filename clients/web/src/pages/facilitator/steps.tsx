@@ -117,6 +117,7 @@ function situationOf(
     isCalling: rollCall !== null && (rollCall.next !== undefined || rollCall.unmarked > 0),
     question: text && questionOn(text),
     mayForward: text?.state === "ADOPTED" && roundTable.kind === "REGIONAL",
+    hasCurrentItem: currentItem(roundTable) !== undefined,
     hasNextItem: nextItem(roundTable.agendaItems) !== undefined,
   };
 }
@@ -188,6 +189,9 @@ function OtherPlace({
   const first = firstItem(roundTable, textId);
   if (step === "openSitting" && number === 2 && first)
     return <span className="later">{t("steps.itemOpensToo", { number: first.position })}</span>;
+  const next = nextItem(roundTable.agendaItems);
+  if (step === "finishItem" && number === 2 && next)
+    return <span className="later">{t("steps.itemFollows", { number: next.position })}</span>;
   const isVote = ballot !== null || step === "voteOnAmendment" || step === "voteOnText" || step === "voteAgain";
   return isVote && <span className="later">{t(number === 2 ? "close.now" : "steps.announce")}</span>;
 }
@@ -241,6 +245,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     voteOnText: vote,
     motion: () => openDialog((close) => <MotionDialog text={text!} onClose={close} />),
     forward: () => openDialog((close) => <ForwardDialog text={text!} onClose={close} />),
+    finishItem: changeItem.run,
     nextItem: changeItem.run,
     showText: () => openDialog((close) => <ShowTextDialog id={draft!} onClose={close} />),
     backToBoard: () => chooseText(null),
@@ -261,6 +266,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
       return t(key, { number: numberOf(amendment) });
     }
     if (step === "adoptByConsensus" && ballot?.motion) return t("steps.decideByConsensus");
+    if (step === "finishItem") return t("steps.finishItem", { number: currentItem(roundTable)?.position ?? 0 });
     if (step === "nextItem" && next) return t("steps.nextItem", { number: next.position });
     if (step === "callNext" && rollCall)
       return rollCall.next

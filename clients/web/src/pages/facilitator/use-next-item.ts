@@ -5,7 +5,7 @@ import { nextItem } from "./next-step.js";
 import type { Item, RoundTable } from "./round-table-context.js";
 import { useReportChange } from "./undo.js";
 
-/** Ends the current agenda item and takes up the next one. This can be undone. */
+/** Ends the current agenda item and takes up the next one, as far as they exist. This can be undone. */
 export function useNextItem(roundTable: RoundTable) {
   const close = useAction(mutations.FacilitatorCloseAgendaItemDocument);
   const takeUp = useAction(mutations.FacilitatorTakeUpAgendaItemDocument);
@@ -14,13 +14,15 @@ export function useNextItem(roundTable: RoundTable) {
   const report = useReportChange();
   return {
     run: async (): Promise<void> => {
-      const [current, next] = [currentItem(roundTable), nextItem(roundTable.agendaItems)!];
+      const [current, next] = [currentItem(roundTable), nextItem(roundTable.agendaItems)];
       if (current && (await close.run({ input: { agendaItemId: current.id } }))?.kind !== "done") return;
-      if ((await takeUp.run({ input: { agendaItemId: next.id } }))?.kind !== "done") return;
-      report(t("steps.itemIsOpen", { number: next.position }), () =>
+      if (next && (await takeUp.run({ input: { agendaItemId: next.id } }))?.kind !== "done") return;
+      const finished = current ? t("steps.itemIsFinished", { number: current.position }) : "";
+      const opened = next ? t("steps.itemIsOpen", { number: next.position }) : "";
+      report(`${finished} ${opened}`.trim(), () =>
         current
           ? reopen.run({ input: { agendaItemId: current.id } })
-          : suspend.run({ input: { agendaItemId: next.id } }),
+          : suspend.run({ input: { agendaItemId: next!.id } }),
       );
     },
     problem: close.problem ?? takeUp.problem,

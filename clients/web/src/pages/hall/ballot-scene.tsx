@@ -1,3 +1,4 @@
+import { absenceSentence, type RoomTurnout, turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { Countdown } from "../../parts/countdown.js";
 import { nameOf } from "../../parts/names.js";
 import { list, number } from "../../messages/formats.js";
@@ -18,6 +19,7 @@ interface BallotProps {
 export function BallotScene({ ballot, roundTable }: BallotProps) {
   const { mode, state, closesAt, closedAt } = ballot;
   const isOpen = closedAt === null;
+  const turnout = turnoutOf(ballot, roundTable.seats);
   return (
     <>
       <div className="hall-head">
@@ -36,7 +38,8 @@ export function BallotScene({ ballot, roundTable }: BallotProps) {
         <Passage ballot={ballot} />
       )}
       <div className="hall-state" data-state={state}>
-        {mode !== "SECRET" && mode !== "CONSENSUS" && <Turnout ballot={ballot} />}
+        {mode !== "SECRET" && mode !== "CONSENSUS" && <Turnout ballot={ballot} turnout={turnout} />}
+        {mode === "SECRET" && <p className="hall-note">{absenceSentence(turnout)}</p>}
         <p>{t(stateKey(ballot))}</p>
       </div>
       {isOpen || mode === "CONSENSUS" ? (
@@ -53,11 +56,12 @@ export function BallotScene({ ballot, roundTable }: BallotProps) {
 /** The votes or objections so far. An objection ends a consensus, so it stays visible after the close. */
 function Progress({ ballot, roundTable }: BallotProps) {
   if (ballot.mode === "CONSENSUS") return <Objections ballot={ballot} roundTable={roundTable} />;
-  if (ballot.mode === "SECRET") return <BallotBox ballot={ballot} />;
+  const turnout = turnoutOf(ballot, roundTable.seats);
+  if (ballot.mode === "SECRET") return <BallotBox turnout={turnout} />;
   const Delegations = fitByName(roundTable) ? Seats : showsVotes(ballot) ? VotingBoard : MissingVotes;
   return (
     <>
-      <Bar part={ballot.turnout.voted} whole={ballot.turnout.eligible} />
+      <Bar part={turnout.voted} whole={turnout.expected} />
       <Delegations ballot={ballot} roundTable={roundTable} />
     </>
   );
@@ -75,28 +79,33 @@ function stateKey({ closedAt, state, mode }: HallBallot) {
  * Shows the tally only if it is visible live. The API withholds other tallies from observers anyway; this is a second
  * safeguard.
  */
-function Turnout({ ballot: { turnout, tally, tallyVisibility } }: { readonly ballot: HallBallot }) {
-  const { voted, eligible } = turnout;
+function Turnout({ ballot, turnout }: { readonly ballot: HallBallot; readonly turnout: RoomTurnout }) {
+  const { tally, tallyVisibility } = ballot;
   return (
     <>
-      <p className="hall-count number">{t("tally.voted", { voted: number(voted), eligible: number(eligible) })}</p>
+      <div className="hall-turnout">
+        <p className="hall-count number">{turnoutSentence(turnout)}</p>
+        <p className="hall-note">{absenceSentence(turnout)}</p>
+      </div>
       {tallyVisibility === "LIVE" && tally && <Figures tally={tally} isInline />}
     </>
   );
 }
 
 /** The turnout of a secret ballot, only in words and without a mark for each vote. */
-function BallotBox({ ballot }: { readonly ballot: HallBallot }) {
-  const { voted, eligible } = ballot.turnout;
+function BallotBox({ turnout: { voted, expected: eligible, isRounded } }: { readonly turnout: RoomTurnout }) {
   return (
-    <p className="hall-huge">
-      <Multilingual
-        text={({ t }) => {
-          if (voted >= eligible) return t("hall.allPapers", { eligible });
-          return voted === 0 ? t("hall.noPapers") : t("hall.papers", { voted, eligible });
-        }}
-      />
-    </p>
+    <>
+      <p className="hall-huge">
+        <Multilingual
+          text={({ t }) => {
+            if (!isRounded) return t("hall.allPapers", { eligible });
+            return voted === 0 ? t("hall.noPapers") : t("hall.papers", { voted, eligible });
+          }}
+        />
+      </p>
+      {isRounded && <p className="hall-note">{t("tally.rounded")}</p>}
+    </>
   );
 }
 

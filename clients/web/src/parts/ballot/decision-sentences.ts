@@ -25,8 +25,9 @@ export function decisionSentence(
     return t("decision.consensus", { outcome, objections: decision.objectionCount });
   const { tally } = decision;
   if (!tally) return t("decision.withheld", { outcome });
-  const silent = Math.max(0, decision.eligibleCount - turnout.voted);
-  return t("decision.sentence", { outcome, ...tally, silent });
+  const absent = decision.absentCount;
+  const silent = Math.max(0, decision.eligibleCount - turnout.voted - absent);
+  return t("decision.sentence", { outcome, ...tally, silent, absent });
 }
 
 /** Returns a sentence with the majority rule and the number of votes that were needed. */

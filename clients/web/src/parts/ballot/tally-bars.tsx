@@ -8,6 +8,8 @@ export const CHOICES: readonly VoteChoice[] = ["FOR", "AGAINST", "ABSTAIN"];
 
 interface TallyBarsProps {
   readonly turnout: { readonly voted: number; readonly eligible: number };
+  /** Delegations that have voted or could have. Absent ones are not shown as "Not voted". */
+  readonly expected: number;
   /** Null while the tally is not visible. Then there is one bar for all who have voted. */
   readonly tally: { readonly for: number; readonly against: number; readonly abstain: number } | null;
   readonly caption: string;
@@ -17,7 +19,7 @@ interface TallyBarsProps {
  * The current votes as a table with bars. A full bar is the number of eligible delegations, so the scale never changes
  * and no row moves during a ballot.
  */
-export function TallyBars({ turnout, tally, caption }: TallyBarsProps) {
+export function TallyBars({ turnout, expected, tally, caption }: TallyBarsProps) {
   const rows: readonly (readonly [MarkKind, string, number])[] = tally
     ? [
         ["FOR", t("choice.FOR"), tally.for],
@@ -25,7 +27,7 @@ export function TallyBars({ turnout, tally, caption }: TallyBarsProps) {
         ["ABSTAIN", t("choice.ABSTAIN"), tally.abstain],
       ]
     : [["voted", t("choice.voted"), turnout.voted]];
-  const all = [...rows, ["none", t("choice.none"), Math.max(0, turnout.eligible - turnout.voted)] as const];
+  const all = [...rows, ["none", t("choice.none"), expected - turnout.voted] as const];
   return (
     <table className="tally figures">
       <caption className="unseen">{caption}</caption>
