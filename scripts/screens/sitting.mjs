@@ -138,7 +138,10 @@ async function changeParagraph(page) {
   );
 }
 
-async function takeVote(camera, { countries, question, hall, facilitator, delegate, asChair, asDelegate }) {
+async function takeVote(
+  camera,
+  { conferenceId, countries, question, hall, facilitator, delegate, asChair, asDelegate },
+) {
   const { nextAmendmentId, ...subject } = question;
   const { ballot } = await asChair("openBallot", { ...subject, closesAt: inThreeMinutes() }, "ballot { id }");
   const present = countries.filter((country, index) => index % 7 !== 5 && country !== "zm").slice(0, 35);
@@ -153,6 +156,8 @@ async function takeVote(camera, { countries, question, hall, facilitator, delega
   await camera.take("delegate-2-vote", { ...delegate, act: choose });
   await camera.take("hall-1-ballot", hall);
   await camera.take("facilitator-4-ballot", facilitator);
+  await camera.take("lobby-in-session", { code: "demo-delegate-zm" });
+  await camera.take("secretariat-in-session", { path: `/conference/${conferenceId}`, code: "demo-secretariat" });
   await vote(ballot.id, 27, 34);
   await asChair("closeBallot", { ballotId: ballot.id });
   await camera.take("facilitator-5-result", facilitator);

@@ -59,7 +59,7 @@ const GROUPS: readonly DeskGroup[] = [
       { path: "priorities", label: "desk.priorities", needs: ["isSecretariat"] },
       { path: "texts/conclusions", label: "lobby.conclusions", aliases: ["conclusions"], needs: ["isSecretariat"] },
       { path: "follow-up", label: "desk.followUp", needs: ["isSecretariat"] },
-      { path: "files", label: "desk.files", aliases: ["record", "masthead"] },
+      { path: "files", label: "desk.files", aliases: ["record"] },
     ],
   },
   {

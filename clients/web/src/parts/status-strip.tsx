@@ -22,8 +22,8 @@ interface StatusStripProps {
 export function StatusStrip({ title, who, children }: StatusStripProps) {
   return (
     <Strip title={title}>
-      {children}
       <ConnectionState />
+      {children}
       <AccountMenu who={who} />
     </Strip>
   );

@@ -6,9 +6,10 @@ import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { LoadingContent } from "../../parts/loading.js";
+import { Empty } from "../../parts/empty.js";
 import { RoundTableRow } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
-import { TaskGroup } from "./task-group.js";
+import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks, type Sitting } from "./tasks.js";
 import type { Conference } from "./types.js";
 
@@ -39,13 +40,12 @@ export function Overview({ conference }: { readonly conference: Conference }) {
     pendingIds: pending.map(({ id }) => id),
     now,
   });
-  const groups = groupTasks(tasks);
   return (
     <>
       <h1>{t("lobby.title")}</h1>
-      {!roundTables ? (
-        <LoadingContent error={error} retry={() => refetch()} />
-      ) : (
+      {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
+      {roundTables?.length === 0 && <Empty title={t("lobby.noTable")}>{t("lobby.noTableWords")}</Empty>}
+      {roundTables && roundTables.length > 0 && (
         <div className="sheet">
           <table className="list glance">
             <Columns />
@@ -65,21 +65,22 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           </table>
         </div>
       )}
-      {isComplete && <h2>{t("task.title", { count: groups.length })}</h2>}
-      {isComplete && groups.length === 0 && <p className="quiet">{t("task.noneWords")}</p>}
-      {isComplete && groups.length > 0 && (
-        <ul className="sheet tasks">
-          {groups.map((equal, index) => (
-            <TaskGroup
-              key={equal[0]!.kind}
-              tasks={equal}
-              isFirst={index === 0}
-              conference={conference}
-              delegations={pending}
-            />
-          ))}
-        </ul>
-      )}
+      {isComplete && <Tasks tasks={tasks} conference={conference} delegations={pending} />}
+    </>
+  );
+}
+
+function Tasks({ tasks, ...props }: Omit<TaskGroupProps, "isFirst">) {
+  const groups = groupTasks(tasks);
+  return (
+    <>
+      <h2>{t("task.title", { count: groups.length })}</h2>
+      {groups.length === 0 && <p className="quiet">{t("task.noneWords")}</p>}
+      <ul className="sheet tasks">
+        {groups.map((equal, index) => (
+          <TaskGroup key={equal[0]!.kind} {...props} tasks={equal} isFirst={index === 0} />
+        ))}
+      </ul>
     </>
   );
 }

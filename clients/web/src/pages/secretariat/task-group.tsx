@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import { TaskItem, type TaskItemProps, TaskLayout } from "./task-item.js";
 import type { SittingTask, Task } from "./tasks.js";
 
-interface TaskGroupProps extends Omit<TaskItemProps, "task"> {
+export interface TaskGroupProps extends Omit<TaskItemProps, "task"> {
   /** Tasks of one kind. */
   readonly tasks: readonly Task[];
 }

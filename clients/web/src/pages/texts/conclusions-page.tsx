@@ -9,7 +9,7 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading, LoadingContent } from "../../parts/loading.js";
 import { move, MoveButtons } from "../../parts/move-buttons.js";
 import { Problem } from "../../parts/problem.js";
 import { useDraft } from "../../parts/use-draft.js";
@@ -24,11 +24,15 @@ import { directionOf } from "./translation.js";
 
 /** Puts the texts that the plenary endorsed in order, with a preamble, and publishes them as the conclusions. */
 export function ConclusionsPage({ conference }: { readonly conference: Conference }) {
-  const [{ data }] = useQuery({ query: SecretariatRoundTablesDocument, variables: { id: conference.id } });
+  const [{ data, error }, refetch] = useQuery({
+    query: SecretariatRoundTablesDocument,
+    variables: { id: conference.id },
+  });
   const plenary = data?.conference?.roundTables.find(({ kind }) => kind === "PLENARY");
   return (
     <>
       <h1>{t("conclusions.title")}</h1>
+      {!data && <LoadingContent error={error} retry={() => refetch()} />}
       {plenary && (
         <FollowedRoundTable id={plenary.id}>
           {(roundTable) => <LoadedConclusions conference={conference} plenary={roundTable} />}

@@ -3,9 +3,10 @@ import { TextsRoundTableDocument } from "../../api/generated/texts.js";
 import type { TextsRoundTableQuery } from "../../api/generated/types.js";
 import type { RoundTableEvent } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
-import { FeedProvider, useFeedState } from "../../parts/app-context.js";
+import { FeedProvider, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
+import { Loading } from "../../parts/loading.js";
 
 export type RoundTable = NonNullable<TextsRoundTableQuery["roundTable"]>;
 
@@ -27,14 +28,19 @@ export function FollowedRoundTable({ id, children }: FollowedRoundTableProps) {
 }
 
 function Loaded({ id, children }: FollowedRoundTableProps) {
-  const { isLoaded } = useFeedState();
+  const feed = useFeed();
+  const { isLoaded, error } = useFeedState();
   const [{ data }] = useQuery({
     query: TextsRoundTableDocument,
     variables: { id, locale: locale() },
     requestPolicy: "cache-first",
     pause: !isLoaded,
   });
-  return data?.roundTable ? children(data.roundTable) : null;
+  return data?.roundTable ? (
+    children(data.roundTable)
+  ) : (
+    <Loading error={error ?? undefined} retry={() => feed.restart()} />
+  );
 }
 
 const CHANGES_TEXTS = new Set([

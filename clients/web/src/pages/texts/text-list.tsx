@@ -9,7 +9,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { ForwardDialog } from "../../parts/forward-dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { Loading } from "../../parts/loading.js";
+import { Loading, LoadingContent } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { Conference } from "../secretariat/types.js";
@@ -19,7 +19,10 @@ import { isVotable, type ListedText } from "./text-state.js";
 
 /** All texts by round table. Round tables that vote only on translated texts come first. */
 export function TextList({ conference }: { readonly conference: Conference }) {
-  const [{ data }] = useQuery({ query: SecretariatRoundTablesDocument, variables: { id: conference.id } });
+  const [{ data, error }, refetch] = useQuery({
+    query: SecretariatRoundTablesDocument,
+    variables: { id: conference.id },
+  });
   const { roundTables = [], ruleSet } = data?.conference ?? {};
   const needsTranslations = ({ kind }: (typeof roundTables)[number]): boolean =>
     ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate);
@@ -27,6 +30,7 @@ export function TextList({ conference }: { readonly conference: Conference }) {
   return (
     <>
       <h1>{t("desk.texts")}</h1>
+      {!data && <LoadingContent error={error} retry={() => refetch()} />}
       {order.map((one, index) => (
         <FollowedRoundTable key={one.id} id={one.id}>
           {(roundTable) => (
