@@ -142,7 +142,7 @@ describeInBrowser("a new conference", () => {
 
   it("lets a delegate sign in by typing the code in capitals, with spaces", async () => {
     const delegate = await signIn(codes[0]!.toUpperCase().replaceAll("-", " "));
-    await delegate.getByText("Chanda Mulenga").waitFor();
+    await delegate.locator(".menu summary", { hasText: "Chanda Mulenga" }).waitFor();
     await delegate.getByRole("link", { name: /^(?!Programme).*Africa/ }).waitFor();
   });
 
