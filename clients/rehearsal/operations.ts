@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse, print, separateOperations } from "graphql";
+import { DEMO_OPERATIONS } from "./demo/operations.js";
 
 /** Operations that schema/operations does not contain. */
 const OWN_OPERATIONS = `
@@ -58,7 +59,7 @@ export const OPERATIONS: Readonly<Record<string, string>> = readOperations();
 function readOperations(): Record<string, string> {
   const folder = operationsFolder(dirname(fileURLToPath(import.meta.url)));
   const files = readdirSync(folder).filter((file) => file.endsWith(".graphql"));
-  const sources = [OWN_OPERATIONS, ...files.map((file) => readFileSync(join(folder, file), "utf8"))];
+  const sources = [OWN_OPERATIONS, DEMO_OPERATIONS, ...files.map((file) => readFileSync(join(folder, file), "utf8"))];
   const documents = sources.flatMap((source) => Object.entries(separateOperations(parse(source))));
   return Object.fromEntries(documents.map(([name, document]) => [name, print(document)]));
 }

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Person } from "./person.js";
 import type { BallotScript, Choice, VoteScript } from "./script-types.js";
 import type { RoundTable } from "./round-table.js";
+import type { Simulation } from "./simulation.js";
 
 /** What the ballot decides: a recommendation or one of its amendments. */
 export interface BallotSubject {
@@ -81,7 +82,8 @@ async function castVotes(roundTable: RoundTable, ballotId: string, { mode, ballo
     ballots.map(async (one) => {
       if (one.after === null) return;
       await roundTable.simulation.pace.pause(one.after);
-      if (mode === "SECRET") await castSealed(roundTable, ballotId, one);
+      if (mode === "SECRET")
+        await castSealed(roundTable.simulation, roundTable.simulation.head(one.who), ballotId, one.choice);
       else await castOpen(roundTable, ballotId, one);
     }),
   );
@@ -103,8 +105,13 @@ async function castOpen({ simulation }: RoundTable, ballotId: string, one: VoteS
   await send(one.then.deed === "CHANGE" ? "ChangeVote" : "CastVote", one.then.choice);
 }
 
-async function castSealed({ simulation }: RoundTable, ballotId: string, { who, choice }: VoteScript): Promise<void> {
-  const head = simulation.head(who);
+/** Casts a secret vote with the option that the server offers this person for the choice. */
+export async function castSealed(
+  simulation: Simulation,
+  head: Person,
+  ballotId: string,
+  choice: Choice,
+): Promise<void> {
   const paper = await simulation.query<{ ballot: { options: { id: string; choice: Choice }[] | null } | null }>(
     head,
     "SecretBallotPaper",

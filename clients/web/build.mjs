@@ -33,8 +33,12 @@ export async function buildWebApp(target = join(here, "../../dist/clients/web"))
   const early = `assets/early-${createHash("sha256").update(script).digest("base64url").slice(0, 8)}.js`;
   files.push(await write(staging, early, script));
   const page = readFileSync(join(raw, "index.html"), "utf8");
-  for (const language of LANGUAGES)
-    await write(staging, `index.${language}.html`, inLanguage(page, language, headOf(language, files, early)));
+  for (const language of LANGUAGES) {
+    const html = inLanguage(page, language, headOf(language, files, early));
+    await write(staging, `index.${language}.html`, html);
+    // A server with demo data sends this one, so the web app knows it before it draws anything.
+    await write(staging, `demo.${language}.html`, html.replace("<html ", "<html data-demo "));
+  }
   // A running server reads this directory. Renaming takes less time than deleting.
   if (existsSync(out)) renameSync(out, `${staging}.old`);
   renameSync(staging, out);

@@ -84,6 +84,12 @@ export class Hub implements SubscriberHost {
     return new Subscriber(grant, selector, sink, control, this);
   }
 
+  /** Returns the accounts that have a subscription to one of the topics. */
+  subscribersOf(topicIds: readonly string[]): Set<string> {
+    const found = [...this.subscribers].filter(({ topicId }) => topicIds.includes(topicId));
+    return new Set(found.map(({ grant }) => grant.principalId));
+  }
+
   /** Completes all subscriptions. */
   async close(): Promise<void> {
     this.closed = true;

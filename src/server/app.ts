@@ -4,6 +4,7 @@ import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
 import { type Config, isLoopback } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
+import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import { hasDemo } from "../domain/conference-import/demo-data.js";
 import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
 import { trailTerms } from "./trail-terms.js";
@@ -25,6 +26,7 @@ import { clientAddressReader } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
 import { loadPlayground } from "../platform/http/playground.js";
 import { loadReference } from "../platform/http/reference.js";
+import type { HttpRoute } from "../platform/http/routes.js";
 import { SharedReads } from "../platform/http/shared-reads.js";
 import { LargeRequests } from "../platform/http/large-requests.js";
 import { requestHandler, type RequestHandlerOptions } from "../platform/http/request-handler.js";
@@ -34,7 +36,9 @@ import { FairQueue } from "../platform/kernel/fair-queue.js";
 import { repeat } from "../platform/kernel/repeat.js";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { readinessCheck } from "./readiness.js";
-import { RehearsalProcess } from "./rehearsal-process.js";
+import { DEMO_INTERVALS, DemoMeeting } from "./demo-meeting.js";
+import { demoRoute } from "./demo-route.js";
+import { RehearsalProcess, urlOf } from "./rehearsal-process.js";
 import { buildRotundaSchema } from "./schema.js";
 import { createServices, type ServerServices } from "./services.js";
 
@@ -52,6 +56,7 @@ export interface App {
 /** Intervals and timeouts of the server, in milliseconds. Tests set shorter ones. */
 export const INTERVALS = {
   ...CONNECTION_INTERVALS,
+  ...DEMO_INTERVALS,
   /** Looks for new events even if no other node has sent a hint. */
   pollEvents: 1_000,
   /** Checks the permissions of all subscribers. */
@@ -94,6 +99,7 @@ export async function createApp(
   const http = new GracefulStop(server, connections);
   const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));
   const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, allowsOrigin });
+  const demo = isDemo ? makeDemoMeeting(infrastructure, hub, server, intervals, common) : null;
   const drain = (): void => {
     isDraining = true;
     http.endKeepAlive();
@@ -101,7 +107,7 @@ export async function createApp(
   const options: RequestHandlerOptions = {
     ...common,
     apollo,
-    ...pagesAndFiles(config, infrastructure, services, common),
+    ...pagesAndFiles(config, infrastructure, services, common, demo && demoRoute(demo, allowsOrigin)),
     connections,
     eventStreams: live.streams,
     allowsOrigin,
@@ -119,8 +125,7 @@ export async function createApp(
     drain,
     close: async () => {
       drain();
-      await simulation?.stop();
-      await Promise.all(jobs.map((job) => job.stop()));
+      await Promise.all([simulation, demo, ...jobs].map(async (work) => work?.stop()));
       const closed = http.stop(intervals);
       await live.connections.close(intervals.closeSockets);
       await hub.close();
@@ -138,12 +143,16 @@ function pagesAndFiles(
   { database }: Infrastructure,
   { routes }: ServerServices,
   { schema, makeContext }: CommonOptions,
+  demo: HttpRoute | null,
 ): Pick<RequestHandlerOptions, "webApp" | "playground" | "routes"> {
   const built = join(packageRoot(), "dist/clients");
   const reference = loadReference(join(built, "reference"), config.introspection);
   return {
-    routes: routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }),
-    webApp: config.web ? loadWebApp(join(built, "web")) : null,
+    routes: [
+      ...routes({ schema, contextOf: (principal) => makeContext(principal, "", null) }),
+      ...(demo ? [demo] : []),
+    ],
+    webApp: config.web ? loadWebApp(join(built, "web"), demo !== null) : null,
     playground: config.playground
       ? loadPlayground(join(built, "playground"), () => hasDemo(database), reference)
       : null,
@@ -169,6 +178,22 @@ function startJobs(
       ...(stop ? [{ stop }] : []),
     ]),
   ];
+}
+
+function makeDemoMeeting(
+  { transactions, codes }: Infrastructure,
+  hub: Hub,
+  server: Server,
+  intervals: Intervals,
+  { log }: CommonOptions,
+): DemoMeeting {
+  return new DemoMeeting({
+    loader: new ConferenceLoader(transactions, codes),
+    subscribersOf: (topicIds) => hub.subscribersOf(topicIds),
+    url: () => urlOf(server),
+    intervals,
+    log,
+  });
 }
 
 function makeSharedReads({ database, signIns }: Infrastructure, common: CommonOptions): SharedReads {

@@ -97,7 +97,8 @@ export class RehearsalProcess implements RehearsalRunner {
   }
 }
 
-function urlOf(server: Server): string {
+/** Returns the address of the API of a server that listens. */
+export function urlOf(server: Server): string {
   const { address, family, port } = server.address() as AddressInfo;
   return `http://${family === "IPv6" ? `[${address}]` : address}:${port}/graphql`;
 }

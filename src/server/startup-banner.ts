@@ -30,7 +30,8 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     "",
   ];
   if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/files.md")}.`, "");
-  if (config.web) lines.push(`  Web app     ${address}/   (sign in with an access code)`, "");
+  const entrance = demo ? "watch a round table live, or enter with one click" : "sign in with an access code";
+  if (config.web) lines.push(`  Web app     ${address}/   (${entrance})`, "");
   if (config.playground && config.introspection)
     lines.push(`  Reference   ${address}${REFERENCE_PATH}   (all operations of the API, with examples)`, "");
   if (!demo) {

@@ -8,7 +8,7 @@ import type { Person } from "./import-participants.js";
 import type { ConferenceLoader } from "./conference-loader.service.js";
 
 /** Demo codes protect nothing, so they do not need to expire. */
-const EXPIRES_AT = new Date("2100-01-01T00:00:00Z");
+export const DEMO_CODES_EXPIRE_AT = new Date("2100-01-01T00:00:00Z");
 const ADMINISTRATOR = { name: "Administrator of the server", code: "demo-admin" };
 
 /** In milliseconds. */
@@ -26,15 +26,15 @@ export async function loadDemo(loader: ConferenceLoader, root: URL | string): Pr
   const rehearsal = await readDemoFile(join(directory, "rehearsal-1.json"));
   const discussions = await readFile(join(directory, "hncb-15-discussions.json"), "utf8");
   await loader.loadTogether(async ({ tx, load, createAdministrator }) => {
-    await load(keepConsultationsOpen(twelfth), { expiresAt: EXPIRES_AT, demoCode: twelfthCode });
+    await load(keepConsultationsOpen(twelfth), { expiresAt: DEMO_CODES_EXPIRE_AT, demoCode: twelfthCode });
     const { conferenceId } = await load(fifteenth, {
-      expiresAt: EXPIRES_AT,
+      expiresAt: DEMO_CODES_EXPIRE_AT,
       demoCode: (person) => staffCode(person) ?? headCode(person) ?? delegateCode(person),
     });
     await loadDemoDiscussions(tx, conferenceId, JSON.parse(discussions) as DemoDiscussions);
-    await load(rehearsal, { expiresAt: EXPIRES_AT, demoCode: rehearsalCode });
+    await load(rehearsal, { expiresAt: DEMO_CODES_EXPIRE_AT, demoCode: rehearsalCode });
     // Last, so that a second run fails with the clear error that the conferences exist.
-    await createAdministrator(ADMINISTRATOR.name, ADMINISTRATOR.code, EXPIRES_AT);
+    await createAdministrator(ADMINISTRATOR.name, ADMINISTRATOR.code, DEMO_CODES_EXPIRE_AT);
   });
 }
 
@@ -89,7 +89,7 @@ function rehearsalCode(person: Person): string | null {
   return name ? `demo-rehearsal-${name}` : null;
 }
 
-async function readDemoFile(path: string): Promise<ConferenceFile> {
+export async function readDemoFile(path: string): Promise<ConferenceFile> {
   const reading = readConferenceFile(await readFile(path, "utf8"));
   if (reading.ok) return reading.file;
   const problems = reading.problems.map(({ pointer, message }) => `${pointer}: ${message}`);

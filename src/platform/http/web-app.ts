@@ -13,8 +13,8 @@ export interface WebApp {
 const LANGUAGES = ["en", "ar", "fr", "es"];
 const FILE = /^\/web\/(assets\/\w[\w.-]{0,200})$/;
 
-/** Returns null if the web app was not built. */
-export function loadWebApp(directory: string): WebApp | null {
+/** Returns null if the web app was not built. `isDemo`: its pages begin with the start page of the demo. */
+export function loadWebApp(directory: string, isDemo = false): WebApp | null {
   if (!existsSync(join(directory, "index.en.html"))) return null;
   const send = fileSender(directory);
   return {
@@ -22,7 +22,9 @@ export function loadWebApp(directory: string): WebApp | null {
       if (req.method !== "GET" && req.method !== "HEAD") return false;
       const [path] = (req.url ?? "/").split("?", 1) as [string];
       const language = path === "/" ? preferredLanguage(req) : (path.split("/", 2)[1] ?? "");
-      const file = LANGUAGES.includes(language) ? `index.${language}.html` : FILE.exec(path)?.[1];
+      const file = LANGUAGES.includes(language)
+        ? `${isDemo ? "demo" : "index"}.${language}.html`
+        : FILE.exec(path)?.[1];
       if (file) send(req, res, file);
       return file !== undefined;
     },

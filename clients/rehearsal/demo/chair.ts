@@ -1,0 +1,173 @@
+import { QUESTION } from "../script-breakout.js";
+import { deed, type Deed, ideasOfStory, otherLanguages, type Scene } from "./scene.js";
+import { FURTHER_IDEAS } from "./script.js";
+import { type Ballot, type Breakout, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
+
+/** A step of the simulated chair. Times are in seconds. */
+export interface Step extends Deed {
+  readonly name: string;
+  /** How long it must have been the next step. */
+  readonly after: number;
+  /** How long the screens show its result before the next step. */
+  readonly rest?: number;
+  /** Whether it may be taken while delegations are still busy. */
+  readonly isUrgent?: boolean;
+}
+
+type Steps = Generator<Step, void, void>;
+
+/** How long the chair waits for the vote of a visitor. */
+const PATIENCE = 30;
+
+/** Returns what is done also for a visitor who chairs, so that the page has a next step for every item. */
+export function* preparations(scene: Scene): Steps {
+  const { simulation, chair, item, state } = scene;
+  if (!item || state !== "OPEN") return;
+  const { id: agendaItemId, speakersList, breakout, recommendations } = item;
+  if (!speakersList.isOpen && speakersList.interventions.length === 0)
+    yield { ...step(scene, "OpenSpeakersList", { agendaItemId }, 0), isUrgent: true };
+  if (breakout || recommendations.length > 0) return;
+  const opening = step(scene, "OpenBreakout", { agendaItemId, question: QUESTION.en, locale: "EN" }, 0);
+  const run = async (): Promise<unknown> => {
+    const opened = (await opening.run()) as { breakout: { id: string } } | null;
+    for (const [locale, question] of opened ? otherLanguages(QUESTION, "EN") : [])
+      await simulation.mutate(chair, "ChangeBreakout", { breakoutId: opened!.breakout.id, question, locale });
+    return opened;
+  };
+  yield { ...opening, run, isUrgent: true };
+}
+
+/** Returns the steps that fit the state, the best one first. The later ones are for the case that the server refuses it. */
+export function* chairSteps(scene: Scene): Steps {
+  const { roundTableId, state, ballot, openStrawPoll, item, agendaItems } = scene;
+  if (state === "SUSPENDED") yield step(scene, "ResumeRoundTable", { roundTableId }, PATIENCE);
+  if (state !== "OPEN") return;
+  if (ballot) return yield* ballotSteps(scene, ballot);
+  if (openStrawPoll) yield { ...step(scene, "CloseStrawPoll", { strawPollId: openStrawPoll.id }, 3), rest: 5 };
+  if (item) {
+    yield* speakerSteps(scene, item);
+    if (item.breakout?.isOpen) yield* breakoutSteps(scene, item.breakout);
+    for (const text of item.recommendations) yield* textSteps(scene, text);
+    yield step(scene, "CloseAgendaItem", { agendaItemId: item.id }, 1);
+  }
+  for (const { id: agendaItemId, state } of agendaItems)
+    if (state === "PENDING") yield step(scene, "TakeUpAgendaItem", { agendaItemId }, 0);
+  yield step(scene, "CloseRoundTable", { roundTableId }, 3);
+}
+
+function* ballotSteps(scene: Scene, ballot: Ballot): Steps {
+  const { id: ballotId, state, mode, calledDelegations, eligibleDelegations } = ballot;
+  if (state === "CLOSED") return yield { ...step(scene, "DeclareDecision", { ballotId }, 1), rest: 5 };
+  if (mode === "ROLL_CALL") {
+    const call = step(scene, "CallNextDelegation", { ballotId }, 0);
+    yield { ...call, key: `${call.key} ${calledDelegations.length}` };
+  }
+  const isAwaited = eligibleDelegations.some((one) => one.delegation.id === scene.visitorId && !one.hasVoted);
+  yield step(scene, "CloseBallot", { ballotId }, isAwaited ? PATIENCE : 1.5);
+}
+
+function* speakerSteps(scene: Scene, { id: agendaItemId, speakersList }: Item): Steps {
+  const { speaker, visitorId } = scene;
+  const urgent = (one: Step): Step => ({ ...one, isUrgent: true });
+  if (speaker?.state === "CALLED") yield urgent(step(scene, "StartSpeaking", { interventionId: speaker.id }, 0));
+  if (speaker)
+    yield urgent(
+      step(scene, "EndSpeech", { interventionId: speaker.id }, speaker.delegation.id === visitorId ? 12 : 4),
+    );
+  const queued = speakersList.interventions.filter(({ state }) => state === "QUEUED");
+  if (queued.length === 0) return;
+  const call = step(scene, "CallSpeaker", { agendaItemId }, 0);
+  yield urgent({ ...call, key: `${call.key} ${queued.map(({ id }) => id).join()}` });
+}
+
+function* breakoutSteps(scene: Scene, breakout: Breakout): Steps {
+  const { id: breakoutId, ranking } = breakout;
+  if (!ranking) {
+    yield* groupingSteps(scene, breakout);
+    yield step(scene, "OpenRanking", { breakoutId, priorityCount: 2 }, scene.visitorId ? 15 : 2);
+  } else if (ranking.isOpen) {
+    const isAwaited = scene.visitorId !== null && ranking.answerCount <= scene.cast.length;
+    yield { ...step(scene, "CloseRanking", { rankingId: ranking.id }, isAwaited ? PATIENCE / 2 : 1), rest: 4 };
+  }
+  // A round table may report on only a few items.
+  else if (!ranking.isReported && scene.agendaItems[0]?.id === scene.item?.id)
+    yield { ...step(scene, "ReportPriorities", { rankingId: ranking.id }, 0), isUrgent: true };
+  if (ranking?.isOpen === false) yield { ...step(scene, "CloseBreakout", { breakoutId }, 0), isUrgent: true };
+  else yield step(scene, "CloseBreakout", { breakoutId }, 0);
+}
+
+/** The chair groups the oldest idea while the newest ones stay on the screen. */
+function* groupingSteps(scene: Scene, { id: breakoutId, ideas, topics }: Breakout): Steps {
+  const { simulation, chair } = scene;
+  const loose = nodesOf(ideas).filter(({ topic }) => !topic);
+  for (const { id: ideaId, delegation } of loose) {
+    const titles =
+      ideasOfStory(scene).find(({ author }) => author.delegationId === delegation?.id)?.topic ?? FURTHER_IDEAS;
+    const run = async (): Promise<unknown> => {
+      let topicId = topics.find(({ title }) => title === titles.en)?.id;
+      if (!topicId) {
+        const input = { breakoutId, title: titles.en, locale: "EN" };
+        topicId = (await simulation.mutate<{ topic: { id: string } }>(chair, "CreateIdeaTopic", input))?.topic.id;
+        for (const [locale, title] of topicId ? otherLanguages(titles, "EN") : [])
+          await simulation.mutate(chair, "RenameIdeaTopic", { topicId, title, locale });
+      }
+      return topicId ? simulation.mutate(chair, "MoveIdea", { ideaId, topicId }) : null;
+    };
+    yield { name: "MoveIdea", key: `group ${ideaId}`, run, after: 0.6, isUrgent: loose.length > 3 };
+  }
+}
+
+function* textSteps(scene: Scene, text: Text): Steps {
+  const { id: recommendationId, amendments, currentVersion, agreedParagraphIds } = text;
+  if (text.state === "ADOPTED") yield step(scene, "ForwardRecommendation", { recommendationId }, 0);
+  if (!isUndecided(text)) return;
+  const { focus, roundTableId } = scene;
+  const next = currentVersion.paragraphs.find(({ paragraphId }) => !agreedParagraphIds.includes(paragraphId));
+  // The same step is due again if a visitor has changed the text since.
+  const again = (one: Step): Step => ({ ...one, key: `${one.key} ${currentVersion.number} ${amendments.length}` });
+  if (next && focus?.paragraphId !== next.paragraphId) {
+    const input = { recommendationId, paragraphId: next.paragraphId };
+    yield again({ ...step(scene, "FocusParagraph", input, 0), rest: 2, isUrgent: true });
+  }
+  for (const { id: amendmentId, state } of amendments)
+    if (state === "PROPOSED")
+      yield { ...step(scene, "RuleOnAmendment", { amendmentId, isInOrder: true }, 0), isUrgent: true };
+  const inOrder = text.votingOrder.flatMap(({ amendment }) => amendments.filter(({ id }) => id === amendment.id));
+  const open = inOrder.filter(isOpen);
+  const here = open.filter(({ paragraph }) => !next || paragraph?.paragraphId === next.paragraphId);
+  for (const { id: amendmentId, proposedBy, supporterIds, opponentIds } of here) {
+    // A delegation that sees most of the room against its amendment spares it the vote.
+    const mover = scene.cast.find(({ delegationId }) => delegationId === proposedBy.id)?.head;
+    if (mover && opponentIds.length > supporterIds.length)
+      yield {
+        ...deed(scene, mover, "WithdrawAmendment", { amendmentId }),
+        name: "WithdrawAmendment",
+        after: 4,
+        rest: 2,
+      };
+  }
+  for (const amendment of here) {
+    const { id: amendmentId, wordingHash, canBeAgreed } = amendment;
+    const wait = scene.visitorId ? 8 : 2;
+    if (canBeAgreed) yield { ...step(scene, "AgreeAmendment", { amendmentId, wordingHash }, wait), rest: 2.5 };
+    yield again(step(scene, "PutAmendmentToVote", { recommendationId, amendmentId, ...LIVE_VOTE }, wait));
+  }
+  if (next) {
+    const mark = { recommendationId, paragraphId: next.paragraphId, isAgreed: true };
+    yield again(step(scene, "MarkParagraph", { ...mark, expectedVersion: currentVersion.number }, 1));
+  }
+  for (const { id: amendmentId } of open)
+    yield again(step(scene, "PutAmendmentToVote", { recommendationId, amendmentId, ...LIVE_VOTE }, 1));
+  const vote = step(scene, "OpenBallot", { recommendationId, ...LIVE_VOTE }, 1);
+  const run = async (): Promise<unknown> => {
+    if (focus) await scene.simulation.mutate(scene.chair, "EndFocus", { roundTableId });
+    return vote.run();
+  };
+  yield { ...vote, run, key: `${vote.key} ${text.ballots.length}` };
+}
+
+const LIVE_VOTE = { mode: "RECORDED", tallyVisibility: "LIVE" };
+
+function step(scene: Scene, name: string, input: object, after: number): Step {
+  return { ...deed(scene, scene.chair, name, input), name, after };
+}

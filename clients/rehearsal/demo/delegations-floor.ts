@@ -1,0 +1,71 @@
+import { SeededRandom } from "../random.js";
+import type { Choice } from "../script-types.js";
+import { castSealed } from "../votes.js";
+import { opponentsOf } from "./delegations-text.js";
+import { type Activity, deed, type Deed, inTurn, type Member, type Scene } from "./scene.js";
+import type { Ballot } from "./state.js";
+
+/** Returns what the delegations do when the chair turns to them: they ask for the floor, answer a straw poll and vote. */
+export function floorActivities(scene: Scene): Activity[] {
+  const { ballot, cast } = scene;
+  return [
+    { name: "floor", seconds: 0.5, deeds: requestFloor(scene) },
+    { name: "straw poll", seconds: 6 / cast.length, deeds: answerStrawPoll(scene) },
+    { name: "votes", seconds: 10 / cast.length, deeds: ballot && ballot.state !== "CLOSED" ? vote(scene, ballot) : [] },
+  ];
+}
+
+function requestFloor(scene: Scene): Deed[] {
+  const { item, speechCount } = scene;
+  if (!item?.speakersList.isOpen) return [];
+  const heardIds = new Set(item.speakersList.interventions.map(({ delegation }) => delegation.id));
+  return inTurn(scene, item.id)
+    .slice(0, speechCount)
+    .filter(({ delegationId }) => !heardIds.has(delegationId))
+    .map(({ head }) => deed(scene, head, "RequestFloor", { agendaItemId: item.id, kind: "STATEMENT" }));
+}
+
+function answerStrawPoll(scene: Scene): Deed[] {
+  if (!scene.openStrawPoll) return [];
+  const { id: strawPollId, options, answers } = scene.openStrawPoll;
+  const answeredIds = new Set(answers.map(({ delegation }) => delegation.id));
+  const random = SeededRandom.forPart(1, strawPollId);
+  return inTurn(scene, strawPollId).flatMap(({ delegationId, head }) => {
+    const option = random.maybe(0.5) ? 1 : random.int(1, options.length);
+    return answeredIds.has(delegationId) ? [] : deed(scene, head, "AnswerStrawPoll", { strawPollId, option });
+  });
+}
+
+/** Nobody objects to a consensus. In a roll call, only those vote who were called. */
+function vote(scene: Scene, ballot: Ballot): Deed[] {
+  const { id: ballotId, mode, calledDelegations, eligibleDelegations } = ballot;
+  if (mode === "CONSENSUS") return [];
+  const waiting = eligibleDelegations.filter(({ hasVoted }) => !hasVoted).map(({ delegation }) => delegation.id);
+  const called = calledDelegations.map(({ delegation }) => delegation.id);
+  const choiceOf = choices(scene, ballot);
+  return inTurn(scene, ballotId)
+    .filter(
+      ({ delegationId }) => waiting.includes(delegationId) && (mode !== "ROLL_CALL" || called.includes(delegationId)),
+    )
+    .map((member) => {
+      const choice = choiceOf(member);
+      if (mode !== "SECRET") return deed(scene, member.head, "CastVote", { ballotId, choice });
+      const run = (): Promise<unknown> => castSealed(scene.simulation, member.head, ballotId, choice);
+      return { key: `${ballotId} ${member.delegationId}`, run };
+    });
+}
+
+/** Delegations vote on an amendment as their position says. On anything else, a few vote against and a few abstain. */
+function choices(scene: Scene, ballot: Ballot): (member: Member) => Choice {
+  const amendments = scene.item?.recommendations.flatMap((text) => text.amendments) ?? [];
+  const amendment = amendments.find(({ id }) => id === ballot.amendment?.id);
+  if (amendment) {
+    const opponents = opponentsOf(scene, amendment);
+    return (member) => (opponents.has(member) ? "AGAINST" : "FOR");
+  }
+  const doubters = inTurn(scene, `against ${ballot.id}`).filter((member) => member !== scene.cast[0]);
+  return (member) => {
+    const place = doubters.indexOf(member) / doubters.length;
+    return place < 0 || place >= 0.2 ? "FOR" : place < 0.08 ? "AGAINST" : "ABSTAIN";
+  };
+}

@@ -1,0 +1,50 @@
+/** The operations that only the live demo needs. state.ts has the types of their results. */
+export const DEMO_OPERATIONS = `
+query DemoSeats($id: ID!) {
+  roundTable(id: $id) { state seats { delegation { id country { code } } } }
+}
+query DemoRoundTable($id: ID!) {
+  roundTable(id: $id) {
+    state agendaItems { id state } focus { recommendationId paragraphId } speaker { id state ...By }
+    openStrawPoll { id options answers { delegation { id } } }
+  }
+}
+fragment By on Intervention { delegation { id } }
+query DemoItem($id: ID!) {
+  node(id: $id) {
+    ... on AgendaItem {
+      id
+      speakersList { isOpen interventions { id state ...By } }
+      breakout {
+        id isOpen topics { id title(locale: EN) } ranking { id isOpen isReported answerCount priorityCount }
+        ideas(first: 100) { edges { node { id supportCount delegation { id } topic { id } } } }
+      }
+      recommendations {
+        id state agreedParagraphIds proposedBy { id } sponsors { delegation { id } }
+        currentVersion { number originalLocale paragraphs { paragraphId } }
+        comments(last: 100) { edges { node { id parentId supportCount author { delegation { id } } } } }
+        amendments {
+          id state wordingHash canBeAgreed supporterIds opponentIds proposedBy { id } paragraph { paragraphId }
+        }
+        votingOrder { amendment { id } }
+        ballots(withMotions: true) { id state }
+      }
+    }
+  }
+}
+query DemoBallot($id: ID!) {
+  ballot(id: $id) {
+    id state mode amendment { id } calledDelegations { delegation { id } }
+    eligibleDelegations { hasVoted delegation { id } }
+  }
+}
+query DemoFollowUp($id: ID!) {
+  conference(id: $id) { followUp { conclusions { id actions(first: 1) { edges { node { id } } } } } }
+}
+mutation ResumeRoundTable($input: ResumeRoundTableInput!) {
+  resumeRoundTable(input: $input) { __typename ... on DomainError { code message } }
+}
+mutation FileAmendmentTranslation($input: FileAmendmentTranslationInput!) {
+  fileAmendmentTranslation(input: $input) { __typename ... on DomainError { code message } }
+}
+`;

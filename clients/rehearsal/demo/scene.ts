@@ -1,0 +1,73 @@
+import type { Person } from "../person.js";
+import { type Locale, LOCALES, textIn } from "../phrases.js";
+import { SeededRandom } from "../random.js";
+import type { Translations } from "../regions.js";
+import type { Simulation } from "../simulation.js";
+import type { Story } from "./script.js";
+import type { State } from "./state.js";
+
+/** What the simulated people know when they decide what to do next at a round table. */
+export interface Scene extends State {
+  readonly simulation: Simulation;
+  readonly roundTableId: string;
+  readonly chair: Person;
+  /** The language in which the delegations write. */
+  readonly locale: Locale;
+  /** The story of the item under discussion. */
+  readonly story: Story;
+  /** The simulated delegations that are present, in another order for each item. Their place gives them their part. */
+  readonly cast: readonly Member[];
+  /** How many delegations speak on an item. */
+  readonly speechCount: number;
+  /** The delegation of a visitor who follows this round table now. */
+  readonly visitorId: string | null;
+}
+
+export interface Member {
+  readonly delegationId: string;
+  readonly head: Person;
+}
+
+/** Something that a simulated person does once. */
+export interface Deed {
+  /** Identifies it among everything that happens at the round table. */
+  readonly key: string;
+  /** Resolves to null if the server has refused it. */
+  readonly run: () => Promise<unknown>;
+}
+
+/** The deeds of one kind that are due, such as the votes of a ballot. */
+export interface Activity {
+  readonly name: string;
+  /** The time between two of them. */
+  readonly seconds: number;
+  readonly deeds: readonly Deed[];
+}
+
+/** Returns a deed that sends one mutation. */
+export function deed({ simulation }: Scene, person: Person, name: string, input: object): Deed {
+  return { key: `${name} ${person.ref} ${JSON.stringify(input)}`, run: () => simulation.mutate(person, name, input) };
+}
+
+/** Returns the delegations in an order that depends only on the subject. */
+export function inTurn({ cast }: Scene, subjectId: string): Member[] {
+  return SeededRandom.forPart(1, subjectId).shuffled(cast);
+}
+
+/** Returns the wordings in all languages but one. */
+export function otherLanguages(words: Translations, locale: Locale): [Locale, string][] {
+  return LOCALES.filter((other) => other !== locale).map((other) => [other, textIn(words, other)]);
+}
+
+/** Returns the ideas of the story with their authors, so that ideas of different topics alternate. */
+export function ideasOfStory({ story, cast }: Scene): (Story["topics"][number]["ideas"][number] & IdeaPart)[] {
+  const ideas = story.topics.flatMap(({ title, ideas }) =>
+    ideas.map((idea, turn) => ({ ...idea, topic: title, turn })),
+  );
+  return ideas.sort((a, b) => a.turn - b.turn).map((idea, index) => ({ ...idea, author: cast[index]! }));
+}
+
+interface IdeaPart {
+  readonly topic: Translations;
+  readonly author: Member;
+}

@@ -1,0 +1,163 @@
+import { type ChildProcess, fork } from "node:child_process";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
+import type { DemoLanguage } from "../domain/conference-import/live-demo-files.rules.js";
+import { type LiveDemoConference, loadLiveDemo } from "../domain/conference-import/live-demo.js";
+import { RequestError } from "../platform/graphql/errors.js";
+import { packageRoot } from "../platform/package-root.js";
+
+/** In milliseconds. */
+export const DEMO_INTERVALS = {
+  /** Looks who follows the live meeting of the demo. */
+  checkDemoAudience: 500,
+  /** Its process ends if nobody has followed it for this long. */
+  demoIdle: 15_000,
+  /** After this time without an audience, a visitor gets a new meeting. */
+  demoStale: 600_000,
+  /** How long a second of the meeting lasts. */
+  demoSecond: 1_000,
+};
+
+interface Dependencies {
+  readonly loader: ConferenceLoader;
+  /** Returns the accounts that have a subscription to one of these topics on this node. */
+  readonly subscribersOf: (topicIds: readonly string[]) => ReadonlySet<string>;
+  /** The address of the API. */
+  readonly url: () => string;
+  readonly intervals: typeof DEMO_INTERVALS;
+  readonly log: (message: string, error: unknown) => void;
+}
+
+/** A meeting that visitors can enter. */
+export interface ReadyMeeting extends LiveDemoConference {
+  readonly hallCode: string;
+}
+
+/** The messages of clients/rehearsal/demo/child-process.ts. */
+interface Report {
+  readonly hallCode?: string;
+  readonly isOver?: boolean;
+}
+
+/** How long a new meeting may take to begin, and its process to end. */
+const START_TIMEOUT_MS = 120_000;
+const STOP_TIMEOUT_MS = 30_000;
+
+/**
+ * The live meeting of the demo. A separate process plays it through the public API, but only while somebody has a
+ * subscription to it. Each new meeting is a new edition of an invented conference, so nothing is ever deleted.
+ */
+export class DemoMeeting {
+  private meeting: ReadyMeeting | null = null;
+  private isOver = false;
+  private language: DemoLanguage = "en";
+  private child: ChildProcess | null = null;
+  private ended: Promise<void> = Promise.resolve();
+  private followedAt = 0;
+  /** Visitors enter one after the other, so that two clicks begin one meeting. */
+  private entries: Promise<unknown> = Promise.resolve();
+  private timer: NodeJS.Timeout | undefined;
+  private isClosed = false;
+
+  constructor(private readonly dependencies: Dependencies) {}
+
+  /** Returns the meeting that is under way, or begins one. From now on its delegations write in the chosen language. */
+  enter(chosen?: DemoLanguage): Promise<ReadyMeeting> {
+    const entry = this.entries.then(async () => {
+      const language = chosen ?? this.language;
+      const isRecent = performance.now() - this.followedAt < this.dependencies.intervals.demoStale;
+      const isShared = language === this.language || this.followers().size > 0;
+      const running = !this.isOver && isRecent && isShared ? this.meeting : null;
+      this.language = language;
+      const meeting = running ?? (await this.begin());
+      this.followedAt = performance.now();
+      return meeting;
+    });
+    this.entries = entry.catch(() => undefined);
+    return entry;
+  }
+
+  async stop(): Promise<void> {
+    this.isClosed = true;
+    clearInterval(this.timer);
+    this.child?.kill("SIGKILL");
+    await Promise.all([this.ended, this.entries]);
+  }
+
+  private async begin(): Promise<ReadyMeeting> {
+    const { loader, intervals } = this.dependencies;
+    this.meeting = null;
+    clearInterval(this.timer);
+    this.child?.kill("SIGKILL");
+    await this.ended;
+    const conference = await loadLiveDemo(loader, packageRoot(), this.language);
+    const hallCode = this.isClosed ? null : await this.startProcess(conference, true);
+    if (hallCode === null || this.isClosed)
+      throw new RequestError(
+        "UNAVAILABLE",
+        "The simulated meeting could not begin. The log of the server has the cause.",
+      );
+    this.isOver = false;
+    this.meeting = { ...conference, hallCode };
+    this.timer = setInterval(() => this.checkAudience(), intervals.checkDemoAudience).unref();
+    return this.meeting;
+  }
+
+  private checkAudience(): void {
+    const { meeting, child } = this;
+    if (!meeting) return;
+    const followers = this.followers();
+    if (followers.size > 0) this.followedAt = performance.now();
+    const isWanted = performance.now() - this.followedAt < this.dependencies.intervals.demoIdle;
+    if (!child && isWanted && !this.isOver) void this.startProcess(meeting, false);
+    else if (child?.connected && isWanted) child.send({ audience: this.audience(meeting) });
+    else if (child?.connected) {
+      child.disconnect();
+      setTimeout(() => child.kill("SIGKILL"), STOP_TIMEOUT_MS).unref();
+    }
+  }
+
+  /** Resolves to the access code of the hall screen when a new meeting has begun; otherwise to null at the end. */
+  private startProcess(conference: LiveDemoConference, isNew: boolean): Promise<string | null> {
+    const { url, intervals, log } = this.dependencies;
+    const module = join(packageRoot(), "dist/clients/rehearsal/demo/child-process.js");
+    const child = fork(module, { env: {}, execArgv: [], stdio: ["ignore", "ignore", "pipe", "ipc"] });
+    this.child = child;
+    const problems = text(child.stderr!).catch(String);
+    const timeout = isNew ? setTimeout(() => child.kill("SIGKILL"), START_TIMEOUT_MS) : undefined;
+    this.ended = new Promise<void>((resolve) => {
+      // Not `once`: each message to a process that has just ended is an error.
+      child.on("error", () => child.pid === undefined && resolve());
+      child.once("exit", () => resolve());
+    }).then(async () => {
+      clearTimeout(timeout);
+      const problem = await problems;
+      if (problem) log("the live meeting of the demo had errors", new Error(problem));
+      // A process that fails would otherwise be started again and again.
+      if (child.exitCode !== 0) this.isOver = true;
+      this.child = null;
+    });
+    const meeting = { ...conference, url: url(), speed: 1_000 / intervals.demoSecond, isNew };
+    child.send({ meeting, audience: this.audience(conference) });
+    return new Promise((resolve) => {
+      void this.ended.then(() => resolve(null));
+      child.on("message", ({ hallCode, isOver }: Report) => {
+        if (isOver) this.isOver = true;
+        if (!hallCode) return;
+        clearTimeout(timeout);
+        resolve(hallCode);
+      });
+    });
+  }
+
+  private audience({ people }: LiveDemoConference): object {
+    const followers = this.followers();
+    const visitors = Object.keys(people).filter((ref) => followers.has(people[ref]!.accountId));
+    return { locale: this.language.toUpperCase(), visitors };
+  }
+
+  private followers(): ReadonlySet<string> {
+    return this.dependencies.subscribersOf(Object.values(this.meeting?.roundTableIds ?? {}));
+  }
+}

@@ -1,0 +1,33 @@
+import type { DemoLanguage } from "../domain/conference-import/live-demo-files.rules.js";
+import { RequestError } from "../platform/graphql/errors.js";
+import type { OriginCheck } from "../platform/http/cors.js";
+import type { HttpRoute } from "../platform/http/routes.js";
+import { sendJson } from "../platform/http/send-json.js";
+import type { DemoMeeting } from "./demo-meeting.js";
+
+/** The person that a visitor plays in each role. The hall screen has a code that the chair has issued. */
+const PEOPLE: Readonly<Record<string, string>> = {
+  facilitator: "facilitator-africa",
+  delegate: "head-zm",
+  secretariat: "secretariat",
+};
+
+/** The entrance of the demo's live meeting. It gives an access code to anybody, so only servers with demo data have it. */
+export function demoRoute(meeting: DemoMeeting, allowsOrigin: OriginCheck): HttpRoute {
+  return {
+    method: "POST",
+    path: /^\/demo\/(?<role>facilitator|delegate|secretariat|hall)(\/(?<language>ar|en|fr|es))?$/,
+    template: "/demo/{role}/{language}",
+    access: "public",
+    parallelRequests: Infinity,
+    handle: async ({ message, parameters: { role, language } }, response) => {
+      // A page of any site can send a POST without a body, even if it may not read the response.
+      if (!allowsOrigin(message)) throw new RequestError("FORBIDDEN", "Pages of this origin may not enter the demo.");
+      const { conferenceId, roundTableIds, people, hallCode } = await meeting.enter(
+        language as DemoLanguage | undefined,
+      );
+      const accessCode = role === "hall" ? hallCode : people[PEOPLE[role!]!]!.accessCode;
+      sendJson(response, 200, { accessCode, conferenceId, roundTableId: roundTableIds["AFR"] });
+    },
+  };
+}

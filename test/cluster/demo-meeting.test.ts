@@ -1,0 +1,258 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "@jest/globals";
+import { Visitor } from "../support/demo-meeting.js";
+import { eventually } from "../support/eventually.js";
+import { useProductionServer } from "../support/production-server.js";
+import { volume } from "../support/quick.mjs";
+import { type TestServer, useServer } from "../support/server.js";
+import { step } from "../support/step.js";
+
+const FAST = { demoSecond: 100, checkDemoAudience: 50, demoIdle: 2_000 };
+const LONG = 600_000;
+const post = (server: TestServer, path: string, headers = {}) =>
+  fetch(new URL(path, server.url), { method: "POST", headers });
+const problemsOf = (server: TestServer) => server.logged.filter((line) => line.includes("live meeting"));
+
+/** Waits until the server gets no requests any more. It logs each one. */
+async function untilQuiet(server: TestServer): Promise<void> {
+  const isQuiet = async () => {
+    const before = server.logged.length;
+    await sleep(3_000);
+    return server.logged.length === before;
+  };
+  await eventually(isQuiet, 120_000, "silence");
+}
+
+describe("the live meeting of the demo", () => {
+  const server = useServer({ DEMO: "on" }, FAST);
+  const demoCount = async () =>
+    (await server.sql("SELECT FROM conference c JOIN series s ON s.id = c.series_id WHERE s.code = 'DEMO'")).length;
+
+  it("does not begin for another site, an unknown role or a GET", async () => {
+    expect((await post(server, "/demo/hall/en", { origin: "https://example.org" })).status).toBe(403);
+    expect((await post(server, "/demo/administrator/en")).status).toBe(404);
+    expect((await fetch(new URL("/demo/hall/en", server.url))).status).toBe(404);
+    expect(await demoCount()).toBe(0);
+  });
+
+  it(
+    "plays while somebody watches, in their language, from ideas to adopted texts, and can be repeated",
+    async () => {
+      const [hall, desk] = await Promise.all([
+        Visitor.enter(server, "hall", "fr"),
+        Visitor.enter(server, "secretariat", "fr"),
+      ]);
+      let watch = hall.follow();
+
+      await step("two clicks at once begin one meeting, dated around today and marked as invented", async () => {
+        expect(desk.conferenceId).toBe(hall.conferenceId);
+        const query = "query ($id: ID!) { conference(id: $id) { title isDemo state startsOn endsOn } }";
+        const { conference } = (await desk.client.send(query, { id: desk.conferenceId })).data;
+        expect(conference).toMatchObject({
+          title: expect.stringContaining("(fictive)"),
+          isDemo: true,
+          state: "IN_SESSION",
+        });
+        const today = new Date().toISOString().slice(0, 10);
+        expect([conference.startsOn <= today, today <= conference.endsOn]).toEqual([true, true]);
+      });
+
+      await step("the first item has ideas, comments and a negotiated text", async () => {
+        const text = await hall.until("a decision", ({ agendaItems }) =>
+          agendaItems[0].recommendations.find(({ state }: any) => state === "FORWARDED"),
+        );
+        const [first] = (await hall.read()).agendaItems;
+        expect(first.breakout.ideas.nodes.map(({ body }: any) => body)).toContain(
+          "Les postes isolés sont privés de courant plusieurs heures par jour.",
+        );
+        expect(text.comments.nodes).toHaveLength(3);
+        expect(text.amendments.map(({ state }: any) => state).sort()).toEqual(["ADOPTED", "ADOPTED", "WITHDRAWN"]);
+        expect(text.currentVersion.text).toContain("dans un délai de douze mois");
+        expect(text.ballots.at(-1)).toMatchObject({ turnout: { voted: 46 }, decision: { outcome: "ADOPTED" } });
+      });
+
+      await step("bilateral meetings have tables, and countries have reported on the last conclusion", async () => {
+        const query = `query ($id: ID!) { conference(id: $id) {
+          bilateralArrangement { __typename } followUp { conclusions { actions(first: 100) { nodes { id } } } }
+        } }`;
+        const read = async () => (await desk.client.send(query, { id: desk.conferenceId })).data.conference;
+        await eventually(async () => (await sleep(300), (await read()).bilateralArrangement !== null), 120_000);
+        const conclusions = (await read()).followUp.flatMap((edition: any) => edition.conclusions);
+        expect(conclusions[0].actions.nodes).toHaveLength(41);
+        const zambia = await Visitor.enter(server, "delegate", "fr");
+        const meetings = "query ($id: ID!) { conference(id: $id) { bilateralRequests { table } } }";
+        const { bilateralRequests } = (await zambia.client.send(meetings, { id: desk.conferenceId })).data.conference;
+        expect(bilateralRequests).toEqual(Array(2).fill({ table: expect.any(Number) }));
+      });
+
+      await step("all five regions go through their agenda", async () => {
+        const query = `query ($id: ID!) { conference(id: $id) { roundTables { agendaItems { recommendations { state } } kind } } }`;
+        const count = volume({ full: 4, quick: 1 });
+        const haveForwarded = async () => {
+          await sleep(500);
+          const { roundTables } = (await desk.client.send(query, { id: desk.conferenceId })).data.conference;
+          const regional = roundTables.filter(({ kind }: any) => kind === "REGIONAL");
+          const texts = regional.flatMap(({ agendaItems }: any) =>
+            agendaItems.slice(0, count).flatMap((item: any) => item.recommendations),
+          );
+          return texts.filter(({ state }: any) => state === "FORWARDED").length === 5 * count;
+        };
+        await eventually(haveForwarded, LONG, "the texts of all regions");
+        expect(problemsOf(server)).toEqual([]);
+      });
+
+      await step("a later visitor with another language gets a new meeting, and the old one stays", async () => {
+        watch.stop();
+        await untilQuiet(server);
+        const next = await Visitor.enter(server, "hall", "ar");
+        watch = next.follow();
+        expect(next.conferenceId).not.toBe(hall.conferenceId);
+        await next.until("an Arabic idea", ({ agendaItems }) =>
+          /[\u0600-\u06ff]/.test(agendaItems[0].breakout?.ideas.nodes[0]?.body),
+        );
+        expect((await hall.read()).agendaItems[0].recommendations).toMatchObject([{ state: "FORWARDED" }]);
+        expect(await demoCount()).toBe(3);
+        watch.stop();
+      });
+    },
+    LONG,
+  );
+});
+
+describe("the simulated delegations", () => {
+  const server = useServer({ DEMO: "on" }, FAST);
+
+  it(
+    "wait for a visitor who chairs, answer a delegate, and rest while nobody watches",
+    async () => {
+      const chair = await Visitor.enter(server, "facilitator");
+      const zambia = await Visitor.enter(server, "delegate");
+      const chairing = chair.follow();
+      // An event shows that the server has the subscription.
+      const checkInAgain = async () => {
+        for (const name of ["checkOut", "checkIn"])
+          await zambia.client.mutate(name, { roundTableId: zambia.roundTableId });
+        return chairing.messages.length > 0;
+      };
+      await eventually(checkInAgain, 60_000, "an event");
+      const act = async (who: Visitor, name: string, input: object, fields = "__typename") => {
+        const result = await who.client.mutate(name, input, fields);
+        expect(result).not.toHaveProperty("code");
+        return result;
+      };
+      let item: any;
+      let text: any;
+      let amendmentId: string;
+
+      await step("the simulated chair leaves the steps to the visitor", async () => {
+        // The visitor takes over at some point of the first item, and ends whatever goes on there.
+        const takeUpLastItem = async () => {
+          const { item: current, agendaItems } = await chair.read();
+          if (current?.id === agendaItems.at(-1).id) return true;
+          for (const { id: ballotId } of current?.recommendations.flatMap((one: any) => one.ballots) ?? [])
+            for (const name of ["closeBallot", "declareDecision"]) await chair.client.mutate(name, { ballotId });
+          for (const { id: interventionId } of current?.speakersList.interventions ?? [])
+            for (const name of ["startSpeaking", "endSpeech"]) await chair.client.mutate(name, { interventionId });
+          if (current) await chair.client.mutate("suspendAgendaItem", { agendaItemId: current.id });
+          await chair.client.mutate("takeUpAgendaItem", { agendaItemId: agendaItems.at(-1).id });
+          return false;
+        };
+        await eventually(takeUpLastItem, 60_000, "the last item");
+        item = await chair.until("seven ideas", ({ item }) => item.breakout?.ideas.nodes.length === 7 && item);
+        await sleep(1_000);
+        expect((await chair.read()).item.breakout).toMatchObject({
+          ranking: null,
+          ideas: { nodes: Array(7).fill({ topic: null }) },
+        });
+      });
+
+      await step("they support the idea of a visitor", async () => {
+        const input = { breakoutId: item.breakout.id, kind: "REQUEST", body: "More scanners.", locale: "EN" };
+        await act(zambia, "postIdea", input);
+        await chair.until("support", ({ item }) => item.breakout.ideas.nodes.at(-1).supportCount === 7);
+      });
+
+      await step("they propose a text when the breakout ends, and reply to a comment", async () => {
+        await act(chair, "closeBreakout", { breakoutId: item.breakout.id });
+        const proposed = await chair.until("a text", ({ item }) =>
+          item.recommendations.find((one: any) => one.amendments.length === 3),
+        );
+        const { comment } = await act(
+          zambia,
+          "postComment",
+          { recommendationId: proposed.id, body: "Who pays?" },
+          "comment { id }",
+        );
+        await chair.until("a reply", ({ item }) =>
+          item.recommendations[0].comments.nodes.some(({ parentId }: any) => parentId === comment.id),
+        );
+        text = proposed;
+      });
+
+      await step("they take positions on the amendment of a visitor", async () => {
+        const { paragraphId } = text.currentVersion.paragraphs[0];
+        const input = {
+          recommendationId: text.id,
+          expectedVersion: 1,
+          kind: "REPLACE",
+          paragraphId,
+          text: "Deeply alarmed,",
+        };
+        const { amendment } = await act(zambia, "proposeAmendment", input, "amendment { id }");
+        await chair.until(
+          "positions",
+          ({ item }) => item.recommendations[0].amendments.at(-1).supporterIds.length >= 23,
+        );
+        amendmentId = amendment.id;
+      });
+
+      await step("they vote in a secret ballot of the visitor", async () => {
+        await act(chair, "ruleOnAmendment", { amendmentId, isInOrder: true });
+        const input = { recommendationId: text.id, amendmentId, mode: "SECRET" };
+        await act(chair, "openBallot", input);
+        // The turnout of an open secret ballot changes in steps of five.
+        await chair.until("45 votes", ({ item }) => item.recommendations[0].ballots[0].turnout.voted === 45);
+      });
+
+      await step("without a subscription, no request reaches the server", async () => {
+        chairing.stop();
+        expect(server.logged.join()).toContain("DemoRoundTable");
+        await untilQuiet(server);
+        expect((await chair.read()).state).toBe("OPEN");
+      });
+
+      await step("a subscription wakes the meeting, and the simulated chair gives the visitor the floor", async () => {
+        const { item: current, agendaItems } = await chair.read();
+        const agendaItemId = (current ?? agendaItems.find(({ state }: any) => state === "PENDING")).id;
+        if (!current) await act(chair, "takeUpAgendaItem", { agendaItemId });
+        await chair.client.mutate("openSpeakersList", { agendaItemId });
+        const { intervention } = await act(
+          zambia,
+          "requestFloor",
+          { agendaItemId, kind: "STATEMENT" },
+          "intervention { id }",
+        );
+        zambia.follow();
+        await chair.until("the speech", ({ agendaItems }) =>
+          agendaItems.some(({ speakersList }: any) =>
+            speakersList.interventions.some(({ id, state }: any) => id === intervention.id && state === "DONE"),
+          ),
+        );
+        expect(problemsOf(server)).toEqual([]);
+      });
+    },
+    LONG,
+  );
+});
+
+describe("a production server", () => {
+  const server = useProductionServer();
+
+  it.each(["hall", "hall/en", "facilitator/en", "delegate/ar", "secretariat/fr"])(
+    "has no entrance /demo/%s",
+    async (path) => {
+      expect((await post(server, `/demo/${path}`)).status).toBe(404);
+      expect(await server.sql("SELECT FROM conference")).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,60 @@
+import type { Client } from "./client.js";
+import { eventually } from "./eventually.js";
+import type { TestServer } from "./server.js";
+
+const STATE = `query ($id: ID!) {
+  roundTable(id: $id) {
+    state liveCursor
+    agendaItems {
+      id state
+      speakersList { interventions { id state } }
+      breakout { id isOpen ranking { isOpen } ideas(first: 100) { nodes { id body supportCount topic { title } } } }
+      recommendations {
+        id state title(locale: EN) currentVersion { number text(locale: FR) paragraphs { paragraphId } }
+        comments(first: 100) { nodes { id body parentId } }
+        amendments { id state supporterIds }
+        ballots { id state turnout { voted } decision { outcome } }
+      }
+    }
+  }
+}`;
+
+/** Somebody who has entered the demo's live meeting as the start page does. */
+export class Visitor {
+  private constructor(
+    readonly client: Client,
+    readonly conferenceId: string,
+    readonly roundTableId: string,
+  ) {}
+
+  static async enter(server: TestServer, role: string, language = "en"): Promise<Visitor> {
+    const response = await fetch(new URL(`/demo/${role}/${language}`, server.url), { method: "POST" });
+    const { accessCode, conferenceId, roundTableId } = (await response.json()) as Record<string, string>;
+    return new Visitor(await server.signIn(accessCode!), conferenceId!, roundTableId!);
+  }
+
+  /** Subscribes to the African round table, as every page does. */
+  follow() {
+    const query = "subscription ($id: ID!) { roundTableEvents(roundTableId: $id) { __typename } }";
+    return this.client.subscribe(query, { id: this.roundTableId });
+  }
+
+  async read(): Promise<any> {
+    const { data, errors } = await this.client.send(STATE, { id: this.roundTableId });
+    if (errors) throw new Error(JSON.stringify(errors));
+    const { roundTable } = data;
+    return { ...roundTable, item: roundTable.agendaItems.find((item: any) => item.state === "UNDER_DISCUSSION") };
+  }
+
+  /** Waits until `find` finds something in the state of the round table, and returns it. */
+  async until(what: string, find: (roundTable: any) => any, milliseconds = 90_000): Promise<any> {
+    let found: unknown;
+    const isFound = async (): Promise<boolean> => {
+      found = find(await this.read());
+      if (!found) await new Promise((resolve) => setTimeout(resolve, 100));
+      return Boolean(found);
+    };
+    await eventually(isFound, milliseconds, what);
+    return found;
+  }
+}
