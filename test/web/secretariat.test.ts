@@ -63,6 +63,10 @@ describeInBrowser("the secretariat page", () => {
     await row.getByText("0 of 49 have voted").waitFor();
     await (await environment.client("demo-delegate-zm")).mutate("castVote", { ballotId: ballot.id, choice: "FOR" });
     await row.getByText("1 of 49 have voted").waitFor();
+    const kenya = await environment.client("demo-delegate-ke");
+    await kenya.mutate("checkOut", { roundTableId: id });
+    await page.getByRole("row", { name: "Africa 48 of 49" }).getByText("1 of 48 have voted").waitFor();
+    await kenya.mutate("checkIn", { roundTableId: id });
     await chair.mutate("lockBallot", { ballotId: ballot.id, seconds: 30 });
     await row.getByRole("timer").waitFor();
     await chair.mutate("closeBallot", { ballotId: ballot.id });

@@ -4,6 +4,7 @@ import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
+import { turnoutOf, turnoutSentence } from "../../parts/ballot/turnout.js";
 import { Countdown } from "../../parts/countdown.js";
 import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
@@ -111,7 +112,7 @@ function OpenBallot({ id }: { readonly id: string }) {
         <span className="glance-turnout">
           {ballot.mode === "CONSENSUS"
             ? t("mode.CONSENSUS")
-            : t("tally.voted", { voted: ballot.turnout.voted, eligible: ballot.turnout.eligible })}
+            : turnoutSentence(turnoutOf({ ...ballot, decision: null }, ballot.roundTable.seats))}
         </span>
       )}
     </span>
