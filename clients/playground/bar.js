@@ -15,9 +15,9 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
   });
   wireSignIn(signIn);
   wireMenu(element("roles"));
-  element("role-list").append(
-    ...roles.map((role) => menuItem(role.title, role.about, element("roles"), () => takeRole(role), true)),
-  );
+  const addRole = (role) =>
+    element("role-list").append(menuItem(role.title, role.about, element("roles"), () => takeRole(role), true));
+  roles.forEach(addRole);
   wireExamples(examples, open);
   element("copy").addEventListener("click", async () => {
     if (!(await copy(asSnippet(activeTab())))) return notice("The browser did not allow copying.", "warning");
@@ -25,6 +25,7 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
   });
   return {
     notice,
+    addRole,
     role(title) {
       element("roles").querySelector("summary").textContent = `Role: ${title}`;
     },

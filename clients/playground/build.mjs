@@ -20,6 +20,7 @@ const MODULES = [
   "transport",
   "editors",
   "known-ids",
+  "live-role",
   "placeholders",
   "role-switch",
   "storage",

@@ -1,5 +1,6 @@
 import { openSet } from "./editors.js";
 import { forgetIds } from "./known-ids.js";
+import { enterLiveMeeting, LIVE_ROLE } from "./live-role.js";
 
 /**
  * Creates the function that switches to a role. If the server has demo data, it signs in with the role's demo code, else it requests an
@@ -13,9 +14,11 @@ export function createRoleSwitch({ signIn, signOut, bar, examples }) {
     bar.role(role.title);
     forgetIds();
     const isDemo = await hasDemoData();
+    const code = isDemo && role === LIVE_ROLE ? await enterLiveMeeting() : role.code;
+    if (!code) return bar.notice("This server has no simulated meeting: choose another role.", "warning");
     // The person who was signed in before has another role.
     if (!isDemo) signOut();
-    const { name, failure } = isDemo ? await signIn(role.code) : {};
+    const { name, failure } = isDemo ? await signIn(code) : {};
     const tabs = role.tabs.map((tab) => examples.find((example) => example.name === tab));
     await openSet(tabs, { examples, opened });
     const ready = `${tabs.length} tabs are ready. Run them from left to right; ids are filled in automatically.`;
@@ -30,7 +33,7 @@ export function createRoleSwitch({ signIn, signOut, bar, examples }) {
 }
 
 /** Returns false also if the server does not respond. */
-async function hasDemoData() {
+export async function hasDemoData() {
   try {
     const response = await fetch("/playground/demo", { credentials: "omit" });
     return response.ok && (await response.json()).demo === true;

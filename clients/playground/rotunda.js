@@ -4,7 +4,8 @@ import { examples, roles } from "./generated.js";
 import { rememberIds } from "./known-ids.js";
 import { fillPlaceholders } from "./placeholders.js";
 import { storage } from "./storage.js";
-import { createRoleSwitch } from "./role-switch.js";
+import { LIVE_ROLE } from "./live-role.js";
+import { createRoleSwitch, hasDemoData } from "./role-switch.js";
 import { readLink, token } from "./token.js";
 import { createTransport } from "./transport.js";
 
@@ -102,7 +103,7 @@ async function openExample(wanted) {
   await openInNewTab(example);
 }
 
-const roleOf = (wanted) => roles.find(({ id }) => id === wanted);
+const roleOf = (wanted) => [...roles, LIVE_ROLE].find(({ id }) => id === wanted);
 
 endLiveOperationWithItsTab();
 const role = useLink();
@@ -136,4 +137,5 @@ globalThis.YogaGraphiQL.renderYogaGraphiQL(document.querySelector("#root"), {
   onEditQuery: () => undefined,
 });
 void wrapLongLines();
+void hasDemoData().then((isDemo) => isDemo && bar.addRole(LIVE_ROLE));
 if (role) void switchRole(role, { opened: firstVisit });

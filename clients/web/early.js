@@ -1,5 +1,8 @@
 // Runs before the page is drawn, so that it has the chosen colours from the start.
 // People who are signed in, or who open a link with a code, do not see the sign-in form.
+// Nor do visitors of the demo's start page, which has another form.
+if ("demo" in document.documentElement.dataset && /^\/(\w\w\/?)?$/.test(location.pathname))
+  document.documentElement.dataset.inside = "";
 try {
   const theme = localStorage.getItem("rotunda.theme");
   if (theme) document.documentElement.dataset.theme = theme;

@@ -15,6 +15,7 @@ const TRANSLATIONS = ["ar", "fr", "es"] as const;
 /** Texts that are correctly the same in English and another language. */
 const SHARED = new Set([
   "Rotunda",
+  "Demo",
   "Webhooks",
   "Conclusions",
   "Documents",

@@ -101,7 +101,8 @@ describeInBrowser("the sign-in page and the lobby", () => {
       await arrived;
       await route.continue();
     });
-    await page.goto(`${environment.origin}/fr`, { waitUntil: "commit" });
+    // Not the first page, which on a server with demo data is its start page.
+    await page.goto(`${environment.origin}/fr/table/${await environment.roundTableId("AFR")}`, { waitUntil: "commit" });
     await page.locator("#early-code").fill("demo-delegate-zm");
     const early = await page.locator(".door-card").innerText();
     // The same texts at the same positions, so that nothing moves when the script has loaded.

@@ -4,7 +4,10 @@ import type { Session } from "./api/session.js";
 import { languageOfPath } from "./routes.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
-import { language, setLanguage, t } from "./messages/messages.js";
+import { isDemo, useVisit } from "./pages/demo/visit.js";
+import { LoadingPage } from "./parts/page-loading.js";
+import { StripMenu, VisitorStrip } from "./parts/strip.js";
+import { language, setLanguage, withMessages } from "./messages/messages.js";
 
 const loadSignedIn = () => import("./signed-in.js");
 /**
@@ -12,6 +15,8 @@ const loadSignedIn = () => import("./signed-in.js");
  * sooner.
  */
 const SignedIn = lazy(loadSignedIn);
+const StartPage = lazy(() => withMessages("demo", import("./pages/demo/start-page.js")));
+const DemoMenu = lazy(() => withMessages("demo", import("./pages/demo/demo-menu.js")));
 
 interface AppProps {
   readonly session: Session;
@@ -45,12 +50,29 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   const [path] = useLocation();
   // Loads the rest of the web app while the user signs in.
   useEffect(() => void loadSignedIn(), []);
-  if (!isSignedIn) return <SignIn session={session} code={code} typed={typed} onType={onType} />;
+  const visit = useVisit(session);
+  const form = { session, code, typed, onType };
+  // A screen has no home of its own, so the logo and the browser's Back button lead its visitor to the start page.
+  const isScreen = visit?.role === "watch" || visit?.role === "hall";
+  if (isDemo && path === "/" && (isSignedIn ? isScreen : code === null))
+    return (
+      <Suspense fallback={<VisitorStrip />}>
+        <StartPage {...form} />
+      </Suspense>
+    );
+  if (!isSignedIn) return <SignIn {...form} />;
   // Nobody reads a notice on a hall screen, and each screen has a code of its own.
-  if (newCodes.length > 0 && !path.startsWith("/hall/")) return <NewCodes session={session} />;
-  return (
-    <Suspense fallback={<p className="first-words">{t("page.loading")}</p>}>
-      <SignedIn session={session} />
+  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit) return <NewCodes session={session} />;
+  const menu = visit && (
+    <Suspense fallback={null}>
+      <DemoMenu session={session} />
     </Suspense>
+  );
+  return (
+    <StripMenu.Provider value={menu}>
+      <Suspense fallback={<LoadingPage />}>
+        <SignedIn session={session} key={visit?.id} />
+      </Suspense>
+    </StripMenu.Provider>
   );
 }

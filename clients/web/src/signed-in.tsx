@@ -4,6 +4,7 @@ import { Route, Switch } from "wouter";
 import { openApi } from "./api/client.js";
 import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
+import { isDemo } from "./pages/demo/visit.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
@@ -15,6 +16,7 @@ import { withMessages } from "./messages/messages.js";
 const Lobby = lazy(async () => ({ default: (await import("./pages/lobby/lobby.js")).Lobby }));
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
+const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
 const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
@@ -52,6 +54,7 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/table/:id/agenda">{({ id }) => <Agenda id={id} key={id} />}</Route>
               <Route path="/ballot/:id">{({ id }) => <ResultSheet id={id} key={id} />}</Route>
               <Route path="/hall/:id">{({ id }) => <Hall id={id} key={id} />}</Route>
+              {isDemo && <Route path="/watch/:id">{({ id }) => <Watch id={id} key={id} />}</Route>}
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}

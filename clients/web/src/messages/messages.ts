@@ -6,6 +6,7 @@ import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
 import type delegate from "../../messages/delegate/en.json";
+import type demo from "../../messages/demo/en.json";
 import type drafting from "../../messages/drafting/en.json";
 import type facilitator from "../../messages/facilitator/en.json";
 import type files from "../../messages/files/en.json";
@@ -38,6 +39,7 @@ export type Part =
   | "shell"
   | "facilitator"
   | "delegate"
+  | "demo"
   | "drafting"
   | "files"
   | "groups"
@@ -68,6 +70,7 @@ export type Part =
 export type Key = keyof (typeof shell &
   typeof facilitator &
   typeof delegate &
+  typeof demo &
   typeof drafting &
   typeof files &
   typeof groups &

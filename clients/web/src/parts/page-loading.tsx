@@ -9,7 +9,7 @@ const SLOW = 8_000;
 /** What each address shows. The first match counts. */
 const SUBJECTS: readonly (readonly [RegExp, Key])[] = [
   [/^\/$/, "loading.lobby"],
-  [/^\/(table|hall)\//, "loading.roundTable"],
+  [/^\/(table|hall|watch)\//, "loading.roundTable"],
   [/^\/ballot\//, "loading.result"],
   [/^\/conference\/(?!new$)[^/]+(\/overview)?$/, "loading.overview"],
   [/\/programme$/, "loading.programme"],

@@ -1,9 +1,12 @@
-import type { ReactNode } from "react";
+import { createContext, type ReactNode, useContext } from "react";
 import { Link } from "wouter";
 import { language, LANGUAGE_NAMES, t } from "../messages/messages.js";
 import logo from "../style/favicon.svg";
 import { Languages } from "./languages.js";
 import { Menu } from "./menu.js";
+
+/** A menu that every header shows after its title. Only visitors of the demo have one. */
+export const StripMenu = createContext<ReactNode>(null);
 
 interface StripProps {
   /** Where the user is: a conference or a round table. Without it, the strip shows the name of the product. */
@@ -29,6 +32,7 @@ export function Strip({ title = "Rotunda", tag, hasGroups, children }: StripProp
         <span dir="auto">{title}</span>
         {tag && <b className="strip-tag">{tag}</b>}
       </div>
+      {useContext(StripMenu)}
       {children}
     </header>
   );

@@ -21,16 +21,19 @@ export function useProjector(): void {
     const fill = (): void => {
       if (!document.fullscreenElement) document.documentElement.requestFullscreen?.().catch(() => undefined);
     };
+    const click = ({ target }: MouseEvent): void => {
+      if ((target as Element).closest(".hall")) fill();
+    };
     const key = (event: KeyboardEvent): void => {
       if (event.key.toLowerCase() === "f" && !event.metaKey && !event.ctrlKey && !event.altKey) fill();
     };
     stayAwake();
     document.addEventListener("visibilitychange", stayAwake);
-    addEventListener("click", fill);
+    addEventListener("click", click);
     addEventListener("keydown", key);
     return () => {
       document.removeEventListener("visibilitychange", stayAwake);
-      removeEventListener("click", fill);
+      removeEventListener("click", click);
       removeEventListener("keydown", key);
       void lock?.release();
     };

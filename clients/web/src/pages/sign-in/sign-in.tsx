@@ -23,7 +23,7 @@ export function SignIn(props: Omit<AccessCodeFormProps, "isNextStep">) {
 }
 
 /** Returns the button for single sign-on, if the server offers it. Access codes work even if it cannot be loaded. */
-function useSingleSignOn(session: Session): ReactNode {
+export function useSingleSignOn(session: Session): ReactNode {
   const [button, setButton] = useState<ReactNode>(null);
   useEffect(() => {
     const load = async (): Promise<void> => {

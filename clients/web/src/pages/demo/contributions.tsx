@@ -1,0 +1,111 @@
+import { DemoContributionsDocument } from "../../api/generated/demo.js";
+import type { DemoContributionsQuery } from "../../api/generated/types.js";
+import { locale, t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+import { nameOf } from "../../parts/names.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { useEntrance } from "./use-entrance.js";
+
+type Item = NonNullable<DemoContributionsQuery["roundTable"]>["agendaItems"][number];
+
+interface Contribution {
+  readonly id: string;
+  readonly kind: "idea" | "text" | "comment" | "amendment";
+  readonly at: string;
+  readonly by: Parameters<typeof nameOf>[0] | null;
+  readonly words: string | null;
+  readonly positions?: { readonly support: number; readonly oppose: number };
+}
+
+const SHOWN_COUNT = 30;
+
+/** What the delegations have written, the newest first. */
+export function Contributions({ roundTableId }: { readonly roundTableId: string }) {
+  const { session } = useApp();
+  const { enter } = useEntrance(session);
+  const { data } = useRoundTableQuery(
+    DemoContributionsDocument,
+    { id: roundTableId, locale: locale() },
+    { changedBy: ({ __typename }) => /^(Idea|Position|Comment|Amendment|Recommendation|RoundTable)/.test(__typename) },
+  );
+  const all = data?.roundTable?.agendaItems.flatMap(contributionsTo) ?? [];
+  const shown = all.sort((a, b) => b.at.localeCompare(a.at)).slice(0, SHOWN_COUNT);
+  return (
+    <aside className="watch-side" aria-labelledby="watch-said" tabIndex={0}>
+      {data?.roundTable?.state === "CLOSED" ? (
+        <button type="button" className="button is-main" onClick={() => enter("watch")}>
+          {t("demo.again")}
+        </button>
+      ) : (
+        <div className="watch-roles" role="group" aria-labelledby="watch-part">
+          <b id="watch-part">{t("demo.takePart")}</b>
+          {(["delegate", "facilitator"] as const).map((role) => (
+            <button type="button" className="button" key={role} onClick={() => enter(role)}>
+              {t(`demo.role.${role}`)}
+            </button>
+          ))}
+        </div>
+      )}
+      <h2 id="watch-said">{t("demo.said")}</h2>
+      <p className="watch-note">{t(shown.length === 0 ? "demo.nothingYet" : "demo.invented")}</p>
+      <ol>
+        {shown.map(({ id, kind, by, words, positions }) => (
+          <li key={id} data-kind={kind}>
+            <p>
+              {by && <b>{nameOf(by)}</b>} <span>{t(`demo.kind.${kind}`)}</span>
+            </p>
+            <p dir="auto">{words}</p>
+            {positions && <p className="watch-note">{t("demo.positions", positions)}</p>}
+          </li>
+        ))}
+      </ol>
+    </aside>
+  );
+}
+
+function contributionsTo({ breakout, recommendations }: Item): Contribution[] {
+  const ideas = (breakout?.ideas.edges ?? []).map(({ node }): Contribution => ({
+    id: node.id,
+    kind: "idea",
+    at: node.postedAt,
+    by: node.delegation,
+    words: node.body,
+  }));
+  return [...ideas, ...recommendations.flatMap(contributionsToText)];
+}
+
+function contributionsToText({
+  id,
+  proposedAt,
+  proposedBy,
+  title,
+  comments,
+  amendments,
+}: Item["recommendations"][number]): Contribution[] {
+  return [
+    { id, kind: "text", at: proposedAt, by: proposedBy, words: title },
+    ...comments.edges.map(({ node }): Contribution => ({
+      id: node.id,
+      kind: "comment",
+      at: node.postedAt,
+      by: node.author.delegation,
+      words: node.body,
+    })),
+    ...amendments.map((one): Contribution => ({
+      id: one.id,
+      kind: "amendment",
+      at: one.proposedAt,
+      by: one.proposedBy,
+      words: changedWords(one.pieces),
+      positions: { support: one.supporterIds.length, oppose: one.opponentIds.length },
+    })),
+  ];
+}
+
+/** Returns the words that an amendment adds, in the brackets in which the hall shows them. */
+function changedWords(pieces: readonly { readonly op: string; readonly text: string }[]): string {
+  const first = pieces.findIndex(({ op }) => op !== "EQUAL");
+  const last = pieces.findLastIndex(({ op }) => op !== "EQUAL");
+  const changed = pieces.slice(first, last + 1).filter(({ op }) => op !== "DELETE");
+  return `[${changed.map(({ text }) => text).join("") || "–"}]`;
+}

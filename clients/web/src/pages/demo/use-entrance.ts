@@ -1,0 +1,48 @@
+import { useState } from "react";
+import { useLocation } from "wouter";
+import type { Session } from "../../api/session.js";
+import { language } from "../../messages/messages.js";
+import { type Role, setRole } from "./visit.js";
+
+/** The roles in which a visitor takes part, in the order of the start page. */
+export const ROLES = ["facilitator", "delegate", "secretariat", "hall"] as const;
+
+interface Entrance {
+  readonly enter: (role: Role) => void;
+  /** A new meeting takes a few seconds to begin. */
+  readonly state: "idle" | "waiting" | "failed";
+}
+
+interface Admission {
+  readonly accessCode: string;
+  readonly conferenceId: string;
+  readonly roundTableId: string;
+}
+
+/** Signs this tab in to the live meeting, and opens the page of the role. */
+export function useEntrance(session: Session): Entrance {
+  const [, navigate] = useLocation();
+  const [state, setState] = useState<Entrance["state"]>("idle");
+  const enter = async (role: Role): Promise<void> => {
+    const response = await fetch(`/demo/${role === "watch" ? "hall" : role}/${language()}`, { method: "POST" });
+    if (!response.ok) return setState("failed");
+    const admission = (await response.json()) as Admission;
+    if ((await session.signIn(admission.accessCode)) !== "SIGNED_IN") return setState("failed");
+    setState("idle");
+    setRole(role);
+    navigate(pathOf(role, admission));
+  };
+  return {
+    state,
+    enter: (role) => {
+      if (state === "waiting") return;
+      setState("waiting");
+      enter(role).catch(() => setState("failed"));
+    },
+  };
+}
+
+function pathOf(role: Role, { conferenceId, roundTableId }: Admission): string {
+  if (role === "secretariat") return `/conference/${conferenceId}`;
+  return `/${role === "watch" || role === "hall" ? role : "table"}/${roundTableId}`;
+}

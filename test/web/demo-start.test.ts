@@ -1,0 +1,152 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
+import type { Browser, Page } from "playwright-core";
+import { useProductionServer } from "../support/production-server.js";
+import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
+import { step } from "../support/step.js";
+import {
+  describeInBrowser,
+  eventually,
+  expectAccessible,
+  expectCount,
+  expectNoSidewaysScroll,
+  launchBrowser,
+} from "./environment.js";
+import { PlaygroundPage } from "./playground-page.js";
+
+/** A vote of the meeting lasts about twenty seconds. A slow machine that misses one waits for the next. */
+const PATIENCE = 240_000;
+const errors: string[] = [];
+let browser: Browser;
+
+async function open(url: string, width = 1440): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width, height: 900 } });
+  page.setDefaultTimeout(PATIENCE);
+  page.on("pageerror", (error) => errors.push(error.stack ?? error.message));
+  await page.goto(url);
+  return page;
+}
+
+describeInBrowser("the demo", () => {
+  beforeAll(async () => void (browser = await launchBrowser()));
+  afterEach(async () => {
+    for (const context of browser.contexts()) await context.close();
+    expect(errors.splice(0)).toEqual([]);
+  });
+  afterAll(() => browser?.close());
+
+  describeInBrowser("on a server that was started without settings", () => {
+    const directory = mkdtempSync(join(tmpdir(), "rotunda-demo-"));
+    let server: ServerProcess;
+    let origin: string;
+    beforeAll(async () => {
+      server = await startServer({ PORT: String(await freePort()), DATA_DIR: join(directory, "data") });
+      origin = new URL(server.url).origin;
+    }, 120_000);
+    afterAll(async () => {
+      server?.signal("SIGTERM");
+      await server?.exited;
+      rmSync(directory, { recursive: true, force: true });
+    });
+
+    it(
+      "shows moving votes after one click, and lets the visitor take every role in the same meeting",
+      async () => {
+        const page = await open(origin);
+        const become = async (role: string) => {
+          await page.locator(".strip summary", { hasText: "Demo" }).click();
+          await page.locator(".menu-card").getByRole("button", { name: role }).click();
+        };
+        let roundTableId = "";
+
+        await step("one click", async () => {
+          await page.getByRole("button", { name: "Watch a round table live" }).click();
+          await page.waitForURL(/\/en\/watch\//);
+          roundTableId = page.url().split("/").at(-1)!;
+          const marks = page.locator('.hall li [data-mark="FOR"]');
+          const counts = new Set<number>();
+          await eventually("moving votes", async () => counts.add(await marks.count()).size > 3, PATIENCE);
+          for (const words of ["posts an idea", "comments", "proposes a change"])
+            await page.locator(".watch-side li").getByText(words, { exact: true }).first().waitFor();
+          await expectAccessible(page, "the page that watches");
+        });
+
+        await step("as a delegate, the visitor posts an idea", async () => {
+          await page.locator(".watch-side").getByRole("button", { name: "Delegate" }).click();
+          await page.waitForURL(`${origin}/en/table/${roundTableId}`);
+          await page.getByRole("textbox", { name: "Your idea" }).fill("Scanners for every port");
+          await page.getByRole("button", { name: /^Post this/ }).click();
+          await page.getByText("Scanners for every port").first().waitFor();
+        });
+
+        await step("the facilitator has a next step, and the secretariat sees five regions", async () => {
+          await become("Facilitator");
+          await page.locator(".facilitator .button.is-main").first().waitFor();
+          await become("Secretariat");
+          for (const region of [
+            "Africa",
+            "Americas",
+            "Asia and South Pacific",
+            "Europe",
+            "Middle East and North Africa",
+          ])
+            await page.getByText(region).first().waitFor();
+        });
+
+        await step("the hall screen leads back to the start page", async () => {
+          await become("Hall screen");
+          await page.waitForURL(`${origin}/en/hall/${roundTableId}`);
+          await page.locator(".hall").getByText("Regional round table: Africa").waitFor();
+          await page.goto(`${origin}/en`);
+          await page.getByRole("button", { name: "Watch a round table live" }).click();
+          await page.waitForURL(`${origin}/en/watch/${roundTableId}`);
+        });
+
+        await step("the playground subscribes to the same meeting", async () => {
+          const playground = await open(`${origin}/en`);
+          const sent: unknown[] = [];
+          playground.on("websocket", (socket) => socket.on("framesent", ({ payload }) => void sent.push(payload)));
+          await playground.getByRole("link", { name: /playground/ }).click();
+          await playground.getByText(/6 tabs are ready/).waitFor();
+          const ide = new PlaygroundPage(playground, origin);
+          await playground.waitForTimeout(400); // GraphiQL reads the operation of a tab a moment after it is shown
+          await ide.run();
+          await eventually("an event", async () => (await ide.answer()).includes('"cursor"'), PATIENCE);
+          expect(sent.join()).toContain(roundTableId);
+        });
+        expect(server.output()).not.toContain("live meeting of the demo had errors");
+      },
+      2 * PATIENCE,
+    );
+
+    it.each(["en", "ar"])(
+      "has a start page in %s that fits a phone, and says when the server does not answer",
+      async (language) => {
+        const page = await open(`${origin}/${language}`, 360);
+        await expectCount(page.locator(".start-roles button"), 4);
+        await page.route("**/demo/**", (route) => route.abort());
+        await page.locator(".start .is-main").click();
+        await page.locator(".start .problem").waitFor();
+        await expectAccessible(page, "the start page");
+        await expectNoSidewaysScroll(page, "the start page");
+      },
+    );
+  });
+
+  describeInBrowser("on a production server", () => {
+    const server = useProductionServer({ PLAYGROUND: "on" });
+
+    it("has no entrance in the web app or the playground", async () => {
+      const { origin } = new URL(server.url);
+      const page = await open(origin);
+      await page.locator("form").getByLabel("Access code").waitFor();
+      expect(await page.locator("body").innerText()).not.toMatch(/demo|watch|one click/i);
+      expect(await page.getByRole("button").allInnerTexts()).toEqual(["Sign in"]);
+      await page.goto(`${server.url}#role=live`);
+      await page.getByText("This server has no simulated meeting").waitFor();
+      expect(await page.locator("#role-list").textContent()).not.toContain("Live meeting");
+    });
+  });
+});
