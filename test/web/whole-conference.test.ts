@@ -6,7 +6,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { openServer, type OpenServer } from "../support/server.js";
 import { step } from "../support/step.js";
 import { openDeskPage } from "./desk-navigation.js";
-import { type Browsers, describeInBrowser, openBrowsers, PICTURES, takePicture, type Visit } from "./environment.js";
+import { type Browsers, describeInBrowser, openBrowsers } from "./environment.js";
 
 const PHONE = { width: 360, height: 640 };
 const DELEGATES: Readonly<Record<string, string>> = { ZM: "Chanda Mulenga", KE: "Wanjiru Kamau", GH: "Kofi Mensah" };
@@ -71,33 +71,6 @@ describeInBrowser("a whole conference", () => {
       .getByText(/^Recorded/)
       .first()
       .waitFor();
-  };
-
-  /** Takes pictures of an open vote on the pages of the chair, a delegate and the hall. */
-  const takePictures = async (chair: Page): Promise<void> => {
-    // The vote would close after two minutes, which is too early on a busy machine.
-    for (const _ of [1, 2]) await press(chair, "+ 1 minute");
-    await chair.locator(".other-steps summary").click();
-    await press(chair, "Hall screen …");
-    await press(dialogOf(chair), "Make a link");
-    const { pathname, hash } = new URL(await dialogOf(chair).locator("code").innerText());
-    await press(dialogOf(chair), "Close");
-    const id = pathname.split("/").at(-1)!;
-    const take = async (name: string, code: string, path: string, size: Visit): Promise<void> => {
-      const { page, context } = await browsers.visit(code, path, size);
-      await page.locator(".hall-stage, .facilitator-main h1, .choice").first().waitFor();
-      await takePicture(page, name);
-      await context.close();
-    };
-    await take("hall", decodeURIComponent(hash.replace("#code=", "")), `/hall/${id}`, { width: 1600, height: 900 });
-    for (const [language, ending] of [
-      ["en", ""],
-      ["ar", "-ar"],
-    ] as const) {
-      const [facilitator, delegate] = [codes.get(CHAIRS.Africa)!, codes.get(DELEGATES["GH"]!)!];
-      await take(`facilitator${ending}`, facilitator, `/table/${id}`, { language, width: 1440, height: 900 });
-      await take(`delegate${ending}`, delegate, `/table/${id}`, { language, width: 390, height: 780 });
-    }
   };
 
   it("runs from the form for a new conference to the published conclusions", async () => {
@@ -204,7 +177,6 @@ describeInBrowser("a whole conference", () => {
         }
         await press(dialogOf(chair), /^Open the (vote|secret ballot)$/);
         for (const phone of [zambia, kenya]) await vote(phone, "Yes");
-        if (PICTURES && mode === "RECORDED") await takePictures(chair);
         await vote(ghana, "Yes");
         // The page of the chair shows votes a moment later, and would ask about the missing one.
         if (mode === "RECORDED") await chair.locator("#delegations-title", { hasText: /\b3 of / }).waitFor();
