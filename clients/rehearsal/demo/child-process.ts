@@ -86,6 +86,8 @@ async function playRegions(simulation: Simulation, meeting: Meeting): Promise<vo
     }
     await skipping;
     playing.push(playSitting(simulation, sitting, index === 0));
+    // The visitor's page loads now, and must not compete with four regions for the processor.
+    if (index === 0 && isNew) await simulation.pace.pause(2);
   }
   const delegationIds = new Map(sittings.flatMap((sitting) => [...sitting.delegationIds]));
   if (isNew) await playYear(simulation, conferenceId, delegationIds, audience.locale);
