@@ -64,6 +64,19 @@ it("has the amended wording of a text from the declaration of its adoption until
   expect(await quoting(secretariat, table.id)).toEqual([]);
 });
 
+it("does not put the wording under a failed consensus while the vote that adopts it is not declared", async () => {
+  const { table, heads, secretariat } = await open(2);
+  const failedId = await openBallot(table, { mode: "CONSENSUS" });
+  await expectSuccess(heads[1]!.mutate("objectToConsensus", { ballotId: failedId, reason: "Too early." }));
+  await declare(table, failedId);
+  const ballotId = await openBallot(table, { tallyVisibility: "LIVE" });
+  await expectSuccess(heads[0]!.mutate("castVote", { ballotId, choice: "FOR" }));
+  await expectSuccess(table.chair.mutate("closeBallot", { ballotId }));
+  expect(await quoting(secretariat, table.id)).toEqual([]);
+  await declare(table, ballotId);
+  expect(await quoting(secretariat, table.id)).toMatchObject([{ source: { id: ballotId } }]);
+});
+
 it("has the adopted wording in another language only if the translation is checked", async () => {
   const { table, secretariat } = await open(1);
   const translation = { recommendationId: table.recommendationId, expectedVersion: 1, text: "Traduit." };

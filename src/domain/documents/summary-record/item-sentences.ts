@@ -156,10 +156,12 @@ class SentenceWriter {
       ...keys.map((key) => ({ source, at, text: wording.text(key, { symbol, title }) })),
       ...others.flat(),
     ];
-    const adopting = ballots.findLast((one) => one.state === BallotState.DECLARED && !one.amendmentId && !one.motionId);
+    const counted = ballots.filter(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
+    // A ballot has no sentence until it is declared, so the wording waits for that too.
+    const adopting = counted.findLast((one) => !one.amendmentId && !one.motionId);
     const reporting = ballots.length > 0 ? sentences.find((one) => one.source === adopting) : sentences[1];
     if (isAdopted && reporting) reporting.adoption = { text: source, locale: wording.locale };
-    const last = ballots.findLast(({ state }) => state === BallotState.CLOSED || state === BallotState.DECLARED);
+    const last = counted.at(-1);
     if (source.state === RecommendationState.NOT_ADOPTED && last?.motionId && last.declaredAt)
       sentences.push({ source, at: last.declaredAt, text: wording.text("record.nothingRetained", { symbol }) });
     return sentences;
