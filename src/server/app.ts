@@ -181,13 +181,14 @@ function startJobs(
 }
 
 function makeDemoMeeting(
-  { transactions, codes }: Infrastructure,
+  { database, transactions, codes }: Infrastructure,
   hub: Hub,
   server: Server,
   intervals: Intervals,
   { log }: CommonOptions,
 ): DemoMeeting {
   return new DemoMeeting({
+    database,
     loader: new ConferenceLoader(transactions, codes),
     subscribersOf: (topicIds) => hub.subscribersOf(topicIds),
     url: () => urlOf(server),

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { DemoLanguage } from "../domain/conference-import/live-demo-files.rules.js";
-import { type LiveDemoConference, loadLiveDemo } from "../domain/conference-import/live-demo.js";
+import { hasLostCodes, type LiveDemoConference, loadLiveDemo } from "../domain/conference-import/live-demo.js";
+import type { Database } from "../platform/database/database.js";
 import { RequestError } from "../platform/graphql/errors.js";
 import { packageRoot } from "../platform/package-root.js";
 
@@ -20,6 +21,7 @@ export const DEMO_INTERVALS = {
 };
 
 interface Dependencies {
+  readonly database: Database;
   readonly loader: ConferenceLoader;
   /** Returns the accounts that have a subscription to one of these topics on this node. */
   readonly subscribersOf: (topicIds: readonly string[]) => ReadonlySet<string>;
@@ -66,9 +68,7 @@ export class DemoMeeting {
   enter(chosen?: DemoLanguage): Promise<ReadyMeeting> {
     const entry = this.entries.then(async () => {
       const language = chosen ?? this.language;
-      const isRecent = performance.now() - this.followedAt < this.dependencies.intervals.demoStale;
-      const isShared = language === this.language || this.followers().size > 0;
-      const running = !this.isOver && isRecent && isShared ? this.meeting : null;
+      const running = (await this.mayBeJoined(language)) ? this.meeting : null;
       this.language = language;
       const meeting = running ?? (await this.begin());
       this.followedAt = performance.now();
@@ -83,6 +83,14 @@ export class DemoMeeting {
     clearInterval(this.timer);
     this.child?.kill("SIGKILL");
     await Promise.all([this.ended, this.entries]);
+  }
+
+  private async mayBeJoined(language: DemoLanguage): Promise<boolean> {
+    const { database, intervals } = this.dependencies;
+    if (!this.meeting || this.isOver) return false;
+    // A visitor who has just entered has no subscription yet, but must not lose the meeting to one with another language.
+    const patience = language === this.language ? intervals.demoStale : intervals.demoIdle;
+    return performance.now() - this.followedAt < patience && !(await hasLostCodes(database, this.meeting.conferenceId));
   }
 
   private async begin(): Promise<ReadyMeeting> {

@@ -112,6 +112,11 @@ describe("the live meeting of the demo", () => {
         );
         expect((await hall.read()).agendaItems[0].recommendations).toMatchObject([{ state: "FORWARDED" }]);
         expect(await demoCount()).toBe(3);
+        const chair = await Visitor.enter(server, "facilitator", "es");
+        expect(chair.conferenceId).toBe(next.conferenceId);
+        // Without its hall screen, the meeting has no entrance to watch it.
+        await chair.client.mutate("openHallScreen", { roundTableId: chair.roundTableId, replace: true });
+        expect((await Visitor.enter(server, "hall", "es")).conferenceId).not.toBe(next.conferenceId);
         watch.stop();
       });
     },

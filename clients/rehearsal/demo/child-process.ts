@@ -57,11 +57,7 @@ async function play(meeting: Meeting): Promise<void> {
   );
   const ignore = (): void => undefined;
   const simulation = new Simulation(api, new Pace(meeting.speed, signal), statistics, new Map(people), ignore, ignore);
-  await playRegions(simulation, meeting).catch((error: unknown) => {
-    statistics.addError(String(error));
-    isStopping = true;
-    process.exitCode = 1;
-  });
+  await playRegions(simulation, meeting).catch((error: unknown) => fail(simulation, error));
   api.close();
   // The server logs these lines.
   for (const message of Object.keys(statistics.summary().errors)) console.error(message);
@@ -85,7 +81,7 @@ async function playRegions(simulation: Simulation, meeting: Meeting): Promise<vo
       await reportReady(sitting.chair, roundTableIds[REGIONS[0]!.roundTableCode]!);
     }
     await skipping;
-    playing.push(playSitting(simulation, sitting, index === 0));
+    playing.push(playSitting(simulation, sitting, index === 0).catch((error: unknown) => fail(simulation, error)));
     // The visitor's page loads now, and must not compete with four regions for the processor.
     if (index === 0 && isNew) await simulation.pace.pause(2);
   }
@@ -107,4 +103,11 @@ async function playSitting(simulation: Simulation, sitting: Sitting, isVisited: 
     await simulation.pace.pause(isVisited ? 0.3 : 1.2);
   }
   if (isVisited && sitting.isOver && process.connected) process.send!({ isOver: true });
+}
+
+/** Ends all sittings. The exit code tells the server not to start this meeting again. */
+function fail({ statistics }: Simulation, error: unknown): void {
+  statistics.addError(String(error));
+  isStopping = true;
+  process.exitCode = 1;
 }

@@ -37,6 +37,8 @@ interface Seats {
 
 /** So many delegations of each region stay away, as in a real meeting. */
 const ABSENT_COUNT = 2;
+/** Then the meeting ends, for example because a visitor has revoked the chair's access code. */
+const MAX_FAILED_READS = 10;
 
 /**
  * Plays one round table in turns. Each turn reads its state and does what is due, so it reacts to whatever visitors have done, and
@@ -55,6 +57,7 @@ export class Sitting {
   private readonly dueAt = new Map<string, number>();
   private next: { readonly key: string; readonly since: number } | null = null;
   private restsUntil = 0;
+  private failedReads = 0;
   readonly chair: Person;
 
   constructor(private readonly setting: Setting) {
@@ -109,6 +112,8 @@ export class Sitting {
     if (now - this.next.since < step.after) return;
     if ((await this.perform(step)) === null) this.failedSteps.push(step.key);
     else this.restsUntil = now + (step.rest ?? 0);
+    // A sitting can be suspended more than once.
+    if (step.name === "ResumeRoundTable") this.tried.delete(step.key);
   }
 
   private activities(scene: Scene): Activity[] {
@@ -144,6 +149,9 @@ export class Sitting {
   private async readScene(): Promise<Scene | null> {
     const { simulation, roundTableId, stories, speechCount, audience } = this.setting;
     const state = await readState(simulation, this.chair, roundTableId);
+    this.failedReads = state ? 0 : this.failedReads + 1;
+    if (this.failedReads >= MAX_FAILED_READS)
+      throw new Error(`${this.chair.ref} cannot read the round table any more.`);
     if (!state) return null;
     this.isOver = state.state === "CLOSED" || state.state === "CANCELLED";
     const position = Math.max(

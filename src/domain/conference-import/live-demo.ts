@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Transaction } from "../../event-log/transactions.js";
+import type { Database } from "../../platform/database/database.js";
 import { type ConferenceFile, readConferenceFile } from "./conference-file.rules.js";
 import type { ConferenceLoader } from "./conference-loader.service.js";
 import { DEMO_CODES_EXPIRE_AT, readDemoFile } from "./demo-data.js";
@@ -62,6 +63,18 @@ export async function loadLiveDemo(
       stories: texts.stories,
     };
   });
+}
+
+/** Returns whether an access code of the conference was revoked or has expired, so that an entrance may be closed. */
+export async function hasLostCodes(database: Database, conferenceId: string): Promise<boolean> {
+  const rows: unknown[] = await database.read((tx) =>
+    tx.query(
+      `SELECT FROM access_code c JOIN participation p USING (account_id)
+       WHERE p.conference_id = $1 AND (c.revoked_at IS NOT NULL OR c.expires_at <= clock_timestamp()) LIMIT 1`,
+      [conferenceId],
+    ),
+  );
+  return rows.length > 0;
 }
 
 async function lastNumber(tx: Transaction): Promise<number | null> {
