@@ -164,11 +164,9 @@ describe("the simulated delegations", () => {
         };
         await eventually(takeUpLastItem, 60_000, "the last item");
         item = await chair.until("seven ideas", ({ item }) => item.breakout?.ideas.nodes.length === 7 && item);
-        await sleep(1_000);
-        expect((await chair.read()).item.breakout).toMatchObject({
-          ranking: null,
-          ideas: { nodes: Array(7).fill({ topic: null }) },
-        });
+        await chair.until("topics", ({ item }) => item.breakout.ideas.nodes.every(({ topic }: any) => topic));
+        await sleep(1_000); // five times as long as the simulated chair would wait before a ranking
+        expect((await chair.read()).item.breakout).toMatchObject({ isOpen: true, ranking: null });
       });
 
       await step("they support the idea of a visitor", async () => {

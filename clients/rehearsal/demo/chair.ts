@@ -37,6 +37,12 @@ export function* preparations(scene: Scene): Steps {
   yield { ...opening, run, isUrgent: true };
 }
 
+/** Returns what is done only for a visitor who chairs: the ideas are grouped, as a rapporteur would do. */
+export function* assistance(scene: Scene): Steps {
+  const breakout = scene.item?.breakout;
+  if (scene.state === "OPEN" && breakout?.isOpen && !breakout.ranking) yield* groupingSteps(scene, breakout);
+}
+
 /** Returns the steps that fit the state, the best one first. The later ones are for the case that the server refuses it. */
 export function* chairSteps(scene: Scene): Steps {
   const { roundTableId, state, ballot, openStrawPoll, item, agendaItems } = scene;

@@ -3,7 +3,7 @@ import type { Locale } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Region } from "../regions.js";
 import type { Simulation } from "../simulation.js";
-import { chairSteps, preparations, type Step } from "./chair.js";
+import { assistance, chairSteps, preparations, type Step } from "./chair.js";
 import { breakoutActivities } from "./delegations-breakout.js";
 import { floorActivities } from "./delegations-floor.js";
 import { textActivities } from "./delegations-text.js";
@@ -137,7 +137,7 @@ export class Sitting {
 
   private nextStep(scene: Scene): Step | undefined {
     const isChairedByVisitor = this.setting.audience().visitors.includes(this.chair.ref);
-    const steps = [...preparations(scene), ...(isChairedByVisitor ? [] : chairSteps(scene))];
+    const steps = [...preparations(scene), ...(isChairedByVisitor ? assistance(scene) : chairSteps(scene))];
     return steps.find(({ key }) => !this.tried.has(key));
   }
 

@@ -20,7 +20,6 @@ export interface LiveDemoSources {
   readonly model: ConferenceFile;
   /** The language of what a conference has in only one, such as its title. */
   readonly language: DemoLanguage;
-  readonly timeZone: string;
   readonly now: Date;
 }
 
@@ -66,10 +65,11 @@ export function firstEdition(sources: LiveDemoSources): object {
 
 /** What all editions have in common. `firstDay` counts from today. */
 function edition(
-  { texts, model, language, timeZone, now }: LiveDemoSources,
+  { texts, model, language, now }: LiveDemoSources,
   number: number,
   firstDay: number,
 ): Record<string, unknown> & { readonly staff: readonly object[] } {
+  const { timeZone } = model.conference;
   const day = (after: number): string =>
     new Intl.DateTimeFormat("en-CA", { timeZone }).format(now.getTime() + (firstDay + after) * DAY);
   const countries = new Intl.DisplayNames(language, { type: "region" });

@@ -40,8 +40,7 @@ export async function loadLiveDemo(
 ): Promise<LiveDemoConference> {
   const texts = JSON.parse(await readFile(join(root, "data/demo/live-meeting.json"), "utf8")) as LiveDemoTexts;
   const model = await readDemoFile(join(root, "data/demo/hncb-15.json"));
-  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-  const sources: LiveDemoSources = { texts, model, language, timeZone, now: new Date() };
+  const sources: LiveDemoSources = { texts, model, language, now: new Date() };
   return loader.loadTogether(async ({ tx, load }) => {
     const last = await lastNumber(tx);
     const expiresAt = DEMO_CODES_EXPIRE_AT;

@@ -14,6 +14,8 @@ interface Contribution {
   readonly at: string;
   readonly by: Parameters<typeof nameOf>[0] | null;
   readonly words: string | null;
+  /** Whether a change that is settled was adopted. */
+  readonly isAdopted?: boolean | undefined;
   readonly positions?: { readonly support: number; readonly oppose: number };
 }
 
@@ -49,13 +51,18 @@ export function Contributions({ roundTableId }: { readonly roundTableId: string 
       <h2 id="watch-said">{t("demo.said")}</h2>
       <p className="watch-note">{t(shown.length === 0 ? "demo.nothingYet" : "demo.invented")}</p>
       <ol>
-        {shown.map(({ id, kind, by, words, positions }) => (
+        {shown.map(({ id, kind, by, words, positions, isAdopted }) => (
           <li key={id} data-kind={kind}>
             <p>
               {by && <b>{nameOf(by)}</b>} <span>{t(`demo.kind.${kind}`)}</span>
             </p>
             <p dir="auto">{words}</p>
-            {positions && <p className="watch-note">{t("demo.positions", positions)}</p>}
+            {positions && (
+              <p className="watch-note">
+                {t("demo.positions", positions)}
+                {isAdopted !== undefined && <b> · {t(isAdopted ? "demo.adopted" : "demo.dropped")}</b>}
+              </p>
+            )}
           </li>
         ))}
       </ol>
@@ -97,15 +104,17 @@ function contributionsToText({
       at: one.proposedAt,
       by: one.proposedBy,
       words: changedWords(one.pieces),
+      isAdopted: one.settledAt === null ? undefined : one.state === "ADOPTED",
       positions: { support: one.supporterIds.length, oppose: one.opponentIds.length },
     })),
   ];
 }
 
-/** Returns the words that an amendment adds, in the brackets in which the hall shows them. */
+/** Returns the words that an amendment adds, in brackets as in the hall, after the few words before them. */
 function changedWords(pieces: readonly { readonly op: string; readonly text: string }[]): string {
   const first = pieces.findIndex(({ op }) => op !== "EQUAL");
   const last = pieces.findLastIndex(({ op }) => op !== "EQUAL");
   const changed = pieces.slice(first, last + 1).filter(({ op }) => op !== "DELETE");
-  return `[${changed.map(({ text }) => text).join("") || "–"}]`;
+  const before = (pieces[first - 1]?.text ?? "").split(" ").slice(-4).join(" ");
+  return `… ${before}[${changed.map(({ text }) => text).join("") || "–"}]`;
 }
