@@ -236,7 +236,7 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
         await setup.castVotes(ballotId, PRESENT.slice(0, 9), "FOR");
         await setup.castVotes(ballotId, PRESENT.slice(9, 14), "AGAINST");
         await eventually("the chair counts them", async () =>
-          (await chair.page.locator("#delegations-title").innerText()).includes("14 of 49"),
+          (await chair.page.locator("#delegations-title").innerText()).includes("14 of 35"),
         );
         await chair.page.getByRole("button", { name: "Close the vote …" }).click();
         await chair.page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
