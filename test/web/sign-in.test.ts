@@ -113,7 +113,10 @@ describeInBrowser("the sign-in page and the lobby", () => {
     expect(await page.getByRole("textbox").boundingBox()).toEqual(place);
     expect(await page.getByRole("textbox").inputValue()).toBe("demo-delegate-zm");
     await page.keyboard.press("Enter");
-    await page.getByText(/^Table ronde régionale\s*: Afrique/).waitFor();
+    await page
+      .getByText(/^Table ronde régionale\s*: Afrique/)
+      .first()
+      .waitFor();
     // Users who are signed in do not see the form again.
     await page.reload({ waitUntil: "commit" });
     expect(await page.locator("#early-code").isVisible()).toBe(false);
