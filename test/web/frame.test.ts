@@ -138,7 +138,7 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
     await step("the open ballot and its turnout", async () => {
       const ballotId = await africa.openBallot(textId);
       await africa.castVotes(ballotId, ["ao"]);
-      await expectText(row, /Vote open[^]*1 of 49 have voted/);
+      await expectText(row, /Vote open[^]*1 of 30 have voted/);
       await expectText(card, "Vote open");
       await expectAccessible(lobby, "the lobby during a ballot");
       await expectAccessible(desk, "the overview during a ballot");
