@@ -73,12 +73,10 @@ describeInBrowser("the demo", () => {
           await expectAccessible(page, "the page that watches");
         });
 
-        await step("as a delegate, the visitor posts an idea", async () => {
+        await step("the visitor takes the seat of Zambia", async () => {
           await page.locator(".watch-side").getByRole("button", { name: "Delegate" }).click();
           await page.waitForURL(`${origin}/en/table/${roundTableId}`);
-          await page.getByRole("textbox", { name: "Your idea" }).fill("Scanners for every port");
-          await page.getByRole("button", { name: /^Post this/ }).click();
-          await page.getByText("Scanners for every port").first().waitFor();
+          await page.locator(".strip summary", { hasText: "Zambia" }).waitFor();
         });
 
         await step("the facilitator has a next step, and the secretariat sees five regions", async () => {

@@ -83,6 +83,7 @@ describeInBrowser("the turnout on the pages of the chair, the hall and a delegat
   ])("tells the chair who knows the result with the visibility %s", async (tallyVisibility, words) => {
     const ballotId = await openBallot({ tallyVisibility, question: "Who knows it?" });
     await roundTable.castVotes(ballotId, ["zm"]);
+    await expectHeading("1 of 29 have voted");
     await roundTable.closeBallot(ballotId);
     await expectText(chair, words);
   });
