@@ -1,10 +1,12 @@
 import { useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
-import { withMessages } from "../messages/messages.js";
+import { t, withMessages } from "../messages/messages.js";
+import { causeOf } from "../parts/failure.js";
 import { lazy } from "../parts/lazy.js";
 import { useQuery } from "../parts/use-query.js";
 import { LazyMissingPage } from "../parts/lazy-missing-page.js";
 import { LoadingPage } from "../parts/page-loading.js";
+import { Strip } from "../parts/strip.js";
 
 const Facilitator = lazy(() => withMessages("facilitator", import("./facilitator/facilitator.js")));
 const Delegate = lazy(() => withMessages("delegate", import("./delegate/delegate.js")));
@@ -36,5 +38,17 @@ export default function RoundTablePage(props: {
   if (page === "hall") return <Hall id={id} />;
   if (fetching || admission) return <LoadingPage />;
   const retry = (): void => refetch({ requestPolicy: "network-only" });
-  return <LazyMissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
+  if (!error) return <LazyMissingPage isLoading={false} error={error} reason="connection.notAdmitted" retry={retry} />;
+  // The network may be down, so this needs no download and no request.
+  return (
+    <>
+      <Strip />
+      <main className="page">
+        <p role="status">{causeOf(error)}</p>
+        <button type="button" className="button" onClick={retry}>
+          {t("page.tryAgain")}
+        </button>
+      </main>
+    </>
+  );
 }
