@@ -12,9 +12,9 @@ import { chromium } from "playwright-core";
 
 /** Each picture is taken as soon as the hall screen has this many of these elements. */
 const PICTURES = [
-  { name: "demo-breakout", selector: ".hall-topics > li", count: 3 },
-  { name: "demo-brackets", selector: ".hall", hasText: /1[3-9]\s*oppose/, count: 1 },
-  { name: "demo-vote", selector: '.hall li [data-mark="FOR"]', count: 22 },
+  { name: "live-breakout", selector: ".hall-topics > li", count: 3 },
+  { name: "live-brackets", selector: ".hall", hasText: /1[3-9]\s*oppose/, count: 1 },
+  { name: "live-vote", selector: '.hall li [data-mark="FOR"]', count: 22 },
 ];
 
 const directory = mkdtempSync(join(tmpdir(), "rotunda-pictures-"));
