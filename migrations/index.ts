@@ -67,6 +67,7 @@ import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.
 import { WriteTogether1764000191000 } from "./1764000191000-WriteTogether.js";
 import { CreateDraftingGroup1764000192000 } from "./1764000192000-CreateDraftingGroup.js";
 import { AddMasthead1764000200000 } from "./1764000200000-AddMasthead.js";
+import { CreateMail1764000230000 } from "./1764000230000-CreateMail.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -139,4 +140,5 @@ export const MIGRATIONS = [
   WriteTogether1764000191000,
   CreateDraftingGroup1764000192000,
   AddMasthead1764000200000,
+  CreateMail1764000230000,
 ];

@@ -13,6 +13,7 @@ import { draftingModule } from "./drafting/module.js";
 import { feedModule } from "./feed/module.js";
 import { followUpModule } from "./follow-up/module.js";
 import { identityModule } from "./identity/module.js";
+import { mailModule } from "./mail/module.js";
 import { nodesModule } from "./nodes/module.js";
 import { noticesModule } from "./notices/module.js";
 import { presentationsModule } from "./presentations/module.js";
@@ -36,6 +37,7 @@ export const MODULES: readonly DomainModule[] = [
   presentationsModule,
   consultationModule,
   bilateralsModule,
+  mailModule,
   accreditationModule,
   singleSignOnModule,
   recommendationModule,

@@ -29,11 +29,11 @@ export async function participationIn(context: Context, conferenceId: string): P
 /** All participations of each account. */
 export const participationsOf = rowsBy(Participation, "accountId", { orderBy: "id" });
 
-/** Whether each account has an access code that works. Identity links do not count. */
+/** Whether each account has an access code that works. Identity links and links in mails do not count. */
 export async function hasAccessCode(reader: Reader, accountIds: readonly string[]): Promise<boolean[]> {
   const rows: { id: string }[] = await reader.read((tx) =>
     tx.query(
-      `SELECT DISTINCT a.id FROM access_code c JOIN account a ON a.id = c.account_id WHERE a.id = ANY($1) AND c.issuer IS NULL AND ${VALID_CODE}`,
+      `SELECT DISTINCT a.id FROM access_code c JOIN account a ON a.id = c.account_id WHERE a.id = ANY($1) AND c.issuer IS NULL AND NOT c.is_for_mail AND ${VALID_CODE}`,
       [accountIds],
     ),
   );

@@ -48,4 +48,8 @@ export class AccessCode {
   @Index()
   @Column({ type: "text", nullable: true })
   email!: string | null;
+
+  /** True for the row behind the links in a person's mails. Its hash is random, too. */
+  @Column({ type: "boolean", default: false })
+  isForMail!: boolean;
 }

@@ -44,13 +44,17 @@ export class AccessCodeService {
 
   /** Revokes a code and ends the sign-ins made with it. Returns false if it was already revoked. */
   async revoke(tx: Transaction, accessCodeId: string): Promise<boolean> {
+    return (await this.revokeMany(tx, [accessCodeId])) > 0;
+  }
+
+  /** Like `revoke`, for any number of codes. Returns how many of them were not revoked before. */
+  async revokeMany(tx: Transaction, accessCodeIds: readonly string[]): Promise<number> {
     const [, count]: [unknown, number] = await tx.query(
-      "UPDATE access_code SET revoked_at = clock_timestamp() WHERE id = $1 AND revoked_at IS NULL",
-      [accessCodeId],
+      "UPDATE access_code SET revoked_at = clock_timestamp() WHERE id = ANY($1) AND revoked_at IS NULL",
+      [accessCodeIds],
     );
-    if (count === 0) return false;
-    await this.signIns.endSessionsOfCode(tx, accessCodeId);
-    return true;
+    if (count > 0) await this.signIns.endSessionsOfCodes(tx, accessCodeIds);
+    return count;
   }
 
   /**
@@ -75,7 +79,7 @@ export class AccessCodeService {
     return ids.length;
   }
 
-  /** Returns the ids of the valid codes of an account, and of its identity link. */
+  /** Returns the ids of the valid codes of an account, also of those behind its identity link and its mails. */
   async activeCodes(tx: EntityManager, accountId: string): Promise<string[]> {
     const rows: { id: string }[] = await tx.query(
       "SELECT id FROM access_code WHERE account_id = $1 AND revoked_at IS NULL AND expires_at > now() ORDER BY id",

@@ -134,9 +134,9 @@ export class SignInService {
     this.announceEnd(ids);
   }
 
-  /** Ends all sessions of an access code, in the transaction that revokes the code. */
-  async endSessionsOfCode(tx: Transaction, accessCodeId: string): Promise<void> {
-    const ids = await endSessions(tx, "CODE_REVOKED", "access_code_id = $1", accessCodeId);
+  /** Ends all sessions of access codes, in the transaction that revokes the codes. */
+  async endSessionsOfCodes(tx: Transaction, accessCodeIds: readonly string[]): Promise<void> {
+    const ids = await endSessions(tx, "CODE_REVOKED", "access_code_id = ANY($1)", accessCodeIds);
     tx.afterCommit(() => this.announceEnd(ids));
   }
 
@@ -228,7 +228,12 @@ export class SignInService {
 }
 
 /** Ends the sessions for which the condition `where` is true, and returns their ids. */
-async function endSessions(tx: EntityManager, reason: EndReason, where: string, value: string): Promise<string[]> {
+async function endSessions(
+  tx: EntityManager,
+  reason: EndReason,
+  where: string,
+  value: string | readonly string[],
+): Promise<string[]> {
   const [rows]: [{ id: string }[], number] = await tx.query(
     `UPDATE sign_in_session SET ended_at = clock_timestamp(), end_reason = $2 WHERE ${where} AND ended_at IS NULL RETURNING id`,
     [value, reason],

@@ -1,0 +1,41 @@
+import { registerEnumType } from "type-graphql";
+
+export enum MailKind {
+  INVITATION = "INVITATION",
+  REMINDER = "REMINDER",
+  NEW_LINK = "NEW_LINK",
+}
+registerEnumType(MailKind, {
+  name: "MailKind",
+  description: "Why a mail is sent. Each has a link for signing in.",
+  valuesConfig: {
+    INVITATION: { description: "The secretariat invites a person." },
+    REMINDER: { description: "The secretariat reminds an invited person." },
+    NEW_LINK: { description: "An invited person has asked for a new link. The secretariat does not see these mails." },
+  },
+});
+
+export enum MailState {
+  PENDING = "PENDING",
+  DELIVERED = "DELIVERED",
+  FAILED = "FAILED",
+}
+
+export enum MailFailure {
+  REFUSED = "REFUSED",
+  DEFERRED = "DEFERRED",
+  SERVER_REFUSED = "SERVER_REFUSED",
+  CONNECTION_FAILED = "CONNECTION_FAILED",
+  TIMED_OUT = "TIMED_OUT",
+}
+registerEnumType(MailFailure, {
+  name: "MailFailure",
+  description: "Why the mail server has not accepted a mail.",
+  valuesConfig: {
+    REFUSED: { description: "It refuses this address or this mail for good." },
+    DEFERRED: { description: "It has asked to try this mail again later." },
+    SERVER_REFUSED: { description: "It refuses the connection, the password or the sender. The operator must act." },
+    CONNECTION_FAILED: { description: "The connection failed or was lost, or the TLS certificate is not valid." },
+    TIMED_OUT: { description: "It did not respond in time." },
+  },
+});
