@@ -67,6 +67,8 @@ import { DraftOnTheScreen1764000190000 } from "./1764000190000-DraftOnTheScreen.
 import { WriteTogether1764000191000 } from "./1764000191000-WriteTogether.js";
 import { CreateDraftingGroup1764000192000 } from "./1764000192000-CreateDraftingGroup.js";
 import { AddMasthead1764000200000 } from "./1764000200000-AddMasthead.js";
+import { SetUpConference1764000210000 } from "./1764000210000-SetUpConference.js";
+import { ContinueAsSecretariat1764000211000 } from "./1764000211000-ContinueAsSecretariat.js";
 import { CreateMail1764000230000 } from "./1764000230000-CreateMail.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -140,5 +142,7 @@ export const MIGRATIONS = [
   WriteTogether1764000191000,
   CreateDraftingGroup1764000192000,
   AddMasthead1764000200000,
+  SetUpConference1764000210000,
+  ContinueAsSecretariat1764000211000,
   CreateMail1764000230000,
 ];

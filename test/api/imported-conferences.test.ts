@@ -581,7 +581,6 @@ describe("importing a conference file", () => {
     expect(before).toMatchObject([{ title: "Annual Meeting of River Authorities" }]);
     const second = await load(series, (file) => {
       file.conference.number = 4;
-      file.series.title = "Another title";
     });
     expect(await shared()).toEqual(before);
     const ruleSets = await server.sql("SELECT DISTINCT rule_set_id FROM conference WHERE id = ANY($1)", [

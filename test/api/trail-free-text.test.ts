@@ -125,6 +125,7 @@ describe("free text and the audit trail", () => {
     await send(africa.chair, "callAttendance", { roundTableId: africa.id, entries });
     await send(secretariat!, "suspendVotingRights", { delegationId, reason: TEXT });
     await send(secretariat!, "restoreVotingRights", { delegationId, reason: TEXT });
+    await send(secretariat!, "acceptCredentials", { delegationIds: [delegationId], reason: TEXT });
     await send(await conference.as("officer"), "decideCredentials", {
       delegationId,
       decision: "REJECTED",

@@ -9,7 +9,7 @@ import { refuseViewer } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { CredentialsOfficerAppointedEvent, CredentialsOfficerDismissedEvent } from "./accreditation.events.js";
 
-/** Lets the secretariat appoint and dismiss the officers who decide on credentials. The secretariat itself does not decide. */
+/** Lets the secretariat appoint and dismiss the officers who decide on credentials. */
 export class CredentialsOfficerService {
   constructor(private readonly transactions: Transactions) {}
 

@@ -1,15 +1,16 @@
-import { type EntityManager, IsNull } from "typeorm";
+import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { requireId, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { Conference } from "../conference/conference.entity.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { CredentialDecision, CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { Credentials, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import { VotingRightRecord } from "../conference/delegations/voting-right-record.entity.js";
-import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
+import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { HeadMissing } from "./accreditation.errors.js";
 import { ErrorReason } from "../error-reason.enums.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -20,12 +21,14 @@ import {
   VotingRightsRestoredEvent,
   VotingRightsSuspendedEvent,
 } from "./accreditation.events.js";
+import type { AcceptCredentialsInput } from "./accept-credentials.mutations.js";
 import type { DecideCredentialsInput } from "./accreditation.mutations.js";
-import { mayDecideCredentials } from "./accreditation.policy.js";
+import { mayAcceptCredentials, mayDecideCredentials } from "./accreditation.policy.js";
 import { rulingsAfter } from "./credentials.rules.js";
 import {
   type DelegationAccess,
   lockDelegation,
+  lockDelegations,
   type Permission,
   publishQuorumChangesSince,
 } from "./delegation-access.js";
@@ -35,11 +38,19 @@ const DECIDE_CREDENTIALS: Permission = {
   reason: ErrorReason.DELEGATION_OFFICE,
   message: "Only credentials officers can decide on credentials.",
 };
+const ACCEPT_CREDENTIALS: Permission = {
+  may: mayAcceptCredentials,
+  reason: ErrorReason.DELEGATION_OFFICE,
+  message: "Only the secretariat and credentials officers can accept credentials.",
+};
 const CHANGE_VOTING_RIGHTS: Permission = {
   may: mayManage,
   reason: ErrorReason.SECRETARIAT_ONLY,
   message: "Only the secretariat can suspend and restore voting rights.",
 };
+
+/** As many as a conference can have. */
+const MAX_DELEGATIONS = 400;
 
 /** Decides which delegations may vote: credentials and voting rights. Changes do not affect ballots that are already open. */
 export class CredentialsService {
@@ -52,24 +63,40 @@ export class CredentialsService {
     const { decision } = input;
     return this.transactions.run(viewer, async (tx) => {
       const access = await lockDelegation(tx, viewer, id, DECIDE_CREDENTIALS);
-      const { delegation, own, roundTableIds } = access;
-      if (own)
-        refuseViewer(
-          "OWN_CREDENTIALS",
-          "You cannot decide on the credentials of your own delegation. Ask another credentials officer.",
-          [delegation],
-        );
+      const { delegation, roundTableIds } = access;
+      requireNotOwn(access);
       const before = delegation.credentials;
       if (before === Credentials[decision]) return delegation;
+      await requireExamined(tx, delegation);
       requireExpected(delegation, input.expectedCredentials ?? before);
       requireNext(delegation, decision);
-      if (decision === CredentialsRuling.ACCEPTED) await requireHead(tx, delegation);
+      if (decision === CredentialsRuling.ACCEPTED) await requireHeads(tx, [delegation]);
       const quorumBefore = await quorumStatusesOf(tx, roundTableIds);
       await recordDecision(tx, access, decision, reason);
-      const payload = { delegationId: id, before, decision };
-      tx.publish(CredentialsDecidedEvent, [delegation.conferenceId, ...roundTableIds], payload);
       await publishQuorumChangesSince(tx, quorumBefore);
       return { ...delegation, credentials: Credentials[decision] };
+    });
+  }
+
+  /** Accepts pending credentials of several delegations, with a decision and an event for each. Repeating it changes nothing. */
+  async acceptMany(viewer: Viewer, input: AcceptCredentialsInput): Promise<Delegation[]> {
+    const count = input.delegationIds.length;
+    if (count === 0 || count > MAX_DELEGATIONS)
+      refuseInput("VALUE_OUT_OF_RANGE", "delegationIds", `Name 1 to ${MAX_DELEGATIONS} delegations.`);
+    const ids = input.delegationIds.map(requireId);
+    requireDistinct("delegationIds", ids, "Name each delegation only once.");
+    const reason = requireText("reason", input.reason, 1_000);
+    return this.transactions.run(viewer, async (tx) => {
+      const all = await lockDelegations(tx, viewer, ids, ACCEPT_CREDENTIALS);
+      const open = all.filter(({ delegation }) => delegation.credentials !== Credentials.ACCEPTED);
+      const delegations = open.map(({ delegation }) => delegation);
+      for (const access of open) requireNotOwn(access);
+      for (const delegation of delegations) requireExpected(delegation, Credentials.PENDING);
+      await requireHeads(tx, delegations);
+      const quorumBefore = await quorumStatusesOf(tx, [...new Set(open.flatMap((one) => one.roundTableIds))]);
+      for (const access of open) await recordDecision(tx, access, CredentialsRuling.ACCEPTED, reason);
+      await publishQuorumChangesSince(tx, quorumBefore);
+      return all.map(({ delegation }) => ({ ...delegation, credentials: Credentials.ACCEPTED }));
     });
   }
 
@@ -114,6 +141,18 @@ export class CredentialsService {
   }
 }
 
+function requireNotOwn({ delegation, own }: DelegationAccess): void {
+  if (!own) return;
+  const message = "You cannot decide on the credentials of your own delegation. Ask another credentials officer.";
+  refuseViewer("OWN_CREDENTIALS", message, [delegation]);
+}
+
+async function requireExamined(tx: EntityManager, delegation: Delegation): Promise<void> {
+  if (await tx.existsBy(Conference, { id: delegation.conferenceId, requiresCredentials: true })) return;
+  const message = "This conference does without credentials. The secretariat can suspend voting rights instead.";
+  refuseState("CREDENTIALS_STATE", delegation.credentials, message, [delegation]);
+}
+
 function requireExpected(delegation: Delegation, expected: Credentials): void {
   const { credentials: current } = delegation;
   if (current === expected) return;
@@ -133,14 +172,17 @@ function requireNext(delegation: Delegation, decision: CredentialsRuling): void 
   refuseState("CREDENTIALS_STATE", before, `The credentials are ${before}. ${allowed}`, [delegation]);
 }
 
-async function requireHead(tx: EntityManager, delegation: Delegation): Promise<void> {
-  const head = { delegationId: delegation.id, function: DelegateFunction.HEAD, withdrawnAt: IsNull() };
-  if (!(await tx.existsBy(Delegate, head))) refuse(new HeadMissing(), [delegation]);
+async function requireHeads(tx: EntityManager, delegations: readonly Delegation[]): Promise<void> {
+  const delegationId = In(delegations.map(({ id }) => id));
+  const heads = await tx.findBy(Delegate, { delegationId, function: DelegateFunction.HEAD, withdrawnAt: IsNull() });
+  const headed = new Set(heads.map((head) => head.delegationId));
+  const others = delegations.filter(({ id }) => !headed.has(id));
+  if (others.length > 0) refuse(new HeadMissing(), others);
 }
 
 async function recordDecision(
   tx: Transaction,
-  { delegation, actor }: DelegationAccess,
+  { delegation, actor, roundTableIds }: DelegationAccess,
   decision: CredentialsRuling,
   reason: string,
 ): Promise<void> {
@@ -161,4 +203,6 @@ async function recordDecision(
     decidedById: actor.id,
   });
   await tx.audit(CREDENTIAL_DECISION_ROWS, { id });
+  const payload = { delegationId, before: credentials, decision };
+  tx.publish(CredentialsDecidedEvent, [conferenceId, ...roundTableIds], payload);
 }

@@ -1,4 +1,4 @@
-import { type EntityManager, IsNull, Not } from "typeorm";
+import { type EntityManager, In, IsNull, Not } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -8,10 +8,11 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
-import { lockRoundTablesOf } from "../round-table/access.js";
+import { acquireRoundTableLock, lockRoundTablesOf } from "../round-table/access.js";
 import { type QuorumStatus, quorumStatusesOf } from "../round-table/quorum-status.js";
 import type { ErrorReason } from "../error-reason.enums.js";
 import { publishQuorumChange } from "../round-table/round-table.events.js";
+import { roundTablesOf } from "./delegation-rosters.js";
 
 /** A locked delegation, the locked round tables where it has a seat, and the person who sent the mutation. */
 export interface DelegationAccess {
@@ -58,6 +59,34 @@ export async function lockDelegation(
   const own = await ownDelegate(tx, actor, delegationId);
   requirePermission(permission, actor, own);
   return { delegation, actor, own, roundTableIds: seats.map((seat) => seat.roundTableId) };
+}
+
+/** Like `lockDelegation` for several delegations, with a permission that does not depend on them. Keeps the order of `ids`. */
+export async function lockDelegations(
+  tx: EntityManager,
+  viewer: Viewer,
+  ids: readonly string[],
+  permission: Permission,
+): Promise<DelegationAccess[]> {
+  const seen = await tx.findOneBy(Participation, { accountId: viewer.accountId });
+  if (!seen) return refuse(new NotFound());
+  const where = { id: In([...ids]), conferenceId: seen.conferenceId, position: Not(CHAIR_POSITION) };
+  if ((await tx.countBy(Delegation, where)) < ids.length) return refuse(new NotFound());
+  requirePermission(permission, seen, null);
+  const roundTables = await roundTablesOf(tx, ids);
+  for (const id of [...new Set([...roundTables.values()].flat())].sort()) await acquireRoundTableLock(tx, id, "write");
+  const locked = await tx.find(Delegation, { where, order: { id: "ASC" }, lock: { mode: "pessimistic_write" } });
+  const actor = await lockViewerParticipation(tx, viewer, seen.conferenceId);
+  if (!actor) return refuse(new NotFound());
+  requirePermission(permission, actor, null);
+  const place = await tx.findOneBy(Delegate, { participationId: actor.id, withdrawnAt: IsNull() });
+  const byId = new Map(locked.map((delegation) => [delegation.id, delegation]));
+  return ids.map((id) => ({
+    delegation: byId.get(id)!,
+    actor,
+    own: place?.delegationId === id ? place : null,
+    roundTableIds: roundTables.get(id) ?? [],
+  }));
 }
 
 /** Throws unless the viewer belongs to the secretariat of the conference. Can lock the participation until the commit. */

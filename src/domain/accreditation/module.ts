@@ -1,4 +1,5 @@
 import type { DomainModule } from "../domain-module.js";
+import { AcceptCredentialsMutations } from "./accept-credentials.mutations.js";
 import { AccreditationMutations } from "./accreditation.mutations.js";
 import { CredentialsOfficerService } from "./credentials-officer.service.js";
 import { CredentialsService } from "./credentials.service.js";
@@ -12,6 +13,7 @@ export const accreditationModule: DomainModule = {
   events: [accreditationEvents],
   create: ({ database, transactions }) => ({
     resolvers: [
+      new AcceptCredentialsMutations(new CredentialsService(transactions)),
       new AccreditationMutations(
         new CredentialsService(transactions),
         new CredentialsOfficerService(transactions),

@@ -17,6 +17,8 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
     checkRepresented(found, index, delegation);
     checkRegion(found, index, delegation, regions, hasRegionalRoundTables);
     checkDelegates(found, index, delegation);
+    if (file.conference?.requiresCredentials === false && (delegation.credentials ?? "ACCEPTED") !== "ACCEPTED")
+      found.add(["delegations", index, "credentials"], "The conference does without credentials. Leave this key out.");
   }
   checkUnique(
     found,

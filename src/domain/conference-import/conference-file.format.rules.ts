@@ -50,6 +50,7 @@ const conference = z.strictObject({
   endsOn: day,
   timeZone,
   workingLanguages: list(language, LANGUAGES.length, 1),
+  requiresCredentials: z.boolean().default(true),
   attendance: z.exactOptional(z.strictObject({ officials: headcount, countries: headcount })),
 });
 

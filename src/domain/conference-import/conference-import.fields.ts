@@ -1,12 +1,15 @@
 import type { GraphQLResolveInfo } from "graphql";
-import { Ctx, Info, Query, Resolver } from "type-graphql";
+import { Arg, Ctx, Info, Query, Resolver } from "type-graphql";
 import type { Transactions } from "../../event-log/transactions.js";
 import type { Context } from "../../platform/graphql/context.js";
+import { rejectArgument } from "../../platform/graphql/input.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { alpha3, COUNTRY_CODES, countryNames } from "../conference/country-names.rules.js";
 import { Country } from "../conference/country.types.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { ListedCountry } from "./conference-import.types.js";
 import { lastEditions } from "./last-editions.js";
+import { MAX_LIST_LENGTH, MAX_LIST_PARTS, readCountryList } from "./read-country-list.rules.js";
 
 /** How many rows `lastEditions` counts for the limit of an operation. It loads the seats and agendas of several conferences. */
 const EDITIONS_ROWS = 5_000;
@@ -22,6 +25,21 @@ export class ConferenceImportResolver {
   })
   countries(): Country[] {
     return COUNTRY_CODES.map((code) => new Country(code, alpha3(code)!, countryNames(code), null));
+  }
+
+  @guard(signedIn)
+  @Query(() => [ListedCountry], {
+    nullable: true,
+    description:
+      "Reads a pasted list of countries: names in Arabic, English, French or Spanish, or ISO 3166-1 codes, in lines or with commas, with or without numbering. Returns every name in the order of the list, also unknown and ambiguous ones. Only for administrators of the server; null for others.",
+  })
+  readCountryList(
+    @Arg("text", () => String, { description: "The list, with up to 40,000 characters and 2,000 names." }) text: string,
+    @Ctx() context: Context,
+  ): ListedCountry[] | null {
+    if (!viewerOf(context).isAdmin) return null;
+    const limits = `a list can have ${MAX_LIST_LENGTH} characters and ${MAX_LIST_PARTS} names.`;
+    return readCountryList(text) ?? rejectArgument("text", limits);
   }
 
   @guard(signedIn)

@@ -13,6 +13,7 @@ import { ConferenceFileRejected, EditionExists } from "./conference-import.error
 import type { ImportConferenceInput } from "./conference-import.mutations.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
+import { renamedSeries } from "./import-conference.js";
 import { accessCodeExpiry } from "./import-warnings.rules.js";
 import { pointerTo } from "./problem.rules.js";
 
@@ -34,11 +35,12 @@ export class ConferenceImportService {
     requireAdmin(viewer);
     const file = readValid(text);
     const series = await this.transactions.read((tx) => tx.existsBy(Series, { code: file.series.code }));
+    const renamed = await this.transactions.read((tx) => renamedSeries(tx, file));
     const edition = await this.loader.tryLoad(file, { expiresAt: accessCodeExpiry(file, Date.now()) }).then(
       () => false,
       (error: unknown) => error instanceof ConferenceExists || refuseRejected(error),
     );
-    return new ConferencePreview(file, { series, edition });
+    return new ConferencePreview(file, { series, edition, formerTitle: renamed?.title ?? null });
   }
 
   /** Imports a file in one transaction. */

@@ -4,7 +4,44 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { ConferenceState } from "../conference/conference.entity.js";
 import type { ConferenceFile } from "./conference-file.rules.js";
-import { agendaItemsOf, importWarnings, recommendationsOf } from "./import-warnings.rules.js";
+import { ImportWarningKind } from "./import-warning.enums.js";
+import { agendaItemsOf, importWarnings, recommendationsOf, type Warning } from "./import-warnings.rules.js";
+
+@ObjectType({ description: "One name in a pasted list of countries." })
+@guard(inherited)
+export class ListedCountry {
+  @Field(() => String, { description: "The name or code as it stands in the list, without its numbering." })
+  text!: string;
+  @Field(() => [String], {
+    description: "ISO 3166-1 alpha-2 codes of the countries that it can mean; empty if unknown.",
+  })
+  countryCodes!: readonly string[];
+  @Field(() => Boolean, { description: "Whether it certainly means one country. If not, ask the user." })
+  isClear!: boolean;
+}
+
+@ObjectType({ description: "Something in a valid conference file that probably needs attention." })
+@guard(inherited)
+class ImportWarning implements Warning {
+  @Field(() => ImportWarningKind, { description: "What the warning concerns." })
+  kind!: ImportWarningKind;
+  @Field(() => String, { description: "Where it is in the file, as an RFC 6901 pointer." })
+  path!: string;
+  @Field(() => [String], {
+    description:
+      "The title of the round table or text, the refs of the delegations, or the former and the new title of the series.",
+  })
+  subjects!: readonly string[];
+  @Field(() => String, { description: "The warning as an English sentence." })
+  message!: string;
+}
+
+interface Existing {
+  readonly series: boolean;
+  readonly edition: boolean;
+  /** The title of the series, if the file changes it. */
+  readonly formerTitle: string | null;
+}
 
 @ObjectType({ description: "A summary of the conference that an import would create." })
 @guard(inherited)
@@ -48,8 +85,10 @@ export class ConferencePreview {
     description: "Things that the file may omit but that will probably be needed later, as English sentences.",
   })
   warnings: string[];
+  @Field(() => [ImportWarning], { description: "The same warnings, each with its kind and its place in the file." })
+  warningDetails: Warning[];
 
-  constructor(file: ConferenceFile, existing: { readonly series: boolean; readonly edition: boolean }) {
+  constructor(file: ConferenceFile, existing: Existing) {
     this.seriesCode = file.series.code;
     this.seriesTitle = file.series.title;
     this.seriesExists = existing.series;
@@ -67,6 +106,7 @@ export class ConferencePreview {
     this.roundTableCount = file.roundTables.length;
     this.agendaItemCount = agendaItemsOf(file).length;
     this.recommendationCount = recommendationsOf(file).length;
-    this.warnings = importWarnings(file);
+    this.warningDetails = importWarnings(file, existing.formerTitle);
+    this.warnings = this.warningDetails.map(({ message }) => message);
   }
 }

@@ -1,10 +1,11 @@
-import { type EntityManager, LessThan } from "typeorm";
+import { type EntityManager, LessThan, MoreThanOrEqual } from "typeorm";
 import { insertInBatches, writePart } from "../../platform/database/batch-insert.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { Region } from "../conference/region.entity.js";
+import { Series } from "../conference/series.entity.js";
 import type { ConferenceFile, RuleSet } from "./conference-file.rules.js";
 
 /** The stored conference of a file, for the functions that import the other parts. */
@@ -33,7 +34,7 @@ export class ConferenceExists extends Error {
 
 /**
  * Creates the conference with its regions, and with the masthead of the previous edition. Also creates its series and rule set if
- * they do not exist yet.
+ * they do not exist yet. The latest edition gives the series its title.
  */
 export async function importConference(
   tx: EntityManager,
@@ -43,6 +44,7 @@ export async function importConference(
 ): Promise<ImportedConference> {
   const seriesId = await writePart(["series"], () => lockSeries(tx, file));
   await requireNewEdition(tx, seriesId, file);
+  if (await renamedSeries(tx, file)) await tx.update(Series, { id: seriesId }, { title: file.series.title });
   const ruleSetId = await writePart(["ruleSet"], () => importRuleSet(tx, seriesId, file.ruleSet));
   const { attendance, theme, workingLanguages, organisation, ...columns } = file.conference;
   const previous = await tx.findOne(Conference, {
@@ -53,6 +55,7 @@ export async function importConference(
     ...columns,
     id: conferenceId,
     seriesId,
+    seriesTitle: file.series.title,
     ruleSetId,
     isDemo,
     theme: theme ?? null,
@@ -65,6 +68,14 @@ export async function importConference(
   await writePart(["conference"], () => tx.insert(Conference, row));
   if (previous) await tx.query(COPY_EMBLEM, [previous.id, conferenceId]);
   return { conferenceId, file, regions: await importRegions(tx, conferenceId, file) };
+}
+
+/** Returns the series if this file changes its title, which only an edition after all others does; otherwise null. */
+export async function renamedSeries(tx: EntityManager, file: ConferenceFile): Promise<Series | null> {
+  const series = await tx.findOneBy(Series, { code: file.series.code });
+  if (!series || series.title === file.series.title) return null;
+  const number = MoreThanOrEqual(file.conference.number);
+  return (await tx.existsBy(Conference, { seriesId: series.id, number })) ? null : series;
 }
 
 const COPY_EMBLEM = `INSERT INTO emblem (conference_id, width, height, png)

@@ -84,7 +84,7 @@ async function importDelegations(
     organisation: one.organisation ?? null,
     kind: DelegationKind[one.kind],
     regionId: one.region === undefined ? null : regions.get(one.region)!,
-    credentials: Credentials[one.credentials],
+    credentials: file.conference.requiresCredentials ? Credentials[one.credentials] : Credentials.ACCEPTED,
   }));
   const language = orderLanguage(file.ruleSet.alphabeticalOrder, file.conference.workingLanguages);
   const rows = sortDelegations(delegations, language).map(({ path, ...one }, index) => ({

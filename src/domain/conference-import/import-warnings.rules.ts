@@ -1,4 +1,5 @@
 import type { ConferenceFile } from "./conference-file.rules.js";
+import { ImportWarningKind } from "./import-warning.enums.js";
 import { readFileText } from "./read-file-text.rules.js";
 
 type Item = ConferenceFile["roundTables"][number]["agenda"][number];
@@ -6,24 +7,57 @@ type Item = ConferenceFile["roundTables"][number]["agenda"][number];
 const DAY = 86_400_000;
 const DAYS_OF_GRACE = 14;
 
-/** Returns warnings about things that a valid file may omit but that will probably be needed later. */
-export function importWarnings(file: ConferenceFile): string[] {
+export interface Warning {
+  readonly kind: ImportWarningKind;
+  /** An RFC 6901 pointer into the file. */
+  readonly path: string;
+  /** The titles or refs of what the warning concerns. */
+  readonly subjects: readonly string[];
+  readonly message: string;
+}
+
+/**
+ * Returns warnings about things that a valid file may omit but that will probably be needed later. `formerTitle`: the title of
+ * the series, if the file changes it.
+ */
+export function importWarnings(file: ConferenceFile, formerTitle: string | null): Warning[] {
+  const warnings: Warning[] = [];
+  const warn = (kind: keyof typeof ImportWarningKind, path: string, message: string, subjects: string[] = []): void =>
+    void warnings.push({ kind: ImportWarningKind[kind], path, subjects, message });
   const roles = file.staff.flatMap((one) => one.roles);
-  const warnings: string[] = [];
   if (!roles.some(({ role }) => role === "SECRETARIAT")) {
     const consequence =
       file.state === "PLANNED"
         ? "so nobody can open the conference"
         : "so nobody can close the conference or issue more access codes";
-    warnings.push(`The file names no SECRETARIAT, ${consequence}.`);
+    warn("NO_SECRETARIAT", "/staff", `The file names no SECRETARIAT, ${consequence}.`);
   }
+  if (!file.delegations.some(({ kind }) => kind === "MEMBER"))
+    warn("NO_MEMBERS", "/delegations", "The file has no member delegation, and none can be added later.");
+  if (file.roundTables.length === 0)
+    warn("NO_ROUND_TABLES", "/roundTables", "The file has no round table, and none can be added later.");
   const chaired = new Set(roles.flatMap((one) => (one.role === "FACILITATOR" ? [one.roundTable] : [])));
-  for (const { ref, code } of file.roundTables)
-    if (!chaired.has(ref)) warnings.push(`${code} has no FACILITATOR. Appoint one before it meets.`);
+  for (const [index, { ref, code, title, agenda }] of file.roundTables.entries()) {
+    const path = `/roundTables/${index}`;
+    if (!chaired.has(ref))
+      warn("NO_FACILITATOR", path, `${code} has no FACILITATOR. Appoint one before it meets.`, [title]);
+    if (agenda.length === 0) warn("NO_AGENDA", `${path}/agenda`, `${code} has no agenda item.`, [title]);
+    for (const [item, { recommendations }] of agenda.entries())
+      for (const [place, text] of recommendations.entries())
+        for (const message of textWarnings(text))
+          warn("TEXT_UNCLEAR", `${path}/agenda/${item}/recommendations/${place}`, message, [text.title]);
+  }
   const empty = file.delegations.filter(({ delegates }) => delegates.length === 0).map(({ ref }) => ref);
-  if (empty.length > 0)
-    warnings.push(`These delegations cannot speak or vote, because they have no delegates: ${named(empty)}.`);
-  return [...warnings, ...recommendationsOf(file).flatMap(textWarnings)];
+  if (empty.length > 0) {
+    const message = `These delegations cannot speak or vote, because they have no delegates: ${named(empty)}.`;
+    warn("NO_DELEGATES", "/delegations", message, empty);
+  }
+  if (formerTitle !== null) {
+    const { code, title } = file.series;
+    const message = `The series ${code} changes its title from “${formerTitle}” to “${title}”. Earlier editions keep theirs.`;
+    warn("SERIES_RENAMED", "/series/title", message, [formerTitle, title]);
+  }
+  return warnings;
 }
 
 function textWarnings(recommendation: Item["recommendations"][number]): string[] {

@@ -57,6 +57,7 @@ async function fileOf(tx: EntityManager, conferenceId: string, number: number): 
       endsOn: addDays(conference.endsOn, days),
       timeZone: conference.timeZone,
       workingLanguages: conference.workingLanguages.map((locale) => locale.toLowerCase()),
+      ...(!conference.requiresCredentials && { requiresCredentials: false }),
     },
     ruleSet: { ...aboutRules, ...rules },
     regions: regions.map(({ code, names }) => ({ code, names })),

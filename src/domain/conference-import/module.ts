@@ -1,12 +1,15 @@
 import type { DomainModule } from "../domain-module.js";
+import { AdministrationResolver } from "./administration.resolver.js";
+import { AdministrationService } from "./administration.service.js";
 import { ConferenceImportResolver } from "./conference-import.fields.js";
 import { ConferenceImportMutations } from "./conference-import.mutations.js";
 import { ConferenceImportService } from "./conference-import.service.js";
 import { ConferenceLoader } from "./conference-loader.service.js";
 
 export const conferenceImportModule: DomainModule = {
-  create: ({ transactions, codes }) => ({
+  create: ({ transactions, codes, keys }) => ({
     resolvers: [
+      new AdministrationResolver(new AdministrationService(transactions, keys)),
       new ConferenceImportResolver(transactions),
       new ConferenceImportMutations(
         new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes)),

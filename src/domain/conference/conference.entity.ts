@@ -40,6 +40,10 @@ export class Conference {
   @Column({ type: "uuid" })
   seriesId!: string;
 
+  /** The title of the series at this edition; null if a server of an earlier release imported it during an upgrade. */
+  @Column({ type: "text", nullable: true })
+  seriesTitle!: string | null;
+
   @Field(() => Int, { description: "Number of the edition within its series, for example 15." })
   @Column({ type: "integer" })
   number!: number;
@@ -79,6 +83,12 @@ export class Conference {
   @Field(() => ConferenceState, { description: "The state of the conference." })
   @Column({ type: "text" })
   state!: ConferenceState;
+
+  @Field(() => Boolean, {
+    description: "False if the conference does without credentials. Those of all its delegations are then ACCEPTED.",
+  })
+  @Column({ type: "boolean", default: true })
+  requiresCredentials!: boolean;
 
   @Index()
   @ForeignKey(() => RuleSet)

@@ -8,6 +8,10 @@ export type AccountPayload = { accountId: string };
 @eventKind("CONFERENCE_LOADED")
 export class ConferenceLoadedEvent extends DeclaredEvent<{ people: number; roundTables: number; isDemo: boolean }> {}
 
+/** The administrator who imported the conference asked to sign in as this member of its secretariat. */
+@eventKind("CONTINUED_AS_SECRETARIAT")
+export class ContinuedAsSecretariatEvent extends DeclaredEvent<AccountPayload> {}
+
 @eventKind("CONFERENCE_OPENED")
 export class ConferenceOpenedEvent extends DeclaredEvent {}
 

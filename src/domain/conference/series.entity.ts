@@ -25,7 +25,7 @@ export class Series {
   @Column({ type: "text" })
   code!: string;
 
-  @Field(() => String, { description: "Title of the series." })
+  @Field(() => String, { description: "Title of the series at its latest edition." })
   @Column({ type: "text" })
   title!: string;
 }

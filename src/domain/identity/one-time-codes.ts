@@ -10,12 +10,15 @@ const VALID_MINUTES = 5;
 
 export const isOneTimeCode = (code: string): boolean => code.startsWith(PREFIX);
 
-/** Returns a code with which `signIn` opens one session for an identity link. Also deletes expired codes. */
+/**
+ * Returns a code with which `signIn` opens one session for an identity link or, without a subject, for an access code. Also
+ * deletes expired codes.
+ */
 export async function issueOneTimeCode(
   tx: EntityManager,
   keys: Keys,
   linkId: string,
-  subject: string,
+  subject: string | null,
 ): Promise<string> {
   const code = `${PREFIX}${randomBytes(32).toString("base64url")}`;
   await tx.query(
@@ -40,7 +43,7 @@ export async function redeemOneTimeCode(
   code: string,
   refreshTokenHash: Buffer,
 ): Promise<OpenedSession | null> {
-  const [[used]]: [{ link_id: string; subject: string }[]] = await tx.query(
+  const [[used]]: [{ link_id: string; subject: string | null }[]] = await tx.query(
     "DELETE FROM one_time_code WHERE code_hash = $1 AND expires_at > now() RETURNING link_id, subject",
     [hashOf(keys, code)],
   );

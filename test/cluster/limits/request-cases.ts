@@ -17,6 +17,9 @@ const withFarPast = (attempt: Case["attempt"], size: number): Case => ({
 const operation = (query: (size: number) => string, farPast: number): Case =>
   withFarPast(({ secretariat }, size) => send(secretariat, query(size)), farPast);
 
+const readCountries = ({ administrator }: Scene, text: string): Promise<string> =>
+  send(administrator, "query ($text: String!) { readCountryList(text: $text) { isClear } }", { text });
+
 export const REQUEST_CASES: Readonly<Record<string, Case>> = {
   "headers of a request, with the address": {
     // Node counts the address and the names and values of the headers, and refuses the last byte of its limit.
@@ -117,6 +120,8 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
   ),
   "words of a search": { attempt: (scene, size) => search(scene, times(size, (index) => `w${index}`).join(" ")) },
   "characters of a search": withFarPast((scene, size) => search(scene, "x".repeat(size)), 900_000),
+  "characters of `readCountryList`": withFarPast((scene, size) => readCountries(scene, "x".repeat(size)), 900_000),
+  "names of `readCountryList`": withFarPast((scene, size) => readCountries(scene, "x,".repeat(size - 1) + "x"), 19_000),
   "errors in the response to an invalid operation": withFarPast(async ({ secretariat }, size) => {
     const input = { ballotId: SOME_UUID, ...Object.fromEntries(times(size, (index) => [`k${index}`, 1])) };
     const query = "mutation ($input: CloseBallotInput!) { closeBallot(input: $input) { __typename } }";

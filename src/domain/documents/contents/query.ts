@@ -10,7 +10,7 @@ import type { Wording } from "../wording.js";
 export type Query = <Root>(document: DocumentNode, variables?: object) => Promise<Root>;
 
 export const CONFERENCE =
-  "id number title city startsOn endsOn timeZone organisationName(locale: $locale) series { code title }";
+  "id number title city startsOn endsOn timeZone organisationName(locale: $locale) seriesTitle series { code }";
 
 export interface ConferenceData {
   readonly id: string;
@@ -21,7 +21,8 @@ export interface ConferenceData {
   readonly endsOn: string;
   readonly timeZone: string;
   readonly organisationName: string | null;
-  readonly series: { readonly code: string; readonly title: string };
+  readonly seriesTitle: string;
+  readonly series: { readonly code: string };
 }
 
 export const ROUND_TABLE = `code state title(locale: $locale) conference { ${CONFERENCE} }`;
@@ -68,10 +69,10 @@ export function pagesOf(
   blocks: readonly Block[],
 ): Pages {
   const { language } = wording;
-  const { id, city, startsOn, endsOn, timeZone, organisationName, series } = conference;
+  const { id, city, startsOn, endsOn, timeZone, organisationName, seriesTitle } = conference;
   const masthead: Masthead = {
     conferenceId: id,
-    organisation: organisationName ?? (series.title === conference.title ? "" : series.title),
+    organisation: organisationName ?? (seriesTitle === conference.title ? "" : seriesTitle),
     conference: conference.title,
     symbol,
     details: [city, wording.days(startsOn, endsOn), wording.text("timeZone", { timeZone })],

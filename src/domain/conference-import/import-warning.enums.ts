@@ -1,0 +1,26 @@
+import { registerEnumType } from "type-graphql";
+
+export enum ImportWarningKind {
+  NO_SECRETARIAT = "NO_SECRETARIAT",
+  NO_MEMBERS = "NO_MEMBERS",
+  NO_ROUND_TABLES = "NO_ROUND_TABLES",
+  NO_FACILITATOR = "NO_FACILITATOR",
+  NO_AGENDA = "NO_AGENDA",
+  NO_DELEGATES = "NO_DELEGATES",
+  TEXT_UNCLEAR = "TEXT_UNCLEAR",
+  SERIES_RENAMED = "SERIES_RENAMED",
+}
+registerEnumType(ImportWarningKind, {
+  name: "ImportWarningKind",
+  description: "What a warning about a conference file concerns.",
+  valuesConfig: {
+    NO_SECRETARIAT: { description: "Nobody belongs to the secretariat. This cannot be changed after the import." },
+    NO_MEMBERS: { description: "There is no member delegation. None can be added after the import." },
+    NO_ROUND_TABLES: { description: "There is no round table. None can be added after the import." },
+    NO_FACILITATOR: { description: "A round table has no facilitator." },
+    NO_AGENDA: { description: "A round table has no agenda item." },
+    NO_DELEGATES: { description: "Some delegations have no delegates." },
+    TEXT_UNCLEAR: { description: "The paragraphs of a text need a check." },
+    SERIES_RENAMED: { description: "The import gives the series another title." },
+  },
+});
