@@ -1,6 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
-import { addDelegation, removeRegion, takeOverAgendas } from "../../clients/web/src/pages/new-conference/changes.js";
+import {
+  addDelegation,
+  addList,
+  removeRegion,
+  takeOverAgendas,
+} from "../../clients/web/src/pages/new-conference/changes.js";
 import {
   type ConferenceDraft,
   type Edition,
@@ -9,7 +14,7 @@ import {
   toConferenceFile,
 } from "../../clients/web/src/pages/new-conference/conference-draft.js";
 import { withOffset } from "../../clients/web/src/parts/dates.js";
-import { regionalTemplate } from "../../clients/web/src/pages/new-conference/template.js";
+import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/new-conference/template.js";
 import { readConferenceFile } from "../../src/domain/conference-import/conference-file.rules.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));
@@ -70,6 +75,30 @@ describe("the form for a new conference", () => {
       ...["AFR", "AME", "ASP", "EUR", "MENA"].map((code) => [code, "REGION", "2027-04-11T09:30:00+02:00"]),
       ["PLEN", "ALL", "2027-04-12T09:30:00+02:00"],
     ]);
+  });
+
+  it("writes a valid file from the empty start, in which the secretariat chairs and nobody examines credentials", () => {
+    const empty = emptyStart(STAFF, "2027-01-10", "Europe/Paris", "fr");
+    const conference = { ...empty.conference, title: "Commission du Rhône", city: "Lyon" };
+    expect(check({ ...empty, conference, series: { code: "RHONE", title: "" } })).toMatchObject({
+      ok: true,
+      file: {
+        conference: { workingLanguages: ["fr"], requiresCredentials: false },
+        delegations: [],
+        staff: [{ roles: [{ role: "SECRETARIAT" }, { role: "FACILITATOR", roundTable: "plen" }] }],
+        roundTables: [{ title: "Séance plénière", seats: "ALL" }],
+      },
+    });
+  });
+
+  it("adds each pasted country once, moves known ones to the chosen region, and keeps unclear names", () => {
+    const clear = ["SI", "HU", "SI"].map((code) => ({ text: code, countryCodes: [code], isClear: true }));
+    const korea = { text: "Korea", countryCodes: ["KP", "KR"] };
+    const draft = addList(nextEdition(EDITION, STAFF), [...clear, { ...korea, isClear: false }], "UPSTREAM");
+    const upstream = draft.delegations.filter(({ region }) => region === "UPSTREAM");
+    expect(upstream.map(({ country }) => country)).toEqual(["SI", "AT", "HU"]);
+    expect(draft.unclearNames).toEqual([{ ...korea, region: "UPSTREAM" }]);
+    expect(check(draft)).toMatchObject({ ok: true });
   });
 
   it("has the regions and members of the demo conference in its template", () => {

@@ -9,16 +9,18 @@ const ready: Sitting = {
   state: "SCHEDULED",
   startsAt: "2026-04-10T09:30:00Z",
   hasChair: true,
+  hasAgenda: true,
   quorum: { isMet: true, baseCount: 49, requiredCount: 25, presentCount: 30 },
   untranslated: [],
 };
 const short = { ...ready.quorum, isMet: false, presentCount: 20 };
 const text = { id: "text", title: "One calendar", missing: ["AR"] } as const;
+const members = { count: 49, emptyCount: 0 };
 const tomorrow = { id: "2", name: "Plenary", startsAt: "2026-04-11T09:30:00Z" };
 
 describe("the tasks of the secretariat", () => {
   const kindsOf = (sittings: readonly Sitting[], more: object = {}): string[] =>
-    findTasks({ conference: "IN_SESSION", sittings, pendingIds: [], now, ...more }).map((task) =>
+    findTasks({ conference: "IN_SESSION", sittings, pendingIds: [], members, now, ...more }).map((task) =>
       "sitting" in task ? `${task.kind} ${task.sitting.name}` : task.kind,
     );
 
@@ -27,6 +29,11 @@ describe("the tasks of the secretariat", () => {
     ["a quorum when the sitting should begin", { quorum: short }, ["REACH_QUORUM Africa"]],
     ["a quorum for a sitting that has lost it", { state: "OPEN", quorum: short }, ["REACH_QUORUM Africa"]],
     ["a chair before the quorum", { hasChair: false, quorum: short }, ["FIND_CHAIR Africa"]],
+    [
+      "an agenda, also before the planned time",
+      { startsAt: tomorrow.startsAt, hasAgenda: false },
+      ["WRITE_AGENDA Africa"],
+    ],
     ["nothing before the planned time", { startsAt: tomorrow.startsAt, quorum: short }, []],
     ["nothing without a planned time", { startsAt: null, quorum: short }, []],
     ["nothing while the sitting is suspended", { state: "SUSPENDED", quorum: short }, []],
@@ -50,13 +57,20 @@ describe("the tasks of the secretariat", () => {
     expect(kindsOf(sittings, { conference: "CLOSED", pendingIds: ["pl"] })).toEqual([]);
   });
 
+  it("begin with the delegates before the conference, and later only if there are none at all", () => {
+    const some = { members: { count: 12, emptyCount: 1 } };
+    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["ENROL_DELEGATES", "OPEN_CONFERENCE"]);
+    expect(kindsOf([], some)).toEqual([]);
+    expect(kindsOf([], { members: { count: 12, emptyCount: 12 } })).toEqual(["ENROL_DELEGATES"]);
+  });
+
   it("are grouped by their kind, in the order of the most urgent of each", () => {
     const sittings = [
       { ...ready, quorum: short },
       { ...ready, id: "2", hasChair: false },
       { ...ready, id: "3", quorum: short },
     ];
-    const groups = groupTasks(findTasks({ conference: "IN_SESSION", sittings, pendingIds: ["pl"], now }));
+    const groups = groupTasks(findTasks({ conference: "IN_SESSION", sittings, pendingIds: ["pl"], members, now }));
     expect(groups.map((group) => group.map(({ kind }) => kind))).toEqual([
       ["REACH_QUORUM", "REACH_QUORUM"],
       ["FIND_CHAIR"],

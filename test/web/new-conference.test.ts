@@ -44,7 +44,7 @@ describeInBrowser("a new conference", () => {
 
   it("shows an administrator which fields are missing, and keeps what was typed after a reload", async () => {
     await administrator.getByRole("link", { name: "Create a conference" }).click();
-    await administrator.getByRole("radio", { name: /A template/ }).waitFor();
+    await administrator.getByRole("radio", { name: /A template/ }).check();
     await administrator.getByLabel("Title", { exact: true }).fill("Meeting on Borders");
     await administrator.getByLabel("Code", { exact: true }).fill("border");
     await proceed("delegations");
@@ -120,6 +120,7 @@ describeInBrowser("a new conference", () => {
 
   it("creates the conference and shows the badge of its secretariat", async () => {
     await administrator.getByRole("button", { name: "Create the conference" }).click();
+    await administrator.getByRole("button", { name: "Hand over" }).click();
     await administrator.getByText("Give this badge to the secretariat").waitFor();
     secretariat = await signIn(await administrator.locator(".badge-code").innerText());
     await secretariat.getByRole("link", { name: /Secretariat/ }).click();
@@ -149,12 +150,17 @@ describeInBrowser("a new conference", () => {
   it("offers the conference as the start of its next edition, once it is closed", async () => {
     await server.sql("UPDATE conference SET state = 'CLOSED'");
     const { page } = await browsers.visit(server.adminCode, "/conference/new");
-    await page.getByRole("radio", { name: /The next edition/ }).waitFor();
+    await page.getByRole("radio", { name: /The next edition/ }).check();
     await expectValue(() => page.getByLabel("Edition number").inputValue(), "2");
     await expectValue(() => page.getByLabel("City", { exact: true }).inputValue(), "Lusaka");
     await page.getByText("Agenda items").waitFor();
     await page.getByLabel("Take over the agendas too").uncheck();
     await page.getByText("Agenda items").waitFor({ state: "detached" });
+    await page.getByLabel("Name of the series").fill("Border Council");
+    await page.getByRole("navigation", { name: "Steps" }).getByRole("button", { name: "Check and create" }).click();
+    const warning = page.getByRole("listitem").filter({ hasText: "“Meeting on Borders” is called “Border Council”" });
+    await warning.getByRole("button", { name: "Go to: Conference" }).click();
+    await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/series/title");
   });
 
   it("causes no errors and no requests to other hosts", () => {

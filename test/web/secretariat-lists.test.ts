@@ -127,7 +127,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await page.getByRole("button", { name: "New badge Head of NCB, Zambia" }).click();
     await page.getByText("1 badge is ready.").waitFor();
     const badge = page.locator(".badge");
-    await expectText(badge, /Head of NCB, Zambia\s+Zambia\s+زامبيا\s+Head of delegation/);
+    await expectText(badge, /Head of NCB, Zambia\s+زامبيا\s+Zambia\s+Zambie\s.*\sHead of delegation\s+Chef de/s);
     const link = await qrOn(page);
     expect(link).toMatch(new RegExp(`^${environment.origin}/#code=\\S{8,}$`));
     await expectAccessible(page, "a badge");
@@ -256,11 +256,16 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     const example = readFileSync(join(packageRoot(), "data/example-conference.json"));
     await page.getByLabel("Conference file (JSON)").setInputFiles(file("example.json", example));
     await page.getByRole("button", { name: "Load it" }).click();
+    await page.getByRole("button", { name: "Hand over" }).click();
     await page.getByText("Give this badge to the secretariat").waitFor();
     const codes = await page.locator(".badge-code").allInnerTexts();
     expect(codes).toHaveLength(1);
     const { data } = await (await environment.server.signIn(codes[0]!)).send("{ viewer { displayName } }");
     expect(data.viewer.displayName).toBe("Secretariat");
+    await page.getByRole("button", { name: "Done: hide the codes" }).click();
+    await page.getByRole("button", { name: "Conferences on this server" }).click();
+    await page.getByRole("link", { name: "Create a conference" }).click();
+    await page.getByRole("link", { name: "Upload it" }).click();
     await page.getByLabel("Conference file (JSON)").setInputFiles(file("example.json", example));
     await page.getByText(/has conference number \d+ already/).waitFor();
     await context.close();

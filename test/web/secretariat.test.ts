@@ -131,7 +131,7 @@ describeInBrowser("the secretariat page", () => {
     await page.getByLabel("Search").fill("zambia");
     await page.getByText("Seated provisionally").waitFor();
     await page.getByRole("button", { name: "Zambia" }).click();
-    await page.getByText("Credentials are decided by a credentials officer.").waitFor();
+    await page.getByText("Only a credentials officer can reject credentials").waitFor();
     await expectCount(page.getByRole("button", { name: "Reject" }), 0);
     await context.close();
   });

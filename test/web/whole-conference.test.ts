@@ -80,6 +80,7 @@ describeInBrowser("a whole conference", () => {
         await press(administrator, `Continue to ${to}`);
         await administrator.getByRole("heading", { name: heading, exact: true }).waitFor();
       };
+      await administrator.getByRole("radio", { name: /A template/ }).check();
       await administrator.getByLabel("Title", { exact: true }).fill("Meeting on Borders");
       await administrator.getByLabel("Code", { exact: true }).fill("border");
       await administrator.getByLabel("City", { exact: true }).fill("Lusaka");
@@ -97,6 +98,7 @@ describeInBrowser("a whole conference", () => {
       await proceed("rules", "Rules");
       await proceed("the check", "Check and create");
       await press(administrator, "Create the conference");
+      await press(administrator, /^Hand over/);
       codes.set("Secretariat", await administrator.locator(".badge-code").innerText());
     });
 

@@ -47,6 +47,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   const subscribe = (listener: () => void): (() => void) => session.onChange(listener);
   const isSignedIn = useSyncExternalStore(subscribe, () => session.isSignedIn);
   const newCodes = useSyncExternalStore(subscribe, () => session.newCodes);
+  const switchCount = useSyncExternalStore(subscribe, () => session.switchCount);
   const [path] = useLocation();
   // Loads the rest of the web app while the user signs in.
   useEffect(() => void loadSignedIn(), []);
@@ -71,7 +72,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   return (
     <StripMenu.Provider value={menu}>
       <Suspense fallback={<LoadingPage />}>
-        <SignedIn session={session} key={visit?.id} />
+        <SignedIn session={session} key={`${visit?.id} ${switchCount}`} />
       </Suspense>
     </StripMenu.Provider>
   );

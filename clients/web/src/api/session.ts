@@ -1,5 +1,6 @@
 import { SessionTokens } from "../../../sdk/session-tokens.js";
 import { WebSignIn, WebSignOut } from "./generated/sign-in.js";
+import type { WebSignInMutation } from "./generated/types.js";
 import { Drafts } from "./drafts.js";
 import type { Text } from "./text.js";
 import { tryToStore } from "./try-to-store.js";
@@ -34,6 +35,8 @@ export class Session {
   readonly fetch: SessionTokens["fetch"];
   /** Access codes that were issued to the user since the last sign-in. Empty once the user has seen them. */
   newCodes: readonly NewCode[];
+  /** How often this tab has become somebody else without signing out. Nothing that was loaded before may stay. */
+  switchCount = 0;
   private readonly listeners = new Set<() => void>();
   readonly drafts: Drafts;
 
@@ -60,13 +63,16 @@ export class Session {
 
   async signIn(accessCode: string): Promise<SignInResult> {
     const { signIn } = await post(WebSignIn, { accessCode: accessCode.trim() });
-    if ("accessToken" in signIn) {
-      this.drafts.open(signIn.viewer.id);
-      this.tokens.store(signIn);
-      this.showNewCodes(signIn.newAccessCodes);
-      return "SIGNED_IN";
-    }
-    return signIn;
+    return "accessToken" in signIn ? this.begin(signIn) : signIn;
+  }
+
+  /** Signs in as somebody else. The current sign-in ends only if this succeeds. */
+  async switchTo(accessCode: string): Promise<SignInResult> {
+    const { signIn } = await post(WebSignIn, { accessCode });
+    if (!("accessToken" in signIn)) return signIn;
+    await this.signOutOnServer();
+    this.switchCount += 1;
+    return this.begin(signIn);
   }
 
   /** Forgets the new access codes after the user has seen them. */
@@ -78,10 +84,7 @@ export class Session {
   async signOut(): Promise<void> {
     // Before the request, because the next person may already use the computer while the server does not answer.
     this.drafts.clear();
-    const body = JSON.stringify({ query: WebSignOut });
-    const headers = { "content-type": "application/json" };
-    const signal = AbortSignal.timeout(TIMEOUT);
-    await this.fetch(API, { method: "POST", headers, body, signal }).catch(() => undefined);
+    await this.signOutOnServer();
     this.clear();
   }
 
@@ -89,6 +92,20 @@ export class Session {
   clear(): void {
     this.tokens.clear();
     this.showNewCodes([]);
+  }
+
+  private begin(signIn: Extract<WebSignInMutation["signIn"], { accessToken: string }>): "SIGNED_IN" {
+    this.drafts.open(signIn.viewer.id);
+    this.tokens.store(signIn);
+    this.showNewCodes(signIn.newAccessCodes);
+    return "SIGNED_IN";
+  }
+
+  private async signOutOnServer(): Promise<void> {
+    const body = JSON.stringify({ query: WebSignOut });
+    const headers = { "content-type": "application/json" };
+    const signal = AbortSignal.timeout(TIMEOUT);
+    await this.fetch(API, { method: "POST", headers, body, signal }).catch(() => undefined);
   }
 
   private showNewCodes(codes: readonly NewCode[]): void {

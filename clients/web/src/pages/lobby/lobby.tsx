@@ -19,6 +19,7 @@ import type { Conference, Participation } from "./types.js";
 const LaterLinks = lazy(() =>
   withMessages("conclusions", withMessages("consultation", withMessages("files", import("./later-links.js")))),
 );
+const Conferences = lazy(() => withMessages("secretariat", withMessages("conference", import("./conferences.js"))));
 const LobbyChanges = lazy(() => import("./lobby-changes.js"));
 
 /** The home page: what is happening now, the round tables that the user may enter, and the other pages of the conference. */
@@ -63,6 +64,13 @@ export function Lobby() {
               {t("lobby.import")}
             </Link>
           </p>
+        )}
+        {data?.viewer.isAdmin && (
+          <ErrorBoundary>
+            <Suspense>
+              <Conferences />
+            </Suspense>
+          </ErrorBoundary>
         )}
       </main>
     </div>

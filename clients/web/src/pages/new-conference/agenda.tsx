@@ -39,7 +39,7 @@ export function Agenda({ roundTable, index }: AgendaProps) {
     add();
   };
   return (
-    <fieldset>
+    <fieldset data-path={`/roundTables/${index}/agenda`} tabIndex={-1}>
       <legend>{t("form.agenda")}</legend>
       <ol className="form-agenda" ref={list} onKeyDown={onEnter}>
         {agenda.map((item, place) => (

@@ -1,4 +1,12 @@
-import type { AgendaItem, ConferenceDraft, Delegation, DraftRoundTable, Names, Region } from "./conference-draft.js";
+import type {
+  AgendaItem,
+  ConferenceDraft,
+  Delegation,
+  DraftRoundTable,
+  Names,
+  Region,
+  UnclearName,
+} from "./conference-draft.js";
 
 /** Returns a list with one item replaced. */
 export const replaceAt = <Item>(items: readonly Item[], index: number, item: Item): Item[] =>
@@ -27,6 +35,33 @@ export function addDelegation(
     ),
   };
 }
+
+/** Adds countries as members of a region, or of none. A member that is there already moves to the region. */
+export function addCountries(draft: ConferenceDraft, countries: readonly string[], wanted: string): ConferenceDraft {
+  const region = draft.regions.some(({ code }) => code === wanted) ? wanted : "";
+  return countries.reduce((changed, country) => {
+    const index = changed.delegations.findIndex((one) => one.country === country);
+    const known = changed.delegations[index];
+    if (!known) return addDelegation(changed, { country, region });
+    const moves = region !== "" && known.kind === "MEMBER" && known.region !== region;
+    return moves ? changeRegion(changed, index, region) : changed;
+  }, draft);
+}
+
+/** Adds the countries that a pasted list certainly means, and keeps its other names as questions. */
+export function addList(
+  draft: ConferenceDraft,
+  names: readonly (Omit<UnclearName, "region"> & { readonly isClear: boolean })[],
+  region: string,
+): ConferenceDraft {
+  const clear = names.flatMap(({ isClear, countryCodes }) => (isClear ? countryCodes : []));
+  const unclear = new Map(draft.unclearNames?.map((name) => [name.text, name]));
+  for (const { text, countryCodes, isClear } of names) if (!isClear) unclear.set(text, { text, countryCodes, region });
+  return { ...addCountries(draft, clear, region), unclearNames: [...unclear.values()] };
+}
+
+export const removeAllDelegations = (draft: ConferenceDraft): ConferenceDraft =>
+  draft.delegations.reduce((changed, { ref }) => removeDelegation(changed, ref), draft);
 
 /** Removes a delegation with its seats. */
 export function removeDelegation(draft: ConferenceDraft, ref: string): ConferenceDraft {
@@ -79,7 +114,8 @@ export function addRoundTable(
   { title, facilitator, region }: { readonly title: string; readonly facilitator: string; readonly region?: Region },
 ): ConferenceDraft {
   const codes = new Set(draft.roundTables.map((one) => one.code));
-  const stem = (region ? region.code : kind).replaceAll(/[^A-Z]/g, "").slice(0, 4);
+  const initials = (region ? title.toUpperCase() : kind).replaceAll(/[^A-Z]/g, "").slice(0, 4);
+  const stem = initials.length < 2 ? "REG" : initials;
   const letters = ["", ..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
   const code = letters.map((letter) => stem + letter).find((one) => !codes.has(one)) ?? "";
   const titles: Names = region?.names ?? {};
@@ -93,6 +129,7 @@ export function addRoundTable(
     day: 0,
     time: "",
     facilitator,
+    isChairedBySecretariat: draft.roundTables.some((one) => one.isChairedBySecretariat),
     members: null,
     observers: [],
     agenda: [],

@@ -1,8 +1,9 @@
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { ImportPreview } from "../secretariat/import-preview.js";
-import type { Checked } from "../secretariat/use-conference-import.js";
-import type { Step } from "./conference-draft.js";
+import { ImportWarnings } from "../secretariat/import-warnings.js";
+import type { Checked, Preview, Warning } from "../secretariat/use-conference-import.js";
+import { placeProblems, type Step } from "./conference-draft.js";
 import { useForm } from "./form-context.js";
 
 interface CheckStepProps {
@@ -14,7 +15,7 @@ interface CheckStepProps {
   readonly error: string | null;
   readonly onOpen: (step: Step, path: string) => void;
   readonly onCheck: () => void;
-  readonly onCreate: () => void;
+  readonly onCreate: (preview: Preview) => void;
 }
 
 /** Step 5: shows what would be created, or leads to the fields with problems. Offers the conference file. */
@@ -47,12 +48,18 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
           </ul>
         </div>
       )}
-      {checked.kind === "valid" && <ImportPreview preview={{ ...checked.preview, warnings: [] }} />}
+      {checked.kind === "valid" && <ImportPreview preview={checked.preview} />}
+      {checked.kind === "valid" && <Warnings warnings={checked.preview.warningDetails} onOpen={onOpen} />}
       {checked.kind === "valid" && <p>{t("form.delegationsWords")}</p>}
       <Problem message={error} />
       <div className="row-of-buttons">
         {checked.kind === "valid" && problems.length === 0 && (
-          <button type="button" className="button is-main making-next" disabled={isBusy} onClick={onCreate}>
+          <button
+            type="button"
+            className="button is-main making-next"
+            disabled={isBusy}
+            onClick={() => onCreate(checked.preview)}
+          >
             {t("form.create")}
           </button>
         )}
@@ -67,4 +74,20 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
       <p className="quiet">{t("form.downloadWords")}</p>
     </>
   );
+}
+
+/** Each warning leads to its field. The form has none for delegates: the page after the import leads to their list. */
+function Warnings({ warnings, onOpen }: Pick<CheckStepProps, "onOpen"> & { readonly warnings: readonly Warning[] }) {
+  const { draft } = useForm();
+  const wayOut = (warning: Warning) => {
+    const { step, path } = placeProblems(draft, [warning])[0]!;
+    const field = warning.kind === "NO_FACILITATOR" ? `${path}/facilitator` : path;
+    return (
+      <button type="button" className="button is-small" onClick={() => onOpen(step, field)}>
+        {t("form.goTo", { step: t(`stage.${step}`) })}
+      </button>
+    );
+  };
+  const shown = warnings.filter(({ kind }) => kind !== "NO_DELEGATES" && kind !== "NO_MEMBERS");
+  return <ImportWarnings warnings={shown} wayOut={wayOut} />;
 }

@@ -46,6 +46,8 @@ export interface DraftRoundTable extends RoundTable {
   /** Time of day at the conference, such as 09:30; empty if none is planned. */
   readonly time: string;
   readonly facilitator: string;
+  /** If true, `facilitator` is not used. */
+  readonly isChairedBySecretariat?: boolean;
   /** Refs of the members with a seat; null for all members, or all of the region. */
   readonly members: readonly string[] | null;
   /** Refs of the observer delegations with a seat. */
@@ -60,6 +62,8 @@ interface Conference {
   readonly endsOn: string;
   readonly timeZone: string;
   readonly workingLanguages: readonly LanguageTag[];
+  /** True if missing. */
+  readonly requiresCredentials?: boolean;
 }
 
 /** The name of a rule set that comes with Rotunda, or a whole rule set. The form never changes its rules. */
@@ -87,6 +91,18 @@ export interface ConferenceDraft extends Shared {
   readonly roundTables: readonly DraftRoundTable[];
   /** The agendas of the last edition by round table, if they are not taken over; otherwise null. */
   readonly setAside: Readonly<Record<string, readonly AgendaItem[]>> | null;
+  /** A list of countries that is not added yet. */
+  readonly pastedList?: string;
+  readonly unclearNames?: readonly UnclearName[];
+}
+
+/** A name in a pasted list about which the user must decide. */
+export interface UnclearName {
+  readonly text: string;
+  /** The countries that it can mean. */
+  readonly countryCodes: readonly string[];
+  /** The region for which it was pasted; empty for none. */
+  readonly region: string;
 }
 
 /** Names for the staff, in the language of the user, until the real ones are known. */
@@ -153,16 +169,18 @@ export function toConferenceFile(form: ConferenceDraft) {
 const missingNames = ({ workingLanguages }: Conference): Names =>
   Object.fromEntries(workingLanguages.map((tag) => [tag, ""]));
 
-function staffOf({ secretariat, credentialsOfficer, roundTables }: ConferenceDraft) {
+function staffOf({ conference, secretariat, credentialsOfficer, roundTables }: ConferenceDraft) {
+  const chairOf = (roundTable: string) => ({ role: "FACILITATOR", roundTable });
+  const chairs = roundTables.filter((one) => one.isChairedBySecretariat).map(({ ref }) => chairOf(ref));
   return [
-    { ref: "secretariat", name: secretariat, roles: [{ role: "SECRETARIAT" }] },
-    ...(credentialsOfficer === ""
+    { ref: "secretariat", name: secretariat, roles: [{ role: "SECRETARIAT" }, ...chairs] },
+    ...(credentialsOfficer === "" || conference.requiresCredentials === false
       ? []
       : [{ ref: "credentials-officer", name: credentialsOfficer, roles: [{ role: "CREDENTIALS_OFFICER" }] }]),
-    ...roundTables.flatMap(({ ref, facilitator }) =>
-      facilitator === ""
+    ...roundTables.flatMap(({ ref, facilitator, isChairedBySecretariat }) =>
+      facilitator === "" || isChairedBySecretariat
         ? []
-        : [{ ref: `facilitator-${ref}`, name: facilitator, roles: [{ role: "FACILITATOR", roundTable: ref }] }],
+        : [{ ref: `facilitator-${ref}`, name: facilitator, roles: [chairOf(ref)] }],
     ),
   ];
 }

@@ -9,17 +9,20 @@ import { TextField, useField, useForm } from "./form-context.js";
 
 const LANGUAGES: readonly LanguageTag[] = ["ar", "en", "fr", "es"];
 
+export const EMPTY = "empty";
 export const TEMPLATE = "template";
 
 /** Returns the name of the draft for an edition, such as HNCB/16. */
 export const startOf = ({ series, conference }: Edition): string => `${series.code}/${conference.number}`;
+
+const isEdition = (start: string): boolean => start !== EMPTY && start !== TEMPLATE;
 
 /** Browsers write dates in numbers, whose order differs between countries. */
 const dateInWords = (field: string): string | undefined => (dateIn(field) === "" ? undefined : day(field));
 
 interface ConferenceStepProps {
   readonly editions: readonly Edition[];
-  /** The draft that is open: an edition, or the template. */
+  /** The draft that is open: the empty one, the template or an edition. */
   readonly start: string;
   readonly onStart: (start: string) => void;
 }
@@ -32,7 +35,7 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
     ...draft,
     conference: { ...conference, ...changes },
   });
-  const isNewSeries = start === TEMPLATE;
+  const isNewSeries = !isEdition(start);
   return (
     <>
       <Starts editions={editions} start={start} onStart={onStart} />
@@ -85,6 +88,13 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
           />
         )}
       </div>
+      <TextField
+        path="/series/title"
+        label={t("form.series")}
+        hint={t(isNewSeries ? "form.newSeriesWords" : "form.seriesWords")}
+        value={series.title}
+        onChange={(title) => ({ ...draft, series: { ...series, title } })}
+      />
       <Languages chosen={conference.workingLanguages} onChange={(workingLanguages) => set({ workingLanguages })} />
     </>
   );
@@ -111,11 +121,12 @@ function Starts({ editions, start, onStart }: ConferenceStepProps) {
     <fieldset>
       <legend>{t("form.start")}</legend>
       <div className="form-options">
+        {option(EMPTY, t("form.startEmpty"), t("form.startEmptyWords"))}
         {editions.slice(0, 1).map(editionOption)}
         {option(TEMPLATE, t("form.template"), t("form.templateWords"))}
         {editions.slice(1).map(editionOption)}
       </div>
-      {start !== TEMPLATE && (
+      {isEdition(start) && (
         <label className="tick">
           <input
             type="checkbox"

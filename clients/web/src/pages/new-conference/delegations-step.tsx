@@ -1,20 +1,18 @@
 import { type KeyboardEvent, useState } from "react";
-import { enumLabel } from "../../parts/action.js";
+import { Problem } from "../../parts/problem.js";
 import { searchable } from "../../parts/names.js";
 import { number } from "../../messages/formats.js";
 import { language, t, tag } from "../../messages/messages.js";
-import { addDelegation, addRegion, changeRegion, removeDelegation, removeRegion, replaceAt } from "./changes.js";
-import type { ConferenceDraft, Delegation, Region } from "./conference-draft.js";
+import { addDelegation, changeRegion, removeAllDelegations, removeDelegation } from "./changes.js";
+import type { Delegation } from "./conference-draft.js";
 import { TextField, useField, useForm } from "./form-context.js";
+import { PasteCountries } from "./paste-countries.js";
+import { RegionOptions, Regions } from "./regions.js";
 import { RemoveButton } from "./remove-button.js";
-
-/** Returns the name of a region in the current language, or in another one. */
-export const regionName = ({ names, code }: Region): string =>
-  names[language()] || names.en || Object.values(names).find((name) => name !== "") || code;
 
 /** Step 2: the delegations with their regions, and the staff that looks after them. */
 export function DelegationsStep() {
-  const { draft, countries } = useForm();
+  const { draft, countries, change } = useForm();
   const [search, setSearch] = useState("");
   const nameOf = ({ names, country, organisation }: Delegation): string =>
     names?.[language()] ?? countries.get(country ?? "") ?? organisation ?? country ?? "";
@@ -26,20 +24,65 @@ export function DelegationsStep() {
   return (
     <>
       <p className="quiet">{t("form.delegationsWords")}</p>
-      <AddDelegation />
-      <label className="form-field">
-        <span>{t("people.search")}</span>
-        <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
-      </label>
-      <p className="quiet" role="status">
-        {t("people.shown", { shown: number(shown.length), all: number(draft.delegations.length) })}
-      </p>
-      <ul className="form-delegations" data-path="/delegations" tabIndex={-1}>
-        {shown.map(({ delegation, index, name }) => (
-          <DelegationRow key={delegation.ref} delegation={delegation} index={index} name={name} />
-        ))}
-      </ul>
       <Regions />
+      <PasteCountries />
+      <AddDelegation />
+      <ListProblem />
+      {draft.delegations.length > 0 && (
+        <>
+          <label className="form-field">
+            <span>{t("people.search")}</span>
+            <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
+          </label>
+          <div className="form-pasting">
+            <p className="quiet" role="status">
+              {t("people.shown", { shown: number(shown.length), all: number(draft.delegations.length) })}
+            </p>
+            <RemoveButton
+              label={t("form.removeAll")}
+              name={t("stage.delegations")}
+              losses={[t("form.removeAllWords")]}
+              onRemove={() => change(removeAllDelegations(draft))}
+            />
+          </div>
+          <ul className="form-delegations" data-path="/delegations" tabIndex={-1}>
+            {shown.map(({ delegation, index, name }) => (
+              <DelegationRow key={delegation.ref} delegation={delegation} index={index} name={name} />
+            ))}
+          </ul>
+        </>
+      )}
+      <Staff />
+    </>
+  );
+}
+
+/** A problem of the list as a whole, such as too many delegations. */
+function ListProblem() {
+  const problem = useForm().problems.find(({ path }) => path === "/delegations");
+  return <Problem message={problem?.message ?? null} />;
+}
+
+/** Whether credentials are examined, and the names of those who look after the delegations. */
+function Staff() {
+  const { draft, change } = useForm();
+  const { conference } = draft;
+  const { requiresCredentials = true } = conference;
+  return (
+    <>
+      <div>
+        <label className="tick">
+          <input
+            type="checkbox"
+            checked={requiresCredentials}
+            onChange={({ target }) =>
+              change({ ...draft, conference: { ...conference, requiresCredentials: target.checked } })
+            }
+          />
+          {t("form.credentials")}
+        </label>
+        <p className="quiet">{t(requiresCredentials ? "form.credentialsWords" : "form.noCredentialsWords")}</p>
+      </div>
       <div className="form-halves">
         <TextField
           path="/secretariat"
@@ -48,13 +91,15 @@ export function DelegationsStep() {
           value={draft.secretariat}
           onChange={(secretariat) => ({ ...draft, secretariat })}
         />
-        <TextField
-          path="/credentialsOfficer"
-          label={t("role.CREDENTIALS_OFFICER")}
-          hint={t("form.officerWords")}
-          value={draft.credentialsOfficer}
-          onChange={(credentialsOfficer) => ({ ...draft, credentialsOfficer })}
-        />
+        {requiresCredentials && (
+          <TextField
+            path="/credentialsOfficer"
+            label={t("role.CREDENTIALS_OFFICER")}
+            hint={t("form.officerWords")}
+            value={draft.credentialsOfficer}
+            onChange={(credentialsOfficer) => ({ ...draft, credentialsOfficer })}
+          />
+        )}
       </div>
     </>
   );
@@ -73,7 +118,7 @@ function DelegationRow({ delegation, index, name }: DelegationRowProps) {
   return (
     <li>
       <bdi>{name}</bdi>
-      {delegation.kind === "MEMBER" ? (
+      {delegation.kind === "MEMBER" && draft.regions.length > 0 ? (
         <select
           {...attributes}
           aria-label={t("form.regionOf", { name })}
@@ -84,7 +129,7 @@ function DelegationRow({ delegation, index, name }: DelegationRowProps) {
         </select>
       ) : (
         <span className="quiet" data-path={path} tabIndex={-1}>
-          {t("people.observer")}
+          {delegation.kind === "OBSERVER" && t("people.observer")}
         </span>
       )}
       <button type="button" className="button is-small" onClick={() => change(removeDelegation(draft, delegation.ref))}>
@@ -93,20 +138,6 @@ function DelegationRow({ delegation, index, name }: DelegationRowProps) {
       </button>
       {problem}
     </li>
-  );
-}
-
-function RegionOptions() {
-  const { regions } = useForm().draft;
-  return (
-    <>
-      <option value="">{t("form.noRegion")}</option>
-      {regions.map((one) => (
-        <option key={one.code} value={one.code}>
-          {regionName(one)}
-        </option>
-      ))}
-    </>
   );
 }
 
@@ -171,51 +202,4 @@ function AddDelegation() {
       </div>
     </details>
   );
-}
-
-/** The names of the regions in the working languages. */
-function Regions() {
-  const { draft, change } = useForm();
-  const { regions, conference } = draft;
-  return (
-    <details className="form-more">
-      <summary>{t("form.regions", { count: regions.length })}</summary>
-      {regions.map((region, index) => (
-        <fieldset key={region.code} className="form-region" data-path={`/regions/${index}`} tabIndex={-1}>
-          <legend dir="auto">{regionName(region)}</legend>
-          {conference.workingLanguages.map((one) => (
-            <TextField
-              key={one}
-              path={`/regions/${index}/names/${one}`}
-              label={enumLabel("language", one.toUpperCase())}
-              value={region.names[one] ?? ""}
-              onChange={(name) => {
-                const names = { ...region.names, [one]: name };
-                return { ...draft, regions: replaceAt(regions, index, { ...region, names }) };
-              }}
-            />
-          ))}
-          <RemoveButton
-            label={t("form.remove")}
-            name={regionName(region)}
-            losses={lossesOf(region, draft)}
-            onRemove={() => change(removeRegion(draft, region.code))}
-          />
-        </fieldset>
-      ))}
-      <button type="button" className="button" onClick={() => change(addRegion(draft))}>
-        {t("form.addRegion")}
-      </button>
-    </details>
-  );
-}
-
-/** Returns what else is lost if a region is removed. */
-function lossesOf({ code }: Region, { delegations, roundTables }: ConferenceDraft): string[] {
-  const members = delegations.filter(({ region }) => region === code).length;
-  const roundTable = roundTables.find(({ region }) => region === code);
-  return [
-    ...(members > 0 ? [t("form.regionMembers", { count: members })] : []),
-    ...(roundTable ? [t("form.regionTable", { items: t("form.items", { count: roundTable.agenda.length }) })] : []),
-  ];
 }

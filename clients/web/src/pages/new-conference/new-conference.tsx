@@ -1,12 +1,11 @@
 import "./new-conference.css";
 import { type FormEvent, useEffect, useMemo, useRef } from "react";
-import { useLocation } from "wouter";
 import { SecretariatNewConferenceDocument } from "../../api/generated/secretariat.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { Imported } from "../secretariat/import-preview.js";
-import { useConferenceImport } from "../secretariat/use-conference-import.js";
+import { Imported } from "../secretariat/imported.js";
+import { type Preview, useConferenceImport } from "../secretariat/use-conference-import.js";
 import { CheckStep } from "./check-step.js";
 import { type Edition, type Step, STEPS, toConferenceFile } from "./conference-draft.js";
 import { ConferenceStep } from "./conference-step.js";
@@ -34,12 +33,11 @@ interface FormProps {
 }
 
 function Form({ editions, countries }: FormProps) {
-  const [, navigate] = useLocation();
   const form = useConferenceDraft(editions);
   const { draft, step, edition } = form;
   const importing = useConferenceImport();
   const file = useMemo(() => JSON.stringify(toConferenceFile(draft)), [draft]);
-  const { checked, problems, isChecking, check, forget } = useFileCheck(draft, file, importing.check);
+  const { checked, problems, isChecking, check, forget } = useFileCheck(draft, step, file, importing.check);
   const element = useRef<HTMLFormElement>(null);
   const shown = useRef(step);
   shown.current = step;
@@ -63,10 +61,10 @@ function Form({ editions, countries }: FormProps) {
   useEffect(() => {
     if (step === "check" && checked === null && !isChecking) void check();
   });
-  const create = async (): Promise<void> => {
-    if (await importing.importFile(file, form.key)) form.remove();
+  const create = async (preview: Preview): Promise<void> => {
+    if (await importing.importFile(file, preview, form.key)) form.remove();
   };
-  if (importing.badges) return <Imported badges={importing.badges} onDone={() => navigate("/")} />;
+  if (importing.imported) return <Imported imported={importing.imported} />;
   const change = (changed: typeof draft, path?: string): void => {
     form.setDraft(changed);
     forget(path);
@@ -93,7 +91,7 @@ function Form({ editions, countries }: FormProps) {
               error={importing.problem}
               onOpen={open}
               onCheck={() => void check()}
-              onCreate={() => void create()}
+              onCreate={(preview) => void create(preview)}
             />
           )}
           <NextButton step={step} isDisabled={isChecking} />

@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { day as formatDay } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
@@ -5,7 +6,7 @@ import { Agenda } from "./agenda.js";
 import { addRoundTable, removeAt, replaceAt } from "./changes.js";
 import type { ConferenceDraft, DraftRoundTable } from "./conference-draft.js";
 import { addDays, dateIn, daysBetween } from "../../parts/dates.js";
-import { regionName } from "./delegations-step.js";
+import { regionName } from "./regions.js";
 import { TextField, useForm } from "./form-context.js";
 import { RemoveButton } from "./remove-button.js";
 
@@ -13,11 +14,13 @@ import { RemoveButton } from "./remove-button.js";
 export function RoundTablesStep() {
   const { draft, change } = useForm();
   const { roundTables } = draft;
+  // A single round table is open from the start.
+  const [onlyRef] = useState(roundTables.length === 1 ? roundTables[0]!.ref : null);
   return (
     <>
       <p className="quiet">{t("form.roundTablesWords")}</p>
       {roundTables.map((roundTable, index) => (
-        <details key={roundTable.ref} className="form-more">
+        <details key={roundTable.ref} className="form-more" open={roundTable.ref === onlyRef}>
           <summary>
             <bdi>{titleOf(roundTable)}</bdi> <span className="quiet">{itemsOf(roundTable)}</span>
           </summary>
@@ -63,12 +66,7 @@ function RoundTableFields({ roundTable, index }: RoundTableProps) {
           value={roundTable.title}
           onChange={(title) => set({ title, titles: {} })}
         />
-        <TextField
-          path={`${path}/facilitator`}
-          label={t("role.FACILITATOR")}
-          value={roundTable.facilitator}
-          onChange={(facilitator) => set({ facilitator })}
-        />
+        <Chair roundTable={roundTable} path={path} set={set} />
       </div>
       <div className="form-quarters">
         <Day value={roundTable.day} path={path} onChange={(day) => set({ day })} />
@@ -93,6 +91,36 @@ function RoundTableFields({ roundTable, index }: RoundTableProps) {
         />
       </div>
     </>
+  );
+}
+
+interface ChairProps {
+  readonly roundTable: DraftRoundTable;
+  readonly path: string;
+  readonly set: (changes: Partial<DraftRoundTable>) => ConferenceDraft;
+}
+
+function Chair({ roundTable: { facilitator, isChairedBySecretariat = false }, path, set }: ChairProps) {
+  const { change } = useForm();
+  return (
+    <div className="form-chair">
+      {!isChairedBySecretariat && (
+        <TextField
+          path={`${path}/facilitator`}
+          label={t("role.FACILITATOR")}
+          value={facilitator}
+          onChange={(name) => set({ facilitator: name })}
+        />
+      )}
+      <label className="tick">
+        <input
+          type="checkbox"
+          checked={isChairedBySecretariat}
+          onChange={({ target }) => change(set({ isChairedBySecretariat: target.checked }))}
+        />
+        {t("form.secretariatChairs")}
+      </label>
+    </div>
   );
 }
 
@@ -132,7 +160,7 @@ function AddRoundTable() {
   const hasPlenary = draft.roundTables.some(({ kind }) => kind === "PLENARY");
   const kinds = hasPlenary ? OTHERS : (["PLENARY", ...OTHERS] as const);
   return (
-    <fieldset>
+    <fieldset data-path="/roundTables" tabIndex={-1}>
       <legend>{t("form.addTable")}</legend>
       <div className="row-of-buttons">
         {missing.map((region) => (

@@ -10,7 +10,7 @@ export function Summary({ edition }: { readonly edition: Edition | undefined }) 
   const items = draft.roundTables.reduce((sum, { agenda }) => sum + agenda.length, 0);
   return (
     <aside className="making-summary">
-      <h2>{edition ? t("form.takenOver", { number: edition.conference.number - 1 }) : t("form.fromTemplate")}</h2>
+      <h2>{edition ? t("form.takenOver", { number: edition.conference.number - 1 }) : t("form.soFar")}</h2>
       <dl>
         <div>
           <dt>{t("stage.delegations")}</dt>

@@ -2,6 +2,7 @@ import {
   type ConferenceDraft,
   type Delegation,
   type DraftRoundTable,
+  type LanguageTag,
   type Names,
   type StaffNames,
 } from "./conference-draft.js";
@@ -64,6 +65,48 @@ const REGIONS: readonly TemplateRegion[] = [
 ];
 
 const PLENARY = { ar: "الجلسة العامة", en: "Plenary", fr: "Séance plénière", es: "Sesión plenaria" };
+
+/**
+ * Returns the form for a conference of one day in the user's language. It has only a plenary, which the secretariat chairs, and does
+ * without credentials.
+ */
+export function emptyStart(staff: StaffNames, today: string, timeZone: string, language: LanguageTag): ConferenceDraft {
+  const startsOn = addDays(today, 90);
+  const plenary: DraftRoundTable = {
+    ref: "plen",
+    code: "PLEN",
+    kind: "PLENARY",
+    title: PLENARY[language],
+    titles: PLENARY,
+    day: 0,
+    time: "",
+    facilitator: staff.facilitator,
+    isChairedBySecretariat: true,
+    members: null,
+    observers: [],
+    agenda: [],
+  };
+  return {
+    series: { code: "", title: "" },
+    conference: {
+      number: 1,
+      title: "",
+      city: "",
+      startsOn,
+      endsOn: startsOn,
+      timeZone,
+      workingLanguages: [language],
+      requiresCredentials: false,
+    },
+    ruleSet: "ROTUNDA-GENERIC",
+    regions: [],
+    delegations: [],
+    secretariat: staff.secretariat,
+    credentialsOfficer: "",
+    roundTables: [plenary],
+    setAside: null,
+  };
+}
 
 /**
  * Returns the form for a conference of three days with regional round tables and a plenary. It needs no earlier conference.

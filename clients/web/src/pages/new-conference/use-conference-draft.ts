@@ -2,10 +2,10 @@ import { useMemo } from "react";
 import { useApp } from "../../parts/app-context.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { deviceTimeZone } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { language, t } from "../../messages/messages.js";
 import { type ConferenceDraft, type Edition, nextEdition, type Step } from "./conference-draft.js";
-import { startOf, TEMPLATE } from "./conference-step.js";
-import { regionalTemplate } from "./template.js";
+import { EMPTY, startOf, TEMPLATE } from "./conference-step.js";
+import { emptyStart, regionalTemplate } from "./template.js";
 
 /** What is stored: the open step, and one draft for each start that the user has tried, so that a change of mind loses nothing. */
 interface Stored {
@@ -19,8 +19,7 @@ export function useConferenceDraft(editions: readonly Edition[]) {
   const { clock } = useApp();
   const { text, key, write, remove } = useDraft("new conference");
   const stored = useMemo(() => (text === "" ? null : (JSON.parse(text) as Stored)), [text]);
-  const first = editions[0] ? startOf(editions[0]) : TEMPLATE;
-  const start = stored?.start ?? first;
+  const start = stored?.start ?? EMPTY;
   const step = stored?.step ?? "conference";
   const edition = editions.find((one) => startOf(one) === start);
   const fresh = useMemo(() => {
@@ -30,8 +29,10 @@ export function useConferenceDraft(editions: readonly Edition[]) {
       facilitator: t("role.FACILITATOR"),
     };
     const today = new Date(clock.now()).toISOString().slice(0, 10);
-    return edition ? nextEdition(edition, staff) : regionalTemplate(staff, today, deviceTimeZone());
-  }, [clock, edition]);
+    if (edition) return nextEdition(edition, staff);
+    if (start === TEMPLATE) return regionalTemplate(staff, today, deviceTimeZone());
+    return emptyStart(staff, today, deviceTimeZone(), language());
+  }, [clock, edition, start]);
   const draft = stored?.drafts[start] ?? fresh;
   const save = (changes: Partial<Stored>): void =>
     write(JSON.stringify({ step, start, drafts: stored?.drafts ?? {}, ...changes } satisfies Stored));
@@ -39,7 +40,7 @@ export function useConferenceDraft(editions: readonly Edition[]) {
     draft,
     step,
     start,
-    /** The file from which the draft starts; undefined for the template. */
+    /** The file from which the draft starts; undefined for a new series. */
     edition,
     /** An idempotency key for importing the draft. */
     key,

@@ -1,11 +1,16 @@
 import { useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import type { Checked } from "../secretariat/use-conference-import.js";
-import { type ConferenceDraft, placeProblems, type Problem } from "./conference-draft.js";
+import { type ConferenceDraft, placeProblems, type Problem, type Step } from "./conference-draft.js";
 import { isAt } from "./form-context.js";
 
 /** What the server has said about the file of the form. `ask` sends a file to the server. */
-export function useFileCheck(draft: ConferenceDraft, file: string, ask: (file: string) => Promise<Checked>) {
+export function useFileCheck(
+  draft: ConferenceDraft,
+  step: Step,
+  file: string,
+  ask: (file: string) => Promise<Checked>,
+) {
   const latest = useRef(file);
   latest.current = file;
   /** Null if the form has changed since the last check. */
@@ -18,8 +23,10 @@ export function useFileCheck(draft: ConferenceDraft, file: string, ask: (file: s
     const result = await ask(file);
     setChecking(false);
     if (latest.current !== file) return null;
-    const found = problemsOf(result, draft);
-    setChecked(result);
+    // In the first step, the user has not seen the list yet. So that check does not count for the last step.
+    const isFirst = step === "conference";
+    const found = [...(isFirst ? [] : problemsOfList(draft)), ...problemsOf(result, draft)];
+    setChecked(isFirst ? null : result);
     setProblems(found);
     return found;
   };
@@ -29,6 +36,14 @@ export function useFileCheck(draft: ConferenceDraft, file: string, ask: (file: s
     setProblems(path === undefined ? [] : problems.filter((one) => !isAt(one, path)));
   };
   return { checked, problems, isChecking, check, forget };
+}
+
+/** No delegation can be added after the import, so no pasted name may be forgotten. */
+function problemsOfList({ pastedList = "", unclearNames = [], delegations }: ConferenceDraft): readonly Problem[] {
+  const problem = (path: string, message: string): Problem[] => [{ step: "delegations", path, message }];
+  if (pastedList.trim() !== "") return problem("/pastedList", t("paste.notAdded"));
+  if (unclearNames.length > 0) return problem("/unclearNames", t("paste.questions"));
+  return delegations.some(({ kind }) => kind === "MEMBER") ? [] : problem("/pastedList", t("paste.none"));
 }
 
 /** Returns what prevents the import, at the fields that cause it. */

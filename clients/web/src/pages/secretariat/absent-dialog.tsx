@@ -1,3 +1,4 @@
+import { Link } from "wouter";
 import { SecretariatSeatsDocument } from "../../api/generated/secretariat.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
@@ -25,9 +26,14 @@ export function AbsentDialog({ roundTableId, name, onClose }: AbsentDialogProps)
       title={t("absent.title", { table: name })}
       onClose={onClose}
       actions={
-        <button type="button" className="button" onClick={onClose}>
-          {t("page.close")}
-        </button>
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.close")}
+          </button>
+          <Link className="button" href={`/table/${roundTableId}`}>
+            {t("absent.record")}
+          </Link>
+        </>
       }
     >
       {absent ? (

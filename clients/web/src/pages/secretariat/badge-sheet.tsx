@@ -1,4 +1,6 @@
-import { t } from "../../messages/messages.js";
+import "./badges.css";
+import { type Language, type Part, t } from "../../messages/messages.js";
+import { type Translator, useTranslators } from "../../messages/use-translators.js";
 import { signInLink } from "../../routes.js";
 import { LeaveWarning } from "./leave-warning.js";
 import { Qr } from "../../parts/qr-code.js";
@@ -7,9 +9,8 @@ import { Qr } from "../../parts/qr-code.js";
 export interface Badge {
   readonly id: string;
   readonly name: string;
-  readonly conference: string;
-  /** The delegation, in Latin and Arabic script, and the function. */
-  readonly lines: readonly string[];
+  /** The lines below the name in one language, such as the delegation and the function. */
+  readonly linesIn: (translator: Translator) => readonly string[];
   readonly accessCode: string;
 }
 
@@ -17,11 +18,21 @@ export interface Badge {
 export const linesBelow = (name: string, lines: readonly string[]): string[] =>
   [...new Set(lines)].filter((line) => line !== name);
 
+interface BadgeSheetProps {
+  readonly conference: { readonly title: string; readonly workingLanguages: readonly string[] };
+  readonly badges: readonly Badge[];
+  readonly onDone: () => void;
+}
+
+const PARTS: readonly Part[] = ["shell", "secretariat"];
+
 /**
  * Badges to print, four of size A6 on a sheet of A4. The access codes cannot be shown again later, so the page asks before
  * it is left.
  */
-export function BadgeSheet({ badges, onDone }: { readonly badges: readonly Badge[]; readonly onDone: () => void }) {
+export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
+  const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
+  const translators = useTranslators(languages, PARTS);
   return (
     <>
       <LeaveWarning title={t("badge.leave")}>
@@ -29,6 +40,7 @@ export function BadgeSheet({ badges, onDone }: { readonly badges: readonly Badge
       </LeaveWarning>
       <div className="notice is-warning badges-notice" role="status">
         <p>{t("badge.once", { count: badges.length })}</p>
+        <p>{t("badge.cut")}</p>
         <p className="desk-buttons">
           <button type="button" className="button is-main" onClick={() => print()}>
             {t("badge.print")}
@@ -41,27 +53,69 @@ export function BadgeSheet({ badges, onDone }: { readonly badges: readonly Badge
       <ul className="badges" aria-label={t("desk.badges")}>
         {badges.map((badge) => (
           <li key={badge.id} className="badge">
-            <div className="badge-person">
-              <p className="badge-conference" dir="auto">
-                {badge.conference}
-              </p>
-              <p className="badge-name" dir="auto">
-                {badge.name}
-              </p>
-              {linesBelow(badge.name, badge.lines).map((line) => (
-                <p key={line} className="badge-line" dir="auto">
-                  {line}
-                </p>
-              ))}
-            </div>
-            <Qr text={signInLink(badge.accessCode)} label={t("badge.qr", { name: badge.name })} />
-            <p className="badge-words">{t("badge.type")}</p>
-            <p className="badge-code" dir="ltr">
-              {badge.accessCode}
-            </p>
+            <Front badge={badge} title={conference.title} translators={translators} />
+            <Slip badge={badge} translators={translators} />
           </li>
         ))}
       </ul>
     </>
+  );
+}
+
+interface HalfProps {
+  readonly badge: Badge;
+  readonly translators: readonly Translator[];
+}
+
+/** The half that people wear. Anybody can photograph it, so it has nothing that signs in. */
+function Front({ badge, title, translators }: HalfProps & { readonly title: string }) {
+  const byLanguage = translators.map(badge.linesIn);
+  const lines = byLanguage[0]!
+    .map((_line, place) => byLanguage.map((one) => one[place]!))
+    .map((wordings) => linesBelow(badge.name, wordings))
+    .filter((wordings) => wordings.length > 0);
+  const length = [title, badge.name, ...lines.flat()].join("").length;
+  return (
+    <div className={length > LONG_FRONT ? "badge-front is-long" : "badge-front"}>
+      <p className="badge-conference" dir="auto">
+        {title}
+      </p>
+      <p className="badge-name" dir="auto">
+        {badge.name}
+      </p>
+      {lines.map((wordings, place) => (
+        <p key={place} className="badge-line">
+          {wordings.map((wording) => (
+            <bdi key={wording}>{wording}</bdi>
+          ))}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** With more characters, the front needs smaller letters. */
+const LONG_FRONT = 220;
+
+/** The half that its owner cuts off and keeps. */
+function Slip({ badge, translators }: HalfProps) {
+  return (
+    <div className="badge-slip">
+      <p className="badge-owner" dir="auto">
+        {badge.name}
+      </p>
+      <Qr text={signInLink(badge.accessCode)} label={t("badge.qr", { name: badge.name })} />
+      <div dir="ltr">
+        <p className="badge-address">{location.origin}</p>
+        <p className="badge-code">{badge.accessCode}</p>
+      </div>
+      <div className="badge-words">
+        {translators.map(({ language, say }) => (
+          <p key={language} lang={language} dir="auto">
+            {say("badge.slip")}
+          </p>
+        ))}
+      </div>
+    </div>
   );
 }

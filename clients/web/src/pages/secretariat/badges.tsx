@@ -2,9 +2,10 @@ import { useMemo, useState } from "react";
 import { Link } from "wouter";
 import { SecretariatIssueAccessCodesDocument, SecretariatBadgeNamesDocument } from "../../api/generated/secretariat.js";
 import type { SecretariatBadgeNamesQuery } from "../../api/generated/types.js";
-import { enumLabel, useAction } from "../../parts/action.js";
+import { useAction } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
+import type { Translator } from "../../messages/use-translators.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { searchable } from "../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
@@ -58,8 +59,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       outcome.success.codes.map(({ accessCode, participation: { id } }) => ({
         id,
         name: about.get(id)!.person.displayName,
-        conference: names.title,
-        lines: about.get(id)!.lines,
+        linesIn: (translator) => badgeLines(about.get(id)!.person, names, translator),
         accessCode,
       })),
     );
@@ -75,7 +75,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
     return (
       <>
         <h1>{t("desk.badges")}</h1>
-        <BadgeSheet badges={badges} onDone={() => setBadges(null)} />
+        <BadgeSheet conference={conference} badges={badges} onDone={() => setBadges(null)} />
       </>
     );
   return (
@@ -150,7 +150,10 @@ export function useDescribedPeople(conferenceId: string) {
     () =>
       participants && names
         ? participants
-            .map((person) => ({ person, lines: linesBelow(person.displayName, badgeLines(person, names)) }))
+            .map((person) => ({
+              person,
+              lines: linesBelow(person.displayName, badgeLines(person, names, { language: language(), say: t })),
+            }))
             .toSorted((a, b) => placeOf(a).localeCompare(placeOf(b), language()))
         : null,
     [participants, names],
@@ -198,26 +201,19 @@ function PeopleList({ shown, chosen, isBusy, onToggle, onAgain }: PeopleListProp
   );
 }
 
-/**
- * Returns the lines below the name: for a delegate, the delegation in Latin and Arabic script and the function; for
- * staff, the role at each round table.
- */
-function badgeLines(person: Participant, names: Names): readonly string[] {
+/** Returns the lines below the name in one language: the delegation and the function, or the roles of the staff. */
+function badgeLines(person: Participant, names: Names, { language: tag, say }: Translator): readonly string[] {
   const { delegate, appointments } = person;
   const lines: string[] = [];
   if (delegate) {
     const delegation = names.delegations.find(({ id }) => id === delegate.delegation.id);
-    const inLanguage = (one: string): string | undefined =>
-      delegation?.country?.names.find(({ locale }) => locale === one)?.name;
-    const latin = inLanguage(language() === "ar" ? "EN" : language().toUpperCase());
-    const delegationLines = [latin ?? delegation?.organisation, inLanguage("AR")];
-    lines.push(...delegationLines.filter((line) => line !== undefined && line !== null));
-    lines.push(enumLabel("function", delegate.function));
+    const country = delegation?.country?.names.find(({ locale }) => locale === tag.toUpperCase());
+    lines.push(country?.name ?? delegation?.organisation ?? "", say(`function.${delegate.function}`));
   }
+  if (person.isSecretariat) lines.push(say("role.SECRETARIAT"));
   for (const { role, roundTable } of appointments ?? [])
-    lines.push(`${enumLabel("role", role)} · ${names.roundTables.find(({ id }) => id === roundTable.id)?.title ?? ""}`);
-  if (person.isSecretariat) lines.push(t("role.SECRETARIAT"));
-  if (person.isCredentialsOfficer) lines.push(t("role.CREDENTIALS_OFFICER"));
+    lines.push(`${say(`role.${role}`)} · ${names.roundTables.find(({ id }) => id === roundTable.id)?.[tag] ?? ""}`);
+  if (person.isCredentialsOfficer) lines.push(say("role.CREDENTIALS_OFFICER"));
   return lines;
 }
 

@@ -3,16 +3,18 @@ import { type ChangeEvent, useId, useState } from "react";
 import { Link } from "wouter";
 import { t } from "../../messages/messages.js";
 import { forgetFile } from "./forget-file.js";
-import { Imported, ImportPreview } from "./import-preview.js";
-import { type Checked, type FileProblem, useConferenceImport } from "./use-conference-import.js";
+import { ImportPreview } from "./import-preview.js";
+import { ImportWarnings } from "./import-warnings.js";
+import { Imported, PAGES_OF_WARNINGS } from "./imported.js";
+import { type Checked, type FileProblem, useConferenceImport, type Warning } from "./use-conference-import.js";
 import { WideOnly } from "./wide-only.js";
 
 /**
  * Imports a conference file. The server checks it first and shows a preview. Only administrators of the server see
  * this.
  */
-export function ConferenceFile() {
-  const { check, importFile, isBusy, problem, badges, hideBadges } = useConferenceImport();
+export default function ConferenceFile() {
+  const { check, importFile, isBusy, problem, imported } = useConferenceImport();
   const label = useId();
   const [file, setFile] = useState<string | null>(null);
   const [checked, setChecked] = useState<Checked | null>(null);
@@ -20,13 +22,12 @@ export function ConferenceFile() {
     const chosen = target.files?.[0];
     setChecked(null);
     if (!chosen) return;
-    const text = await chosen.text();
+    const text = utf8Of(await chosen.arrayBuffer());
+    if (text === null) return setChecked({ kind: "unchecked", message: t("file.notUtf8", { name: chosen.name }) });
     setFile(text);
     setChecked(await check(text));
   };
-  const load = async (): Promise<void> => {
-    if (await importFile(file!)) setChecked(null);
-  };
+  if (imported) return <Imported imported={imported} />;
   const error = checked?.kind === "unchecked" ? checked.message : problem;
   return (
     <>
@@ -45,15 +46,41 @@ export function ConferenceFile() {
         />
         {checked?.kind === "invalid" && <FileProblems problems={checked.problems} />}
         {checked?.kind === "valid" && <ImportPreview preview={checked.preview} />}
+        {checked?.kind === "valid" && <ImportWarnings warnings={checked.preview.warningDetails} wayOut={wayOut} />}
         {checked?.kind === "valid" && !checked.preview.editionExists && (
-          <button type="button" className="button is-main" disabled={isBusy} onClick={() => void load()}>
+          <button
+            type="button"
+            className="button is-main"
+            disabled={isBusy}
+            onClick={() => void importFile(file!, checked.preview)}
+          >
             {t("file.load")}
           </button>
         )}
         <Problem message={error} />
       </WideOnly>
-      {badges && <Imported badges={badges} onDone={hideBadges} />}
     </>
+  );
+}
+
+/** Returns null if the bytes are not UTF-8. `File.text()` would replace such letters without a word. */
+function utf8Of(bytes: ArrayBuffer): string | null {
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    // UTF-16 without a byte order mark is valid UTF-8 if it has only ASCII.
+    return text.includes("\0") ? null : text;
+  } catch {
+    return null;
+  }
+}
+
+function wayOut({ kind, path }: Warning) {
+  const page = PAGES_OF_WARNINGS[kind];
+  return (
+    <span className="quiet">
+      {t("warning.inFile")} <code dir="ltr">{path}</code>{" "}
+      {page ? t("warning.later", { page: t(page.label) }) : <Link href="/conference/new">{t("file.toForm")}</Link>}
+    </span>
   );
 }
 

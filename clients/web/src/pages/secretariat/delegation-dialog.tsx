@@ -1,5 +1,6 @@
 import { useState } from "react";
 import {
+  SecretariatAppointCredentialsOfficerDocument,
   SecretariatDecideCredentialsDocument,
   SecretariatCredentialDecisionsDocument,
   SecretariatRestoreVotingRightsDocument,
@@ -43,24 +44,39 @@ export function DelegationDialog({ delegation, conference, onClose, onChanged }:
       }
     >
       <People delegation={delegation} isSecretariat={me?.isSecretariat ?? false} onChanged={onChanged} />
-      <section className="desk-part" aria-labelledby="credentials">
-        <h3 id="credentials">
-          {t("people.credentials")}{" "}
-          <span className="state-mark" data-credentials={delegation.credentials}>
-            {enumLabel("standing", delegation.credentials)}
-          </span>
-        </h3>
-        {me?.isCredentialsOfficer ? (
-          <Ruling delegation={delegation} />
-        ) : (
-          <p className="quiet">{t("people.notOfficer")}</p>
-        )}
-        <Records conferenceId={conference.id} delegation={delegation} />
-      </section>
+      {conference.requiresCredentials && (
+        <section className="desk-part" aria-labelledby="credentials">
+          <h3 id="credentials">
+            {t("people.credentials")}{" "}
+            <span className="state-mark" data-credentials={delegation.credentials}>
+              {enumLabel("standing", delegation.credentials)}
+            </span>
+          </h3>
+          {me?.isCredentialsOfficer ? <Ruling delegation={delegation} /> : <BecomeOfficer participationId={me!.id} />}
+          <Records conferenceId={conference.id} delegation={delegation} />
+        </section>
+      )}
       {delegation.kind === "MEMBER" && (me?.isSecretariat || me?.isCredentialsOfficer) && (
         <VotingRight delegation={delegation} mayCast={conference.ruleSet.mayCast} />
       )}
     </Dialog>
+  );
+}
+
+/** A small conference has no credentials officer unless the secretariat appoints itself. */
+function BecomeOfficer({ participationId }: { readonly participationId: string }) {
+  const appoint = useAction(SecretariatAppointCredentialsOfficerDocument);
+  const run = (): void => void appoint.run({ input: { participationId } });
+  return (
+    <>
+      <p className="quiet">{t("people.notOfficer")}</p>
+      <p>
+        <button type="button" className="button" disabled={appoint.isBusy} onClick={run}>
+          {t("people.becomeOfficer")}
+        </button>
+      </p>
+      <Problem message={appoint.problem} />
+    </>
   );
 }
 

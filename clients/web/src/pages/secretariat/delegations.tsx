@@ -5,6 +5,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf, searchable, sortByName } from "../../parts/names.js";
 import { number } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
+import { AcceptCredentials } from "./accept-credentials.js";
 import { DelegationDialog } from "./delegation-dialog.js";
 import type { Conference, Delegation } from "./types.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -32,6 +33,11 @@ export function Delegations({ conference }: { readonly conference: Conference })
   return (
     <>
       <h1>{t("desk.delegations")}</h1>
+      {delegations.some(({ credentials }) => credentials === "PENDING") && (
+        <p>
+          <AcceptCredentials conference={conference} className="button is-main" />
+        </p>
+      )}
       <label className="search">
         {t("people.search")}
         <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
@@ -42,7 +48,12 @@ export function Delegations({ conference }: { readonly conference: Conference })
       {shown.length === 0 && <Empty title={t("people.none")}>{t("people.noneWords")}</Empty>}
       <ul className="sheet delegations">
         {shown.map((one) => (
-          <Row key={one.id} delegation={one} onOpen={() => open(one.id)} />
+          <Row
+            key={one.id}
+            delegation={one}
+            showsCredentials={conference.requiresCredentials}
+            onOpen={() => open(one.id)}
+          />
         ))}
       </ul>
       {chosen && (
@@ -57,7 +68,13 @@ export function Delegations({ conference }: { readonly conference: Conference })
   );
 }
 
-function Row({ delegation, onOpen }: { readonly delegation: Delegation; readonly onOpen: () => void }) {
+interface RowProps {
+  readonly delegation: Delegation;
+  readonly showsCredentials: boolean;
+  readonly onOpen: () => void;
+}
+
+function Row({ delegation, showsCredentials, onOpen }: RowProps) {
   const { kind, credentials, votingSuspended, mayVote, delegates } = delegation;
   const head = delegates.find((one) => one.function === "HEAD" && one.withdrawnAt === null);
   return (
@@ -66,8 +83,8 @@ function Row({ delegation, onOpen }: { readonly delegation: Delegation; readonly
         <bdi>{nameOf(delegation)}</bdi>
       </button>
       <span className="fact" data-short={credentials !== "ACCEPTED" || undefined}>
-        <Icon name={credentials === "ACCEPTED" ? "check" : "warning"} />
-        {enumLabel("standing", credentials)}
+        {showsCredentials && <Icon name={credentials === "ACCEPTED" ? "check" : "warning"} />}
+        {showsCredentials && enumLabel("standing", credentials)}
       </span>
       <span className="quiet">
         {kind === "OBSERVER"

@@ -1,7 +1,6 @@
 import { enumLabel } from "../../parts/action.js";
 import { day, list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { type Badge, BadgeSheet } from "./badge-sheet.js";
 import type { Preview } from "./use-conference-import.js";
 
 /** What an import would create. */
@@ -26,23 +25,6 @@ export function ImportPreview({ preview }: { readonly preview: Preview }) {
       {preview.editionExists && (
         <p className="problem">{t("file.exists", { series: preview.seriesCode, number: preview.number })}</p>
       )}
-      <ul className="problems">
-        {preview.warnings.map((warning) => (
-          <li key={warning} lang="en">
-            {warning}
-          </li>
-        ))}
-      </ul>
     </div>
-  );
-}
-
-/** Says that the conference exists now, and shows the badge of its secretariat until it is printed. */
-export function Imported({ badges, onDone }: { readonly badges: readonly Badge[]; readonly onDone: () => void }) {
-  return (
-    <>
-      <p role="status">{t(badges.length > 0 ? "file.loaded" : "file.noCode")}</p>
-      {badges.length > 0 && <BadgeSheet badges={badges} onDone={onDone} />}
-    </>
   );
 }

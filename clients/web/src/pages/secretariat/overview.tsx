@@ -31,13 +31,16 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const transport = useTransport(conference.id);
   const { roundTables, ruleSet } = data?.conference ?? {};
   const delegations = people?.conference?.delegations;
-  const pending = delegations?.filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING") ?? [];
+  const members = delegations?.filter(({ kind }) => kind === "MEMBER") ?? [];
+  const pending = members.filter(({ credentials }) => credentials === "PENDING");
+  const empty = members.filter(({ delegates }) => delegates.every(({ withdrawnAt }) => withdrawnAt !== null));
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
   const isComplete = delegations !== undefined && found.length === roundTables?.length;
   const tasks = findTasks({
     conference: conference.state,
     sittings: found,
     pendingIds: pending.map(({ id }) => id),
+    members: { count: members.length, emptyCount: empty.length },
     now,
   });
   return (
@@ -71,7 +74,9 @@ export function Overview({ conference }: { readonly conference: Conference }) {
 }
 
 function Tasks({ tasks, ...props }: Omit<TaskGroupProps, "isFirst">) {
-  const groups = groupTasks(tasks);
+  // Credentials officers can do nothing about the other tasks.
+  const isSecretariat = props.conference.myParticipation?.isSecretariat;
+  const groups = groupTasks(tasks.filter(({ kind }) => isSecretariat || kind === "EXAMINE_CREDENTIALS"));
   return (
     <>
       <h2>{t("task.title", { count: groups.length })}</h2>

@@ -117,6 +117,7 @@ function sittingOf(roundTable: RoundTable, translations: SecretariatTranslations
     state: roundTable.state,
     startsAt: roundTable.startsAt,
     hasChair: roundTable.presidingOfficer !== null,
+    hasAgenda: roundTable.agendaItems.length > 0,
     quorum: roundTable.quorum,
     untranslated: texts
       .filter(({ state }) => state === "PROPOSED" || state === "UNDER_CONSIDERATION")

@@ -9,14 +9,14 @@ import { MissingPage } from "../../parts/missing-page.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { t, withMessages } from "../../messages/messages.js";
-import { Badges } from "./badges.js";
-import { ConferenceFile } from "./conference-file.js";
 import { Delegations } from "./delegations.js";
 import { Overview } from "./overview.js";
 import { SetUp } from "./set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
+const Badges = lazy(async () => ({ default: (await import("./badges.js")).Badges }));
+const ConferenceFile = lazy(() => withMessages("conference", import("./conference-file.js")));
 const Enrolment = lazy(() => import("./enrolment.js"));
 const Rehearsal = lazy(() => import("./rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("../identity-links/identity-links.js")));
@@ -87,12 +87,7 @@ function NewConference({ isFile }: { readonly isFile: boolean }) {
   return (
     <Layout>
       {!isAdmin && <p role="alert">{t("refusal.NOT_ENTITLED")}</p>}
-      {isAdmin && isFile && <ConferenceFile />}
-      {isAdmin && !isFile && (
-        <Suspense fallback={<PageLoading />}>
-          <ConferenceForm />
-        </Suspense>
-      )}
+      {isAdmin && <Suspense fallback={<PageLoading />}>{isFile ? <ConferenceFile /> : <ConferenceForm />}</Suspense>}
     </Layout>
   );
 }

@@ -30,7 +30,7 @@ export function SetUp({ conference }: { readonly conference: Conference }) {
       <h2>{t("setUp.conference")}</h2>
       <section className="panel" aria-label={t("setUp.conference")}>
         <p>
-          <bdi>{full.series.title}</bdi> · <span className="number">{number(full.number)}</span>
+          <bdi>{full.seriesTitle}</bdi> · <span className="number">{number(full.number)}</span>
         </p>
         <p>
           <bdi>{full.city}</bdi> · {day(full.startsOn)} – {day(full.endsOn)}
@@ -38,6 +38,7 @@ export function SetUp({ conference }: { readonly conference: Conference }) {
         <p>
           {t("setUp.languages", { languages: list(full.workingLanguages.map((one) => enumLabel("language", one))) })}
         </p>
+        {!full.requiresCredentials && <p>{t("people.noCredentials")}</p>}
         <ConferenceState conference={conference} />
       </section>
       <Rules conference={full} />

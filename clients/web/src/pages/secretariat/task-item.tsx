@@ -8,9 +8,10 @@ import { nameOf } from "../../parts/names.js";
 import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { AbsentDialog } from "./absent-dialog.js";
+import { AcceptCredentials } from "./accept-credentials.js";
 import { AppointmentsDialog } from "./appointments-dialog.js";
 import { OpenConference } from "./conference-state.js";
-import type { Task } from "./tasks.js";
+import type { SittingTask, Task } from "./tasks.js";
 import type { Conference, Delegation } from "./types.js";
 
 export interface TaskItemProps {
@@ -24,8 +25,6 @@ export interface TaskItemProps {
 
 /** Something that the secretariat should do, with the button that leads there. */
 export function TaskItem({ task, isFirst, conference, delegations }: TaskItemProps) {
-  const times = useTimes();
-  const openDialog = useDialogs();
   const style = isFirst ? "button is-main" : "button";
   if (task.kind === "OPEN_CONFERENCE")
     return (
@@ -33,46 +32,55 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
         <OpenConference conference={conference} className={style} />
       </TaskLayout>
     );
+  if (task.kind === "ENROL_DELEGATES")
+    return (
+      <TaskLayout title={t("task.delegates", { count: task.count })} explanation={t("task.delegatesWords")}>
+        <Link className={style} href={`/conference/${conference.id}/list`}>
+          {t("desk.list")}
+        </Link>
+      </TaskLayout>
+    );
   if (task.kind === "EXAMINE_CREDENTIALS") {
     const [first] = delegations;
     const count = delegations.length;
-    const page = `/conference/${conference.id}/delegations`;
     return (
       <TaskLayout
         title={t("task.credentials", { count, name: first ? nameOf(first) : "" })}
         explanation={t("task.credentialsWords", { count })}
       >
-        <Link
-          className={style}
-          href={
-            count === 1 ? `${page}?open=${first!.id}` : `${page}?search=${encodeURIComponent(t("standing.PENDING"))}`
-          }
-        >
-          {t(conference.myParticipation?.isCredentialsOfficer ? "task.decide" : "task.show")}
-        </Link>
-      </TaskLayout>
-    );
-  }
-  const { id, name, state, startsAt, quorum } = task.sitting;
-  if (task.kind === "TRANSLATE") {
-    const { text } = task;
-    const languages = list(text.missing.map((one) => enumLabel("language", one)));
-    return (
-      <TaskLayout
-        title={t("task.translation", { title: text.title, languages })}
-        explanation={t("task.translationWords", { table: name })}
-      >
-        {conference.myParticipation?.isSecretariat && (
-          <Link
-            className={style}
-            href={`/conference/${conference.id}/texts/${text.id}/${text.missing[0]!.toLowerCase()}`}
-          >
-            {t("task.translate")}
+        {count === 1 && conference.myParticipation?.isCredentialsOfficer ? (
+          <Link className={style} href={`/conference/${conference.id}/delegations?open=${first!.id}`}>
+            {t("task.decide")}
           </Link>
+        ) : (
+          <AcceptCredentials conference={conference} className={style} />
         )}
       </TaskLayout>
     );
   }
+  return <SittingTaskItem task={task} conference={conference} style={style} />;
+}
+
+interface SittingTaskItemProps {
+  readonly task: SittingTask;
+  readonly conference: Conference;
+  readonly style: string;
+}
+
+function SittingTaskItem({ task, conference, style }: SittingTaskItemProps) {
+  const times = useTimes();
+  const openDialog = useDialogs();
+  const { id, name, state, startsAt, quorum } = task.sitting;
+  if (task.kind === "TRANSLATE") return <TranslateTask task={task} conference={conference} style={style} />;
+  if (task.kind === "WRITE_AGENDA")
+    return (
+      <TaskLayout title={t("task.agenda", { table: name })} explanation={t("task.agendaWords")}>
+        <Link className={style} href={`/table/${id}/agenda`}>
+          {t("task.writeAgenda")}
+          <span className="unseen"> {name}</span>
+        </Link>
+      </TaskLayout>
+    );
   const planned = state === "SCHEDULED" && startsAt ? `${t("task.planned", { at: times.moment(startsAt) })} ` : "";
   if (task.kind === "FIND_CHAIR")
     return (
@@ -105,6 +113,21 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
         {t("task.showAbsent")}
         <span className="unseen"> {name}</span>
       </button>
+    </TaskLayout>
+  );
+}
+
+function TranslateTask({ task, conference, style }: SittingTaskItemProps & { readonly task: { kind: "TRANSLATE" } }) {
+  const { text, sitting } = task;
+  const languages = list(text.missing.map((one) => enumLabel("language", one)));
+  return (
+    <TaskLayout
+      title={t("task.translation", { title: text.title, languages })}
+      explanation={t("task.translationWords", { table: sitting.name })}
+    >
+      <Link className={style} href={`/conference/${conference.id}/texts/${text.id}/${text.missing[0]!.toLowerCase()}`}>
+        {t("task.translate")}
+      </Link>
     </TaskLayout>
   );
 }

@@ -7,6 +7,7 @@ export interface Sitting {
   readonly state: RoundTableState;
   readonly startsAt: string | null;
   readonly hasChair: boolean;
+  readonly hasAgenda: boolean;
   readonly quorum: {
     readonly isMet: boolean;
     readonly baseCount: number;
@@ -24,12 +25,13 @@ export interface Sitting {
 /** Something that the secretariat should do. */
 export type Task =
   | { readonly kind: "OPEN_CONFERENCE" }
+  | { readonly kind: "ENROL_DELEGATES"; readonly count: number }
   | SittingTask
   | { readonly kind: "EXAMINE_CREDENTIALS"; readonly delegationIds: readonly string[] };
 
 /** A task that concerns one round table. Only these can occur several times. */
 export type SittingTask =
-  | { readonly kind: "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
+  | { readonly kind: "WRITE_AGENDA" | "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
   | { readonly kind: "TRANSLATE"; readonly sitting: Sitting; readonly text: Sitting["untranslated"][number] };
 
 interface Situation {
@@ -37,18 +39,24 @@ interface Situation {
   readonly sittings: readonly Sitting[];
   /** The members whose credentials nobody has examined. */
   readonly pendingIds: readonly string[];
+  /** How many members there are, and how many of them have no delegates. */
+  readonly members: { readonly count: number; readonly emptyCount: number };
   /** The time of the server, in milliseconds. */
   readonly now: number;
 }
 
 /** Returns the tasks of the secretariat: first what stops a sitting now, then the others by the time of their sitting. */
-export function findTasks({ conference, sittings, pendingIds, now }: Situation): Task[] {
+export function findTasks({ conference, sittings, pendingIds, members, now }: Situation): Task[] {
   if (conference === "CLOSED") return [];
   const byTime = sittings.filter(({ state }) => state !== "CLOSED" && state !== "CANCELLED").toSorted(compareStart);
+  // Once the conference is in session, a member without delegates has probably not come.
+  const lacksDelegates = members.emptyCount > 0 && (conference === "PLANNED" || members.emptyCount === members.count);
   return [
+    ...(lacksDelegates ? [{ kind: "ENROL_DELEGATES", count: members.emptyCount } as const] : []),
     ...(conference === "PLANNED" ? [{ kind: "OPEN_CONFERENCE" } as const] : []),
     ...byTime.filter((sitting) => isDue(sitting, now)).flatMap(findObstacle),
     ...byTime.flatMap((sitting) => sitting.untranslated.map((text) => ({ kind: "TRANSLATE", sitting, text }) as const)),
+    ...byTime.flatMap((sitting) => (sitting.hasAgenda ? [] : [{ kind: "WRITE_AGENDA", sitting } as const])),
     ...(pendingIds.length > 0 ? [{ kind: "EXAMINE_CREDENTIALS", delegationIds: pendingIds } as const] : []),
   ];
 }

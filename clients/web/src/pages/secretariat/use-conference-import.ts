@@ -3,15 +3,27 @@ import {
   SecretariatImportConferenceDocument,
   SecretariatPreviewConferenceImportDocument,
 } from "../../api/generated/secretariat.js";
-import type { SecretariatPreviewConferenceImportMutation } from "../../api/generated/types.js";
-import { errorMessage, useAction } from "../../parts/action.js";
+import type {
+  SecretariatImportConferenceMutation,
+  SecretariatPreviewConferenceImportMutation,
+} from "../../api/generated/types.js";
+import { errorMessage, type SuccessOf, useAction } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { codeOf } from "../../parts/failure.js";
-import type { Badge } from "./badge-sheet.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
 export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]>;
 export type FileProblem = Extract<Result, { __typename: "ConferenceFileRejected" }>["problems"][number];
+
+export type Warning = Preview["warningDetails"][number];
+type Success = SuccessOf<SecretariatImportConferenceMutation>;
+
+export interface ImportedConference {
+  readonly conference: NonNullable<Success["conference"]>;
+  /** The code of the secretariat; empty if the first response was lost. */
+  readonly access: Success["access"];
+  readonly warnings: readonly Warning[];
+}
 
 /** What the server says about a conference file. */
 export type Checked =
@@ -24,8 +36,7 @@ export function useConferenceImport() {
   const { api } = useApp();
   const times = useTimes();
   const action = useAction(SecretariatImportConferenceDocument);
-  /** The badges of the secretariat of the new conference; null until it is imported. */
-  const [badges, setBadges] = useState<readonly Badge[] | null>(null);
+  const [imported, setImported] = useState<ImportedConference | null>(null);
   /** Tries the import of a file. Nothing is imported. */
   const check = async (file: string): Promise<Checked> => {
     action.reset();
@@ -37,27 +48,12 @@ export function useConferenceImport() {
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };
   /** Imports a file. Returns whether it was imported. */
-  const importFile = async (file: string, idempotencyKey = action.key()): Promise<boolean> => {
+  const importFile = async (file: string, preview: Preview, idempotencyKey = action.key()): Promise<boolean> => {
     const outcome = await action.run({ input: { file, idempotencyKey } });
     if (outcome?.kind !== "done") return false;
     const { access, conference } = outcome.success;
-    setBadges(
-      access.map(({ accessCode, name, role, participationId }) => ({
-        id: participationId,
-        name,
-        conference: conference!.title,
-        lines: [role],
-        accessCode,
-      })),
-    );
+    setImported({ conference: conference!, access, warnings: preview.warningDetails });
     return true;
   };
-  return {
-    check,
-    importFile,
-    isBusy: action.isBusy,
-    problem: action.problem,
-    badges,
-    hideBadges: () => setBadges(null),
-  };
+  return { check, importFile, isBusy: action.isBusy, problem: action.problem, imported };
 }

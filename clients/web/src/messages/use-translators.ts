@@ -1,0 +1,37 @@
+import { setupI18n } from "@lingui/core";
+import { useEffect, useState } from "react";
+import { CATALOGUES } from "./catalogues.js";
+import { type Key, type Language, language, type Part, t, TAGS } from "./messages.js";
+
+/** Says messages without arguments in one language, which need not be that of the page. */
+export interface Translator {
+  readonly language: Language;
+  readonly say: (key: Key) => string;
+}
+
+/** Returns a translator for each language. Until their messages have arrived, returns one for the language of the page. */
+export function useTranslators(languages: readonly Language[], parts: readonly Part[]): readonly Translator[] {
+  const [loaded, setLoaded] = useState<readonly Translator[] | null>(null);
+  const wanted = languages.join();
+  useEffect(() => {
+    let isHere = true;
+    Promise.all((wanted.split(",") as Language[]).map((one) => loadTranslator(one, parts))).then(
+      (translators) => isHere && setLoaded(translators),
+      () => undefined,
+    );
+    return () => {
+      isHere = false;
+    };
+  }, [wanted, parts]);
+  return loaded ?? [{ language: language(), say: t }];
+}
+
+async function loadTranslator(chosen: Language, parts: readonly Part[]): Promise<Translator> {
+  const i18n = setupI18n();
+  for (const catalogue of await Promise.all(
+    parts.map((part) => CATALOGUES[`../../messages/${part}/${chosen}.json`]!()),
+  ))
+    i18n.load(chosen, catalogue.default);
+  i18n.activate(chosen, TAGS[chosen]);
+  return { language: chosen, say: (key) => i18n._(key) };
+}

@@ -1,0 +1,173 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { pdfWords } from "../support/file-contents.js";
+import { openServer, type OpenServer } from "../support/server.js";
+import { step } from "../support/step.js";
+import { openDeskPage } from "./desk-navigation.js";
+import {
+  type Browsers,
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectNoSidewaysScroll,
+  expectText,
+  expectTexts,
+  expectValue,
+  openBrowsers,
+} from "./environment.js";
+
+const EXAMPLE = JSON.parse(readFileSync(new URL("../../data/example-conference.json", import.meta.url), "utf8"));
+
+describeInBrowser("the set-up of a conference", () => {
+  let server: OpenServer;
+  let browsers: Browsers;
+  beforeAll(async () => {
+    server = await openServer();
+    browsers = await openBrowsers(new URL(server.url).origin);
+  });
+  afterAll(async () => {
+    await browsers?.close();
+    await server?.close();
+  });
+
+  const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole("button", { name }).click();
+
+  it("leads from a pasted list with regions to accepted credentials and printed badges", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/conference/new", { language: "en" });
+    await step("the form starts empty", async () => {
+      await expectValue(() => page.getByRole("radio", { name: /Start empty/ }).isChecked(), true);
+      await page.getByLabel("Title", { exact: true }).fill("Lakes Commission");
+      await page.getByLabel("City", { exact: true }).fill("Kigali");
+      await page.getByLabel("Code", { exact: true }).fill("lakes");
+      await page.getByLabel("French", { exact: true }).check();
+      await press(page, "Continue to delegations");
+      await page.getByText("No regions").click();
+      await press(page, "Add a region");
+      await page.getByLabel("English", { exact: true }).fill("Great Lakes");
+      await page.getByLabel("French", { exact: true }).fill("Grands Lacs");
+    });
+
+    await step("no pasted name is guessed or lost", async () => {
+      await page
+        .getByLabel("List of countries")
+        .fill("1. Rwanda\n2. Ouganda, KE\n3. Congo\n4. Tansania\n5. Nile Forum\nTotal");
+      await page.getByLabel("Put them into the region").selectOption("Great Lakes");
+      await press(page, "Continue to round tables");
+      await page.getByText("Press “Add these countries” first").waitFor();
+      await press(page, "Add these countries");
+      await page.getByText("Added: 3. Already there: 0. Not clear: 4.").waitFor();
+      await press(page, "Continue to round tables");
+      await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/unclearNames");
+      await expectAccessible(page, "questions about a list of countries");
+      await page.setViewportSize({ width: 360, height: 800 });
+      await expectNoSidewaysScroll(page, "questions about a list of countries");
+      await page.setViewportSize({ width: 1280, height: 800 });
+      await press(page, "Add Democratic Republic of the Congo");
+      await page
+        .getByRole("group", { name: /Tansania/ })
+        .getByLabel("Country")
+        .selectOption("TZ");
+      await press(page, "Add United Republic of Tanzania");
+      await page.getByRole("group", { name: /Total/ }).getByRole("button", { name: "Leave it out" }).click();
+      await press(page, "Add it as an observer organisation");
+      const names = ["Democratic Republic of the Congo", "Kenya", "Nile Forum", "Rwanda", "Uganda"];
+      await expectTexts(page.locator(".form-delegations bdi"), [...names, "United Republic of Tanzania"]);
+      await expectText(page.getByLabel("Region of United Republic of Tanzania").locator(":checked"), "Great Lakes");
+      await page.getByLabel("Examine credentials").check();
+    });
+
+    await step("a warning leads to its field, and after the import to its page", async () => {
+      await page.getByRole("navigation", { name: "Steps" }).getByRole("button", { name: "Check and create" }).click();
+      await page.getByText("No agenda yet: Plenary.").waitFor();
+      await press(page, "Go to: Round tables");
+      await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/roundTables/0/agenda");
+      await page.getByRole("navigation", { name: "Steps" }).getByRole("button", { name: "Check and create" }).click();
+      await press(page, "Create the conference");
+      await page.getByText("Delegations without delegates: 6.").waitFor();
+      await expectAccessible(page, "the page after the import");
+      await press(page, "Go to: Overview");
+      await page.getByText("5 members have no delegates yet").waitFor();
+      await page.getByRole("link", { name: "Write the agenda" }).click();
+      await page.getByRole("button", { name: /Add an item/ }).waitFor();
+      await page.goBack();
+    });
+
+    await step("the secretariat accepts the delegations that have a head, except one", async () => {
+      const { conferenceSummaries } = (await (await server.administrator()).send(SUMMARIES)).data;
+      const input = { conferenceId: conferenceSummaries.nodes[0].conferenceId };
+      const { accessCode } = await (await server.administrator()).mutate("continueAsSecretariat", input, "accessCode");
+      const rows = ["CD", "KE", "RW", "UG"].map((country) => ({
+        country,
+        name: `Head of ${country}`,
+        function: "HEAD",
+      }));
+      await (await server.signIn(accessCode as string)).mutate("enrolDelegates", { ...input, rows, dryRun: false });
+      await press(page, "Accept credentials");
+      await page.getByText(/need a head .*: 2, among them United Republic of Tanzania and Nile Forum/).waitFor();
+      await page.getByLabel("Uganda").uncheck();
+      await expectAccessible(page, "the dialog for many credentials");
+      await press(page, "Accept 3 delegations");
+      await page.getByText("2 delegations cannot vote yet").waitFor();
+    });
+
+    await step("a printed badge is in English and French, and has its code only on the lower half", async () => {
+      await openDeskPage(page, "People", "Badges");
+      await press(page, "New badge Head of CD");
+      await expectText(
+        page.locator(".badge-front"),
+        /the Congo\s+République démocratique du Congo\s+Head of delegation\s+Chef de/,
+      );
+      expect(await page.locator(".badge").innerText()).not.toMatch(/[\u0600-\u06ff]|Jefe/);
+      await page.locator(".badge-slip .qr").waitFor();
+      await expectCount(page.locator(".badge-front .qr"), 0);
+      const code = await page.locator(".badge-code").innerText();
+      const words = pdfWords(await page.pdf({ preferCSSPageSize: true }));
+      const halfOf = (text: string): number => Math.floor(words.find((word) => word.text.includes(text))!.top / HALF);
+      expect(["Lakes", "Chef", code.slice(0, 9), new URL(server.url).host, "détacher"].map(halfOf)).toEqual([
+        0, 0, 1, 1, 1,
+      ]);
+      await press(page, "Done: hide the codes");
+    });
+
+    await step("the creator comes back from the administrator's home", async () => {
+      const { page: later } = await browsers.visit(server.adminCode, "/");
+      await later.getByText("LAKES/1").waitFor();
+      await expectAccessible(later, "the administrator's home");
+      await press(later, "Go on as the secretariat Lakes Commission");
+      await later.getByText("2 delegations cannot vote yet").waitFor();
+      await openDeskPage(later, "People", "Delegations");
+      await press(later, "Uganda");
+      await press(later, "Appoint myself credentials officer");
+      await later.getByRole("button", { name: "Reject" }).waitFor();
+    });
+  });
+
+  it("refuses a conference file that is not UTF-8, and leads from the warnings of one that is", async () => {
+    const { page } = await browsers.visit(server.adminCode, "/conference/new/file");
+    const text = JSON.stringify({ ...EXAMPLE, conference: { ...EXAMPLE.conference, city: "Genève" } });
+    const choose = (name: string, buffer: Buffer): Promise<void> =>
+      page.getByLabel("Conference file (JSON)").setInputFiles({ name, mimeType: "application/json", buffer });
+    for (const encoding of ["latin1", "utf16le"] as const) {
+      await choose(`${encoding}.json`, Buffer.from('{"conference":{"city":"Genève"}}', encoding));
+      await page.getByText(`${encoding}.json is not UTF-8`).waitFor();
+    }
+    await choose("utf8.json", Buffer.from(`\ufeff${text}`));
+    await page.getByText("Genève").waitFor();
+    await page.getByText("After loading, a button leads to “Conference and rules”.").waitFor();
+    await press(page, "Load it");
+    await press(page, "Go to: Conference and rules");
+    await page
+      .getByRole("button", { name: /^Chair, vice-chairs/ })
+      .first()
+      .waitFor();
+  });
+
+  it("causes no errors and no requests to other hosts", () => {
+    expect(browsers.errors).toEqual([]);
+  });
+});
+
+const SUMMARIES = "{ conferenceSummaries { nodes { conferenceId } } }";
+/** The height of half a badge in a PDF: 74 mm in points. */
+const HALF = (74 / 25.4) * 72;
