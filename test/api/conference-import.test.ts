@@ -90,7 +90,11 @@ describe("conference files through the API", () => {
       roundTableCount: 3,
       agendaItemCount: EXAMPLE.roundTables.flatMap((one: any) => one.agenda).length,
       recommendationCount: 1,
-      warnings: [expect.stringContaining("UP has no FACILITATOR"), expect.stringContaining("DOWN has no FACILITATOR")],
+      warnings: [
+        expect.stringContaining("UP has no FACILITATOR"),
+        expect.stringContaining("DOWN has no FACILITATOR"),
+        "DOWN has no agenda item.",
+      ],
     });
     expect(await editions(code)).toEqual([]);
     expect(await server.sql("SELECT FROM series WHERE code = $1", [code])).toEqual([]);
