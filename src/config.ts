@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
+import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { packageFile } from "./platform/package-root.js";
@@ -15,6 +16,8 @@ const wholeNumber = (what: string, least: number, most: number) =>
     .max(most, `must be ${what}`);
 
 const SECURE_URL = "must be an https URL without a password, ? or #; http is allowed only for this machine";
+const SMTP_URL =
+  "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=off";
 
 /** All environment variables of the server with their defaults. `.env.example` explains them. */
 export const Environment = z.object({
@@ -63,6 +66,16 @@ export const Environment = z.object({
       (networks) => networks.every((network) => z.cidrv4().or(z.cidrv6()).safeParse(network).success),
       "must be networks such as 10.1.0.0/16 or 127.0.0.1/32, separated by commas",
     ),
+  SMTP_URL: z
+    .string()
+    .refine((text) => readSmtpUrl(text, isLoopback), SMTP_URL)
+    .optional(),
+  SMTP_URL_FILE: z.string().optional(),
+  SMTP_FROM: z
+    .string()
+    .refine(readSender, "must be one address, such as Secretariat <conference@example.org>")
+    .optional(),
+  PUBLIC_URL: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
@@ -76,7 +89,7 @@ type Variables = z.infer<typeof Environment>;
 
 export const VARIABLE_NAMES = Object.keys(Environment.shape);
 /** Each of these can also be read from the file that NAME_FILE names. */
-export const SECRET_NAMES = ["DATABASE_URL", "REDIS_URL", "METRICS_TOKEN", "OIDC_CLIENT_SECRET"] as const;
+export const SECRET_NAMES = ["DATABASE_URL", "REDIS_URL", "METRICS_TOKEN", "OIDC_CLIENT_SECRET", "SMTP_URL"] as const;
 
 /** The folder of the embedded database in DATA_DIR. */
 export const DATABASE_DIRECTORY = "postgres";
@@ -121,6 +134,8 @@ export interface Config {
   readonly webhooks: boolean;
   /** Networks in CIDR notation to which webhooks may be sent although they are private, also without TLS. */
   readonly webhookAllowedNetworks: readonly string[];
+  /** Null while e-mail is off. */
+  readonly mail: MailSettings | null;
   readonly maxSockets: number;
   /** How many comments a delegation can post at a round table in ten minutes. */
   readonly commentRate: number;
@@ -227,6 +242,14 @@ function conflictsIn(env: Variables): ConfigProblem[] {
   const redirect = env.OIDC_REDIRECT_URI && new URL(env.OIDC_REDIRECT_URI);
   if (redirect && env.WEB === "on" && redirect.pathname !== "/")
     report("OIDC_REDIRECT_URI", `must be the address of the web app without a path: ${redirect.origin}/`);
+  if (env.SMTP_URL && !env.SMTP_FROM) report("SMTP_FROM", "is needed for e-mail: the address from which it is sent");
+  if (env.SMTP_URL && !env.PUBLIC_URL && !env.OIDC_REDIRECT_URI)
+    report(
+      "PUBLIC_URL",
+      "is needed for the links in e-mails: the address of the web app, such as https://rotunda.example.org",
+    );
+  if (env.PUBLIC_URL && new URL(env.PUBLIC_URL).pathname !== "/")
+    report("PUBLIC_URL", "must be the address of the web app without a path");
   return problems;
 }
 
@@ -260,6 +283,7 @@ function configOf(env: Variables): Config {
     sharedReads: env.SHARED_READS === "on",
     webhooks: env.WEBHOOKS === "on",
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
+    mail: mailSettings(env),
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
     commentRate: env.COMMENT_RATE,
@@ -288,6 +312,12 @@ function providerSettings(env: Variables): ProviderSettings | null {
     redirectUri: new URL(env.OIDC_REDIRECT_URI!).href,
     name: env.OIDC_NAME ?? issuer.hostname,
   };
+}
+
+function mailSettings({ SMTP_URL: url, SMTP_FROM, PUBLIC_URL, OIDC_REDIRECT_URI }: Variables): MailSettings | null {
+  const webApp = PUBLIC_URL ?? OIDC_REDIRECT_URI;
+  if (!url || !SMTP_FROM || !webApp) return null;
+  return { server: readSmtpUrl(url, isLoopback)!, sender: readSender(SMTP_FROM)!, origin: new URL(webApp).origin };
 }
 
 /** Several nodes can share a PostgreSQL server, but not the embedded database. */

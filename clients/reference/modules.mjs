@@ -29,6 +29,7 @@ const TITLES = {
   search: ["Search", "Finding texts, amendments, ideas, comments and earlier conclusions by their words."],
   documents: ["Documents", "Notes for the summary record."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
+  mail: ["E-mail", "Addresses, invitations and reminders with links that sign in once."],
   "single-sign-on": ["Single sign-on", "Links between participants and their identities at a provider."],
   webhooks: ["Webhooks", "Signed requests that tell other programs about events."],
   "audit-trail": ["Audit trail", "The signed chain of all changes."],

@@ -179,7 +179,7 @@ async function takeVote(
 const inThreeMinutes = () => new Date(Date.now() + 180_000).toISOString();
 
 async function takeSecretariat(camera, { conferenceId }) {
-  for (const [index, page] of ["overview", "set-up", "delegations", "list", "badges", "rehearsal"].entries())
+  for (const [index, page] of ["overview", "set-up", "delegations", "list", "badges", "rehearsal", "mail"].entries())
     await camera.take(`secretariat-${index + 1}-${page}`, {
       path: `/conference/${conferenceId}/${page}`,
       code: "demo-secretariat",

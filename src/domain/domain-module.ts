@@ -10,6 +10,7 @@ import type { KeyStore } from "../platform/sealing/key-store.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignInService } from "./identity/sign-in.service.js";
+import type { MailSettings } from "./mail/mail-settings.rules.js";
 import type { ProgrammeService } from "./programme/programme.service.js";
 import type { RehearsalRunner } from "./rehearsal/rehearsal.service.js";
 import type { AgendaItemHook } from "./round-table/agenda.service.js";
@@ -79,6 +80,8 @@ export interface Resources {
   readonly commentRate: number;
   /** Where webhooks may be sent; null if they are switched off. */
   readonly webhookDestinations: Destinations | null;
+  /** Null unless SMTP_URL is set. */
+  readonly mailSettings: MailSettings | null;
   readonly signIns: SignInService;
   readonly codes: AccessCodeService;
   readonly apiTokens: ApiTokenService;

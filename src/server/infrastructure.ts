@@ -85,6 +85,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       isDurable: config.isDurable,
       commentRate: config.commentRate,
       webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
+      mailSettings: config.mail,
       transport,
       journal,
       transactions: new Transactions(database, transport),

@@ -15,7 +15,7 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
-  /\.(accessCode|refreshToken|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
+  /\.(accessCode|refreshToken|token|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
 
 /** In an input, each of these becomes a text that names its field, such as `Mark 7 of cancelBallot.reason;`. */
 const TEXT = "@text";
@@ -137,6 +137,8 @@ describe("free text and the audit trail", () => {
     const email = mark("linkIdentities.links.email").replaceAll(" ", "-").replace(";", "@example.org");
     await send(secretariat!, "linkIdentities", { links: [{ participationId, email }] });
     await send(secretariat!, "linkIdentities", { links: [{ participationId, subject: TEXT }] });
+    const address = mark("setContact.address").replaceAll(" ", "-").replace(";", "@example.org");
+    await send(secretariat!, "setContact", { participationId, address });
   }
 
   async function present() {

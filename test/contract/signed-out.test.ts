@@ -6,7 +6,7 @@ import { useServer } from "../support/server.js";
 import { builtSchema, minimalOperation, rootFields } from "../support/built-schema.js";
 
 /** The only operations that work without a token. Adding to this list affects the security of the whole server. */
-const PUBLIC_OPERATIONS = ["mutation signIn", "mutation refreshSession"];
+const PUBLIC_OPERATIONS = ["mutation signIn", "mutation refreshSession", "mutation requestMailLink"];
 
 const fields = rootFields().map((root) => ({
   title: `${root.kind} ${root.name}`,
@@ -50,7 +50,9 @@ describe("a client without a token", () => {
   it.each(fields.filter(({ title }) => PUBLIC_OPERATIONS.includes(title)))(
     "can use $title over HTTP and WebSocket",
     async ({ name, query, variables }) => {
-      const error = { [name]: { __typename: name === "signIn" ? "AccessCodeRejected" : "RefreshTokenRejected" } };
+      const error = {
+        [name]: { __typename: name === "refreshSession" ? "RefreshTokenRejected" : "AccessCodeRejected" },
+      };
       expect((await server.client().send(query, variables)).data).toEqual(error);
       expect((await overSocket(query, variables)).data).toEqual(error);
     },

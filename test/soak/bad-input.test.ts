@@ -19,7 +19,15 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
 /** Operations that need no id from a round table. nodes.test.ts tests `nodes`, which returns a list. */
-const WITHOUT_ROUND_TABLE = ["signIn", "refreshSession", "conference", "conferences", "nodes", "paragraphNumbering"];
+const WITHOUT_ROUND_TABLE = [
+  "signIn",
+  "refreshSession",
+  "requestMailLink",
+  "conference",
+  "conferences",
+  "nodes",
+  "paragraphNumbering",
+];
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 
 /** A round table with a comment, an amendment and an open ballot. */

@@ -26,6 +26,8 @@ const SHARED = new Set([
   "Votes",
   "Vote",
   "Badges",
+  "Invitation",
+  "Invitations",
   "No",
   "Question",
   "Programme",

@@ -16,6 +16,7 @@ const loadSignedIn = () => import("./signed-in.js");
  */
 const SignedIn = lazy(loadSignedIn);
 const StartPage = lazy(() => withMessages("demo", import("./pages/demo/start-page.js")));
+const Invitation = lazy(() => withMessages("mail", import("./pages/sign-in/invitation.js")));
 const DemoMenu = lazy(() => withMessages("demo", import("./pages/demo/demo-menu.js")));
 
 interface AppProps {
@@ -26,8 +27,14 @@ interface AppProps {
   readonly typed: string;
 }
 
+interface WebAppProps extends AppProps {
+  /** The token from the link of a mail; null if another address was opened. */
+  readonly invitation: string | null;
+}
+
 /** The whole web app in the language that the URL names. Changing the language does not reload the page. */
-export function WebApp({ typed: typedBefore, ...props }: AppProps) {
+export function WebApp({ typed: typedBefore, invitation: opened, ...props }: WebAppProps) {
+  const [invitation, setInvitation] = useState(opened);
   const [typed, setTyped] = useState(typedBefore);
   const [path] = useLocation();
   const chosen = languageOfPath(path);
@@ -38,7 +45,13 @@ export function WebApp({ typed: typedBefore, ...props }: AppProps) {
   if (path === "/") return <Redirect to={`/${chosen}`} replace />;
   return (
     <Router base={`/${loaded}`} key={loaded}>
-      <Content {...props} typed={typed} onType={setTyped} />
+      {invitation === null ? (
+        <Content {...props} typed={typed} onType={setTyped} />
+      ) : (
+        <Suspense fallback={<VisitorStrip />}>
+          <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
+        </Suspense>
+      )}
     </Router>
   );
 }

@@ -14,11 +14,15 @@ const session = new Session();
 // current sign-in.
 const code = takeCode();
 if (code !== null) session.clear();
+const invitation = takeCode("invitation");
 // Text typed into the form of clients/web/page.mjs before this script had loaded.
 const typed = document.querySelector<HTMLInputElement>("#early-code")?.value ?? "";
-createRoot(document.getElementById("app")!).render(<WebApp session={session} code={code} typed={typed} />);
+createRoot(document.getElementById("app")!).render(
+  <WebApp session={session} code={code} invitation={invitation} typed={typed} />,
+);
 // If a link with a code is opened in a page that is already loaded, the browser only changes the hash. Reloading signs
 // the user in and removes the code from the address bar.
 addEventListener("hashchange", () => {
-  if (new URLSearchParams(location.hash.slice(1)).has("code")) location.reload();
+  const hash = new URLSearchParams(location.hash.slice(1));
+  if (hash.has("code") || hash.has("invitation")) location.reload();
 });

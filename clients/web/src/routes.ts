@@ -28,11 +28,11 @@ export const signInLink = (accessCode: string, path = "/"): string =>
   `${location.origin}${path}#code=${encodeURIComponent(accessCode)}`;
 
 /**
- * Returns the access code in the URL of a badge or link (`#code=…`) and removes it from the address bar; null if there
+ * Returns the access code in the URL of a badge or link (`#code=…`) or in the link of a mail (`#invitation=…`), and removes it from the address bar; null if there
  * is none. Browsers do not send the part after `#` to the server, so the code never appears in a log.
  */
-export function takeCode(): string | null {
-  const code = new URLSearchParams(location.hash.slice(1)).get("code");
+export function takeCode(name: "code" | "invitation" = "code"): string | null {
+  const code = new URLSearchParams(location.hash.slice(1)).get(name);
   if (code !== null) history.replaceState(null, "", location.pathname + location.search);
   return code;
 }

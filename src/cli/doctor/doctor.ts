@@ -5,7 +5,7 @@ import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";
 import { checkFonts } from "./fonts.js";
 import { checkKeys } from "./keys.js";
-import { checkIdentityProvider, checkPort, checkRedis } from "./network.js";
+import { checkIdentityProvider, checkMailServer, checkPort, checkRedis } from "./network.js";
 import { checkInstallation, checkSettings } from "./settings.js";
 
 export async function doctor(): Promise<void> {
@@ -18,6 +18,7 @@ export async function doctor(): Promise<void> {
     DATABASE_URL: () => checkDatabase(config),
     REDIS_URL: () => checkRedis(config),
     OIDC_ISSUER: () => checkIdentityProvider(config),
+    SMTP_URL: () => checkMailServer(config),
     PORT: () => checkPort(config),
   };
   const counts = { ok: 0, warning: 0, error: 0 };

@@ -1,6 +1,7 @@
 import { createServer } from "node:http";
 import { Redis } from "ioredis";
-import type { Config } from "../../config.js";
+import { type Config, isLoopback } from "../../config.js";
+import { verifySmtp } from "../../domain/mail/smtp.js";
 import { tlsOptionsFor } from "../../event-log/redis-tls.js";
 import { discoverProvider } from "../../platform/auth/identity-provider.js";
 import { loggableError } from "../../platform/monitoring/loggable-error.js";
@@ -71,4 +72,22 @@ export async function* checkIdentityProvider({ identityProvider }: Config): Asyn
     () => ok("OIDC_ISSUER", "The provider responds. Only a real sign-in tests the client id and its secret."),
     (cause: Error) => error("OIDC_ISSUER", `The provider cannot be used (${cause.message}). Check the address.`),
   );
+}
+
+export async function* checkMailServer({ mail }: Config): AsyncFindings {
+  if (mail === null) return;
+  if (mail.server.tls === "off" && !isLoopback(mail.server.host))
+    yield warning("SMTP_URL", "TLS is off. Whoever can read this network can sign in with the links in the mails.");
+  try {
+    await verifySmtp(mail, TIMEOUT_MS);
+    yield ok(
+      "SMTP_URL",
+      `The mail server responds. Links begin with ${mail.origin}. Only a real mail tests the sender.`,
+    );
+  } catch (cause) {
+    // The reply to a failed sign-in can quote the password.
+    const isLogin = (cause as { code?: string }).code === "EAUTH";
+    const reason = isLogin ? "it refuses the user or the password" : loggableError(cause).message;
+    yield error("SMTP_URL", `The mail server cannot be used (${reason}). Check the address and the password.`);
+  }
 }

@@ -69,7 +69,7 @@ export async function hasLostCodes(database: Database, conferenceId: string): Pr
   const rows: unknown[] = await database.read((tx) =>
     tx.query(
       `SELECT FROM access_code c JOIN participation p USING (account_id)
-       WHERE p.conference_id = $1 AND (c.revoked_at IS NOT NULL OR c.expires_at <= clock_timestamp()) LIMIT 1`,
+       WHERE p.conference_id = $1 AND NOT c.is_for_mail AND (c.revoked_at IS NOT NULL OR c.expires_at <= clock_timestamp()) LIMIT 1`,
       [conferenceId],
     ),
   );

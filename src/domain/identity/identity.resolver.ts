@@ -15,7 +15,9 @@ import { successType } from "../../platform/graphql/domain-errors.js";
 import { returnDomainErrors } from "../../platform/graphql/mutation.js";
 import { anyone, guard, inherited, signedIn } from "../../platform/graphql/policy.js";
 import { readTogether } from "../../platform/graphql/read-plan.js";
+import type { SignInMethod } from "../../platform/monitoring/request-record.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import { isMailToken } from "./mail-links.js";
 import { isOneTimeCode } from "./one-time-codes.js";
 import type { NewCode } from "./open-sessions.js";
 import type { SignedIn, SignInService } from "./sign-in.service.js";
@@ -26,9 +28,16 @@ import { ViewerObject } from "./viewer.types.js";
 class SignInInput {
   @Field(() => String, {
     description:
-      "The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. Also accepts a one-time code from single sign-on, exactly as it was received.",
+      "The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. Also accepts a one-time code from single sign-on, or what follows `#invitation=` in the link of a mail, exactly as it was received.",
   })
   accessCode!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "Only for the link of a mail, which works once: a random, secret text. If there was no response, the same key lets you try again for ten minutes.",
+  })
+  idempotencyKey?: string | null;
 }
 
 @InputType({ description: "Input for getting new tokens." })
@@ -42,7 +51,7 @@ class RefreshSessionInput {
 
 @ObjectType({
   description:
-    "An access code that was issued to the signed-in person, or an identity that was linked for single sign-on.",
+    "An access code that was issued to the signed-in person, an identity that was linked for single sign-on, or an invitation by e-mail.",
 })
 @guard(inherited)
 class NewAccessCode {
@@ -60,6 +69,9 @@ class NewAccessCode {
     description: "The email address or subject that was linked for single sign-on; null for an access code.",
   })
   identity!: string | null;
+
+  @Field(() => Boolean, { description: "True for an invitation by e-mail: the links in the person's mails sign in." })
+  isForMail!: boolean;
 }
 
 @successType("The sign-in continues with new tokens.")
@@ -143,11 +155,11 @@ export class IdentityResolver {
     @Ctx() context: Context,
   ): Promise<object> {
     const result = await returnDomainErrors(async () => {
-      const signedIn = await this.signIns.signIn(input.accessCode, context.clientAddress);
+      const signedIn = await this.signIns.signIn(input.accessCode, context.clientAddress, input.idempotencyKey);
       context.signInAs(signedIn.viewer);
       return new SignInSuccess(signedIn);
     });
-    const method = isOneTimeCode(input.accessCode) ? "single_sign_on" : "access_code";
+    const method = methodOf(input.accessCode);
     if (!(result instanceof SignInSuccess)) context.record?.noteFailedSignIn(method, context.clientAddress);
     return result;
   }
@@ -177,4 +189,9 @@ export class IdentityResolver {
     await this.signIns.signOut(viewerOf(context));
     return new SignOutSuccess();
   }
+}
+
+function methodOf(code: string): SignInMethod {
+  if (isMailToken(code)) return "mail_link";
+  return isOneTimeCode(code) ? "single_sign_on" : "access_code";
 }

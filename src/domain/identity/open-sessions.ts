@@ -18,6 +18,7 @@ export interface NewCode {
   readonly issuedBy: string | null;
   /** For an identity link, its email address or else its subject. */
   readonly identity: string | null;
+  readonly isForMail: boolean;
 }
 
 /** A session that has not ended, and the time of the database at which this was checked. */
@@ -92,7 +93,8 @@ const openStatement = (ifLocked: IfLocked): string => `
 const PEOPLE_WITH_NEW_CODES = `
   SELECT s.id AS session_id, s.account_id, s.access_code_id, a.display_name, a.is_admin, ${CHECKED_AT}, (
     SELECT coalesce(jsonb_agg(n ORDER BY n."issuedAt" DESC), '[]') FROM (
-      SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity
+      SELECT c.id, c.created_at AS "issuedAt", i.display_name AS "issuedBy", coalesce(c.email, c.subject) AS identity,
+        c.is_for_mail AS "isForMail"
       FROM access_code c LEFT JOIN account i ON i.id = c.created_by
       WHERE c.account_id = a.id
         AND c.created_at > coalesce((SELECT max(created_at) FROM sign_in_session WHERE access_code_id = s.access_code_id AND id <> ALL($1)), '-infinity')
@@ -107,7 +109,7 @@ interface PersonRow extends AccountRow {
   account_id: string;
   access_code_id: string;
   now: Date;
-  new_codes: { id: string; issuedAt: string; issuedBy: string | null; identity: string | null }[];
+  new_codes: { id: string; issuedAt: string; issuedBy: string | null; identity: string | null; isForMail: boolean }[];
 }
 
 /**
@@ -157,7 +159,12 @@ export async function isValidCode(tx: EntityManager, codeHash: Buffer): Promise<
 /** Returns no codes if the person has only the one that was used. */
 function newCodesOf({ access_code_id: usedCodeId, new_codes: codes }: PersonRow): NewCode[] {
   if (codes.every(({ id }) => id === usedCodeId)) return [];
-  return codes.map(({ issuedAt, issuedBy, identity }) => ({ issuedAt: new Date(issuedAt), issuedBy, identity }));
+  return codes.map(({ issuedAt, issuedBy, identity, isForMail }) => ({
+    issuedAt: new Date(issuedAt),
+    issuedBy,
+    identity,
+    isForMail,
+  }));
 }
 
 const RENEW = `

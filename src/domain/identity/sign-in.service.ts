@@ -11,6 +11,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { accessCodeForms, newRefreshToken } from "./access-codes.rules.js";
 import { authenticateApiToken, findValidApiTokens } from "./api-token-viewers.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import { isMailToken, redeemMailToken } from "./mail-links.js";
 import { isOneTimeCode, redeemOneTimeCode } from "./one-time-codes.js";
 import {
   type AccountRow,
@@ -87,12 +88,20 @@ export class SignInService {
    * nothing. `newCodes`: the access codes that the person got since the last sign-in with this one. At the first sign-in these
    * are all codes of the person, or none if there is only this one.
    */
-  async signIn(accessCode: string, source: string): Promise<SignedIn & { readonly newCodes: readonly NewCode[] }> {
+  async signIn(
+    accessCode: string,
+    source: string,
+    idempotencyKey: string | null = null,
+  ): Promise<SignedIn & { readonly newCodes: readonly NewCode[] }> {
     const refreshToken = newRefreshToken();
     const refreshTokenHash = this.refreshTokenHash(refreshToken);
     let opened: OpenedSession | null = null;
     if (isOneTimeCode(accessCode))
       opened = await this.database.transaction((tx) => redeemOneTimeCode(tx, this.keys, accessCode, refreshTokenHash));
+    else if (isMailToken(accessCode))
+      opened = await this.database.transaction((tx) =>
+        redeemMailToken(tx, this.keys, accessCode, idempotencyKey, refreshTokenHash),
+      );
     else
       for (const form of accessCodeForms(accessCode))
         opened ??= await this.openSession({ secretHash: this.keys.hash("access-code", form), refreshTokenHash });

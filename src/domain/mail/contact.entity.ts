@@ -14,7 +14,7 @@ export class Contact {
   @Column({ type: "text" })
   address!: string;
 
-  /** Null: the first working language of the conference. */
+  /** Null: English or, if that is no working language, the first working language. */
   @Column({ type: "text", nullable: true })
   language!: Locale | null;
 

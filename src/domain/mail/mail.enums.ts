@@ -39,3 +39,28 @@ registerEnumType(MailFailure, {
     TIMED_OUT: { description: "It did not respond in time." },
   },
 });
+
+export enum RecipientStatus {
+  NO_ADDRESS = "NO_ADDRESS",
+  NOT_INVITED = "NOT_INVITED",
+  WAITING = "WAITING",
+  DELIVERED = "DELIVERED",
+  FAILED = "FAILED",
+  ACCESS_ENDED = "ACCESS_ENDED",
+  LEFT = "LEFT",
+}
+registerEnumType(RecipientStatus, {
+  name: "RecipientStatus",
+  description: "Whether the mails of the secretariat reach a person. Nothing that the person does changes it.",
+  valuesConfig: {
+    NO_ADDRESS: { description: "The person has no e-mail address." },
+    NOT_INVITED: { description: "No invitation was sent to this address." },
+    WAITING: { description: "The last mail is being sent, or waits for its next attempt." },
+    DELIVERED: { description: "The mail server has accepted the last mail. It can still return it to the sender." },
+    FAILED: { description: "The mail server has refused the last mail, or has not accepted it in three days." },
+    ACCESS_ENDED: {
+      description: "The person's codes were revoked or replaced, or the invitation has expired. No link works.",
+    },
+    LEFT: { description: "The person has left the delegation and has no other function." },
+  },
+});

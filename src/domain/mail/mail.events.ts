@@ -9,3 +9,10 @@ export class MailAddressSetEvent extends DeclaredEvent<AccountPayload> {}
 
 @eventKind("MAIL_ADDRESS_REMOVED")
 export class MailAddressRemovedEvent extends DeclaredEvent<AccountPayload> {}
+
+/** From now on, whoever reads the mails to the person's address can sign in. */
+@eventKind("INVITATION_QUEUED")
+export class InvitationQueuedEvent extends DeclaredEvent<AccountPayload> {}
+
+@eventKind("REMINDERS_QUEUED")
+export class RemindersQueuedEvent extends DeclaredEvent<{ people: number }> {}

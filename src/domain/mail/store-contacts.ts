@@ -11,7 +11,7 @@ export interface ContactChange {
   readonly participationId: string;
   /** A result of `readAddress`. Null removes the address, with the language and all mails. */
   readonly address?: string | null | undefined;
-  /** Null: the first working language of the conference. It is stored only for people with an address. */
+  /** Null: the default, see `Contact`. It is stored only for people with an address. */
   readonly language?: Locale | null | undefined;
 }
 

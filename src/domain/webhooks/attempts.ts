@@ -1,14 +1,13 @@
 import type { EntityManager } from "typeorm";
+import { isDueSql, isFreeSql, nextAttemptSql } from "../../platform/database/retries.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
 import { afterAttempt, type AttemptResult } from "./retry.rules.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 
 /** Longer than any attempt. If a server crashes during one, another server repeats it after this time. */
 const LEASE_SECONDS = 45;
-// The last part of both conditions is true only if the clock was set back. Without it, deliveries would pause that long.
-const IS_FREE = `(leased_until IS NULL OR leased_until < now() OR leased_until > clock_timestamp() + interval '${LEASE_SECONDS} seconds')`;
-const IS_DUE = `next_attempt_at IS NOT NULL
-  AND (next_attempt_at <= now() OR coalesce(last_attempt_at, created_at) > clock_timestamp())`;
+const IS_FREE = isFreeSql(LEASE_SECONDS);
+const IS_DUE = isDueSql("created_at");
 
 export interface Attempt {
   readonly url: string;
@@ -59,10 +58,9 @@ export async function finishAttempt(
   );
   if (affected === 0 || !result) return;
   const { state, pauseSeconds } = afterAttempt(delivery.attemptCount + 1, result);
-  // Pauses are up to a tenth longer, so that deliveries that failed together are not repeated together.
   await tx.query(
     `UPDATE webhook_delivery SET state = $2, response_status = $3, failure = $4, attempt_count = attempt_count + 1,
-       last_attempt_at = now(), next_attempt_at = now() + make_interval(secs => $5 * (1 + random() / 10))
+       last_attempt_at = now(), next_attempt_at = ${nextAttemptSql("$5")}
      WHERE id = $1`,
     [delivery.id, state, result.status ?? null, result.failure ?? null, pauseSeconds],
   );

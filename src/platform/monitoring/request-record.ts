@@ -3,7 +3,7 @@ import type { GraphQLFormattedError, OperationTypeNode } from "graphql";
 
 export type Outcome = "ok" | "domain_error" | "graphql_error" | "http_error" | "client_gone";
 
-export const SIGN_IN_METHODS = ["access_code", "single_sign_on", "api_token"] as const;
+export const SIGN_IN_METHODS = ["access_code", "single_sign_on", "mail_link", "api_token"] as const;
 export type SignInMethod = (typeof SIGN_IN_METHODS)[number];
 
 /** A GraphQL operation as the log and the traces show it. */

@@ -87,6 +87,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     const participationId = await participationOf(head);
     return { participationId, links: [{ participationId, subject: "a" }] };
   },
+  setContact: async ({ head }) => ({ participationId: await participationOf(head) }),
   lockBallot: onOpenBallot,
   mergeRecommendations: async (scene) => ({
     ...(await atItem(scene)),
@@ -217,6 +218,7 @@ function entries(list: GraphQLInputType, values: Values, count: number): unknown
 
 function textOf(field: string, length: number): string {
   if (field.endsWith(".url")) return "http://127.0.0.1/".padEnd(length, "x");
+  if (field.endsWith(".address")) return `@${"example.".repeat(25)}org`.padStart(length, "x");
   return field.endsWith(".email") ? "@example.org".padStart(length, "x") : "x".repeat(length);
 }
 

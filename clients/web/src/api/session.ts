@@ -15,6 +15,7 @@ export interface NewCode {
   readonly issuedBy: string | null;
   /** The email address or subject, if it is a link for single sign-on. */
   readonly identity: string | null;
+  readonly isForMail: boolean;
 }
 
 const STORAGE_KEY = "rotunda.tokens";
@@ -61,8 +62,12 @@ export class Session {
     return () => this.listeners.delete(listener);
   }
 
-  async signIn(accessCode: string): Promise<SignInResult> {
-    const { signIn } = await post(WebSignIn, { accessCode: accessCode.trim() });
+  /** `idempotencyKey` is for the link of a mail, which works once. */
+  async signIn(accessCode: string, idempotencyKey?: string): Promise<SignInResult> {
+    const { signIn } = await post(WebSignIn, {
+      accessCode: accessCode.trim(),
+      ...(idempotencyKey && { idempotencyKey }),
+    });
     return "accessToken" in signIn ? this.begin(signIn) : signIn;
   }
 
@@ -128,7 +133,8 @@ function read<Value>(storage: Storage, key: string): Value | null {
   }
 }
 
-async function post<Data, Input>(query: Text<Data, { input: Input }>, input: Input): Promise<Data> {
+/** Sends a mutation that needs no sign-in. Throws if there is no usable response. */
+export async function post<Data, Input>(query: Text<Data, { input: Input }>, input: Input): Promise<Data> {
   const body = JSON.stringify({ query, variables: { input } });
   const headers = { "content-type": "application/json" };
   const response = await fetch(API, { method: "POST", headers, body, signal: AbortSignal.timeout(TIMEOUT) });

@@ -13,6 +13,7 @@ import type files from "../../messages/files/en.json";
 import type groups from "../../messages/groups/en.json";
 import type hall from "../../messages/hall/en.json";
 import type identity from "../../messages/identity/en.json";
+import type mail from "../../messages/mail/en.json";
 import type notices from "../../messages/notices/en.json";
 import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
@@ -45,6 +46,7 @@ export type Part =
   | "groups"
   | "hall"
   | "identity"
+  | "mail"
   | "search"
   | "secretariat"
   | "motions"
@@ -76,6 +78,7 @@ export type Key = keyof (typeof shell &
   typeof groups &
   typeof hall &
   typeof identity &
+  typeof mail &
   typeof search &
   typeof secretariat &
   typeof motions &

@@ -67,6 +67,7 @@ const GROUPS: readonly DeskGroup[] = [
     pages: [
       { path: "delegations", label: "desk.delegations" },
       { path: "list", label: "desk.list" },
+      { path: "mail", label: "desk.mail", needs: ["isSecretariat"] },
       { path: "badges", label: "desk.badges" },
     ],
   },

@@ -31,6 +31,7 @@ const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up
 const Announcements = lazy(() => withMessages("notices", import("../notices/announcements.js")));
 const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("../priority-table/desk.js"))));
 const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
+const Mail = lazy(() => withMessages("mail", import("../mail/mail.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
 
@@ -45,6 +46,7 @@ const PAGES = [
   "follow-up",
   "delegations",
   "list",
+  "mail",
   "badges",
   "set-up",
   "api-tokens",
@@ -60,6 +62,7 @@ const SECRETARIAT_ONLY: readonly string[] = [
   "priorities",
   "texts",
   "follow-up",
+  "mail",
   "api-tokens",
   "webhooks",
 ];
@@ -127,6 +130,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
+            {current === "mail" && isSecretariat && <Mail id={id} path={path} />}
             {current === "webhooks" && isSecretariat && <Webhooks id={id} />}
             {current === "set-up" && <SetUp conference={conference} />}
             {current === "delegations" && <Delegations conference={conference} />}

@@ -17,7 +17,7 @@ export function NewCodes({ session }: { readonly session: Session }) {
           <h1>{t("newCodes.title")}</h1>
           <p>{t("newCodes.words")}</p>
           <ul>
-            {session.newCodes.map(({ issuedAt, issuedBy, identity }) => {
+            {session.newCodes.map(({ issuedAt, issuedBy, identity, isForMail }) => {
               const time = times.moment(issuedAt);
               return (
                 <li key={issuedAt}>
@@ -25,6 +25,7 @@ export function NewCodes({ session }: { readonly session: Session }) {
                     ? t("newCodes.issuedByServer", { time })
                     : t("newCodes.issuedBy", { time, name: issuedBy })}
                   {identity && <p>{t("newCodes.identity", { identity })}</p>}
+                  {isForMail && <p>{t("newCodes.mail")}</p>}
                 </li>
               );
             })}

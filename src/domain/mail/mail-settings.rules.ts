@@ -1,0 +1,52 @@
+import { readAddress } from "./address.rules.js";
+
+export interface MailSettings {
+  readonly server: SmtpAddress;
+  readonly sender: Mailbox;
+  /** The origin of the web app, with which every link begins. */
+  readonly origin: string;
+}
+
+export interface SmtpAddress {
+  readonly host: string;
+  readonly port: number;
+  readonly tls: "implicit" | "starttls" | "off";
+  readonly login: { readonly user: string; readonly pass: string } | null;
+}
+
+export interface Mailbox {
+  readonly name: string;
+  readonly address: string;
+}
+
+/**
+ * Reads SMTP_URL; null if it is not valid. Mails contain links that sign in, so only the own machine and `?tls=off` do without
+ * TLS. No other option is accepted: those of nodemailer could write mails to the log.
+ */
+export function readSmtpUrl(text: string, isLoopback: (host: string) => boolean): SmtpAddress | null {
+  if (!URL.canParse(text)) return null;
+  const { protocol, hostname, port, username, password, pathname, search, hash } = new URL(text);
+  const isImplicit = protocol === "smtps:";
+  if ((!isImplicit && protocol !== "smtp:") || hostname === "" || pathname.length > 1 || hash !== "") return null;
+  if (search !== "" && (isImplicit || search !== "?tls=off")) return null;
+  if ((username === "") !== (password === "")) return null;
+  const host = hostname.replaceAll(/[[\]]/g, "");
+  const withoutImplicit = search !== "" || isLoopback(host) ? "off" : "starttls";
+  try {
+    return {
+      host,
+      port: Number(port || (isImplicit ? 465 : 587)),
+      tls: isImplicit ? "implicit" : withoutImplicit,
+      login: username === "" ? null : { user: decodeURIComponent(username), pass: decodeURIComponent(password) },
+    };
+  } catch {
+    return null; // a % that begins no escape
+  }
+}
+
+/** Reads SMTP_FROM, an address with or without a name; null if it is not valid. */
+export function readSender(text: string): Mailbox | null {
+  const address = readAddress(text);
+  const name = text.slice(0, Math.max(text.indexOf("<"), 0)).trim();
+  return address === null ? null : { name: name.replace(/^"(.*)"$/, "$1"), address };
+}

@@ -1,0 +1,172 @@
+import { afterEach, beforeEach, expect, it } from "@jest/globals";
+import { runCommand } from "../support/command.js";
+import { eventually } from "../support/eventually.js";
+import { MailDesk, redeem } from "../support/mail.js";
+import { expectSuccess } from "../support/presentation.js";
+import { freePort, startServer } from "../support/server-process.js";
+import { type OpenServer, openServer, useServer } from "../support/server.js";
+import { TestSmtpServer } from "../support/smtp-server.js";
+import { step } from "../support/step.js";
+
+const COUNTRIES = ["ZM", "KE", "NG", "GH", "TZ", "UG", "CA", "US"];
+const NEVER = 3_600_000;
+
+/** This server only queues mails. The tests start other nodes on its database, which send them. */
+const server = useServer(new TestSmtpServer().environment(), { pollMails: NEVER });
+const nodes: OpenServer[] = [];
+let smtp: TestSmtpServer;
+let desk: MailDesk;
+let addresses: string[];
+beforeEach(async () => {
+  await server.sql("UPDATE test_clock.state SET ahead = '0'");
+  smtp = await new TestSmtpServer().start();
+  desk = await MailDesk.open(server);
+  addresses = await desk.addressHeads(...COUNTRIES);
+});
+afterEach(async () => {
+  await killNodes();
+  await server.sql("DELETE FROM mail");
+  await smtp.stop();
+});
+
+const environment = () => ({ ...smtp.environment(), DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir });
+const received = (): number[] => addresses.map((address) => smtp.mailsTo(address).length);
+
+async function startNode(mailTimeout = NEVER, variables = {}): Promise<OpenServer> {
+  nodes.push(await openServer({ ...environment(), ...variables }, { pollMails: 10, mailTimeout }));
+  return nodes.at(-1)!;
+}
+
+async function killNodes(): Promise<void> {
+  for (const node of nodes.splice(0)) await node.close();
+}
+
+async function expectWorkingLinks(): Promise<void> {
+  for (const address of addresses) await expectSuccess(redeem(server, smtp.mailsTo(address).at(-1)!.token));
+}
+
+it("loses no invitation while the mail server is down and Rotunda restarts", async () => {
+  await smtp.stop();
+  const node = await startNode();
+  await desk.invite();
+  await desk.waitFor(8, "WAITING", "CONNECTION_FAILED");
+  expect(node.logged.filter((line) => line.includes("the mail server cannot be used"))).toHaveLength(1);
+  await killNodes();
+
+  await step("a person whose codes are revoked meanwhile gets no mail", async () => {
+    await expectSuccess(desk.secretariat.mutate("revokeAccessCodes", { participationId: desk.idOf("Head of US") }));
+  });
+  await smtp.start();
+  await server.advanceClock(3_600);
+  await startNode();
+  await desk.waitUntilSent(server);
+  expect(received()).toEqual([1, 1, 1, 1, 1, 1, 1, 0]);
+  addresses.pop();
+  await expectWorkingLinks();
+});
+
+it("delivers the others if one address is refused, one deferred and one slow", async () => {
+  const [refused, deferred, slow] = addresses as [string, string, string];
+  smtp.refused.set(refused, 550).set(deferred, 450);
+  smtp.slow.add(slow);
+  const node = await startNode();
+  await desk.invite();
+  await desk.waitFor(5, "DELIVERED");
+  expect(await desk.waitFor(1, "FAILED")).toMatchObject([
+    { failure: "REFUSED", reply: `550 <${refused}>: mailbox unavailable`, nextAttemptAt: null },
+  ]);
+  expect(await desk.waitFor(1, "WAITING", "DEFERRED")).toMatchObject([{ address: deferred }]);
+  expect(node.logged.filter((line) => line.includes("@example.org"))).toEqual([]);
+
+  smtp.refused.clear();
+  smtp.release();
+  await eventually(async () => (await desk.recipients("status: DELIVERED")).some(({ address }) => address === slow));
+  await server.advanceClock(3_600);
+  await desk.waitFor(7, "DELIVERED");
+  expect((await desk.invite({ status: "FAILED" })).queuedCount).toBe(1);
+  await desk.waitFor(8, "DELIVERED");
+  expect(received()).toEqual([1, 1, 1, 1, 1, 1, 1, 1]);
+  await expectWorkingLinks();
+});
+
+it("repeats a mail whose attempt timed out, or ended with a crash or a stop", async () => {
+  smtp.slow.add(addresses[0]!);
+  await desk.invite({ participationIds: [desk.idOf("Head of ZM")] });
+
+  await step("the node crashes, and its lease expires", async () => {
+    await startNode();
+    await eventually(() => smtp.held.length === 1);
+    await killNodes();
+    await server.advanceClock(91);
+  });
+
+  await step("the next node stops in order, and leaves the mail due", async () => {
+    const port = String(await freePort());
+    const node = await startServer({ ...environment(), NODE_ENV: "test", PORT: port, DRAIN_SECONDS: "0" });
+    try {
+      await eventually(() => smtp.held.length === 2);
+    } finally {
+      node.signal("SIGTERM");
+    }
+    expect(await node.exited).toBe(0);
+    expect(await server.sql("SELECT attempt_count, lease_id FROM mail")).toEqual([
+      { attempt_count: 0, lease_id: null },
+    ]);
+  });
+
+  await step("the next one gives up waiting, and tries for three days", async () => {
+    await startNode(50);
+    await desk.waitFor(1, "WAITING", "TIMED_OUT");
+    await server.sql("UPDATE mail SET attempt_count = 11, next_attempt_at = now()");
+    await desk.waitFor(1, "FAILED", "TIMED_OUT");
+    await killNodes();
+  });
+
+  // The mail server may still pass on a mail that it did not confirm.
+  await expectSuccess(redeem(server, smtp.held[0]!.mail.token));
+  smtp.slow.clear();
+  await startNode();
+  await desk.invite({ status: "FAILED" });
+  await desk.invite();
+  await desk.waitFor(8, "DELIVERED");
+  await expectWorkingLinks();
+});
+
+it("sends each mail once from two nodes, and none that was rolled back", async () => {
+  await Promise.all([startNode(), startNode()]);
+  await server.sql(`CREATE CONSTRAINT TRIGGER fail_commit AFTER INSERT ON live_event INITIALLY DEFERRED
+                    FOR EACH ROW EXECUTE FUNCTION refuse_change()`);
+  await expect(desk.invite()).rejects.toThrow("INTERNAL");
+  await server.sql("DROP TRIGGER fail_commit ON live_event");
+  expect(await server.sql("SELECT FROM mail")).toEqual([]);
+
+  for (const address of addresses) smtp.slow.add(address);
+  const results = await Promise.all(nodes.map((node) => desk.invite(undefined, node.client(desk.secretariat.token))));
+  expect(results.map(({ queuedCount }) => queuedCount as number).toSorted()).toEqual([0, 8]);
+  await eventually(() => smtp.held.length >= 6); // three of each node
+  smtp.release();
+  await desk.waitFor(8, "DELIVERED");
+  expect(received()).toEqual([1, 1, 1, 1, 1, 1, 1, 1]);
+});
+
+it("keeps mails while the password is wrong, and shows the password nowhere", async () => {
+  await smtp.stop();
+  smtp = await new TestSmtpServer({
+    authOptional: false,
+    allowInsecureAuth: true,
+    onAuth: ({ password }, _session, done) =>
+      password === "r:ght/" ? done(null, { user: "rotunda" }) : done(new Error(`${password} is not the password`)),
+  }).start();
+  const urlWith = (password: string) => ({ SMTP_URL: `smtp://rotunda:${password}@127.0.0.1:${smtp.port}` });
+  const node = await startNode(NEVER, urlWith("hidden"));
+  await desk.invite();
+  const waiting = await desk.waitFor(8, "WAITING", "SERVER_REFUSED");
+  const { out } = await runCommand(server, "doctor", [], { ...environment(), ...urlWith("hidden"), PORT: "0" });
+  expect(out).toMatch(/error +SMTP_URL: .*refuses the user or the password/);
+  expect(JSON.stringify([waiting, node.logged, out])).not.toContain("hidden");
+  await killNodes();
+
+  await server.advanceClock(3_600);
+  await startNode(NEVER, urlWith("r%3Aght%2F"));
+  await desk.waitFor(8, "DELIVERED");
+});

@@ -1,0 +1,51 @@
+import { expect, it } from "@jest/globals";
+import { checkConfig, readConfig } from "../../src/config.js";
+
+const VALID = {
+  SMTP_URL: "smtp://rotunda:p%40ss@mail.example.org",
+  SMTP_FROM: '"Rivers, Secretariat" <conference@example.org>',
+  PUBLIC_URL: "https://rotunda.example.org/",
+};
+
+it("reads the settings of e-mail, which is off without SMTP_URL", () => {
+  expect(readConfig({ ...VALID, SMTP_URL: "" }).mail).toBeNull();
+  expect(readConfig(VALID).mail).toEqual({
+    server: { host: "mail.example.org", port: 587, tls: "starttls", login: { user: "rotunda", pass: "p@ss" } },
+    sender: { name: "Rivers, Secretariat", address: "conference@example.org" },
+    origin: "https://rotunda.example.org",
+  });
+});
+
+it.each([
+  ["smtps://mail.example.org", 465, "implicit"],
+  ["smtp://relay:25", 25, "starttls"],
+  ["smtp://relay:25?tls=off", 25, "off"],
+  ["smtp://[::1]:25", 25, "off"],
+])("connects to %s at port %d with TLS %s", (SMTP_URL, port, tls) => {
+  expect(readConfig({ ...VALID, SMTP_URL }).mail?.server).toMatchObject({ port, tls });
+});
+
+it("takes the address of the web app from single sign-on", () => {
+  const singleSignOn = {
+    OIDC_ISSUER: "https://login.example.org",
+    OIDC_CLIENT_ID: "rotunda",
+    OIDC_CLIENT_SECRET: "secret",
+    OIDC_REDIRECT_URI: "https://app.example.org/",
+  };
+  expect(readConfig({ ...VALID, ...singleSignOn, PUBLIC_URL: "" }).mail?.origin).toBe("https://app.example.org");
+});
+
+it.each([
+  ["SMTP_URL", "mail.example.org:587"],
+  ["SMTP_URL", "smtp://rotunda:hidden#1@mail.example.org"],
+  ["SMTP_URL", "smtp://rotunda:hidden%@mail.example.org"],
+  ["SMTP_URL", "smtp://rotunda:hidden@mail.example.org?debug=true"],
+  ["SMTP_FROM", ""],
+  ["SMTP_FROM", "a@example.org, b@example.org"],
+  ["PUBLIC_URL", ""],
+  ["PUBLIC_URL", "http://rotunda.example.org"],
+  ["PUBLIC_URL", "https://example.org/rotunda"],
+])("refuses %s=%s, and quotes no password", (variable, value) => {
+  const { problems } = checkConfig({ ...VALID, [variable]: value });
+  expect(problems).toEqual([{ variable, message: expect.not.stringContaining("hidden") }]);
+});
