@@ -226,6 +226,13 @@ export const REASONS = {
   VALUE_UNKNOWN: "The value does not belong to this object.",
   VALUES_CONFLICT: "These fields cannot be used together.",
 
+  // Workbooks
+  WORKBOOK_IS_ODS: "This is an OpenDocument spreadsheet (.ods). Save it as .xlsx.",
+  WORKBOOK_IS_XLS: "This file has the format of Office 97–2003 (.xls). Save it as .xlsx.",
+  WORKBOOK_PROTECTED: "The workbook is protected by a password. Save a copy without one.",
+  WORKBOOK_TOO_LARGE: "The workbook is too large, or has a value far outside of the list.",
+  WORKBOOK_UNREADABLE: "The file is damaged or is no .xlsx workbook. Open it in a spreadsheet and save it as .xlsx.",
+
   // Everything else
   CONFERENCE_FILE_REJECTED: "The conference file has problems.",
   EDITION_EXISTS: "The series already has a conference with this number.",

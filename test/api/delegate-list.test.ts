@@ -4,6 +4,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { exampleOperations } from "../support/operations.js";
 import { useServer } from "../support/server.js";
+import { workbookOf } from "../support/workbooks.js";
 
 const READ = exampleOperations.find(({ name }) => name === "ReadDelegateList")!.text;
 
@@ -16,7 +17,7 @@ describe("a file with a list of delegates", () => {
     secretariat = await conference.as("secretariat");
   });
 
-  const read = async (file: string, answers: object = {}, client = secretariat): Promise<any> => {
+  const read = async (file: string | null, answers: object = {}, client = secretariat): Promise<any> => {
     const { data, errors } = await client.send(READ, { input: { conferenceId: conference.id, file, ...answers } });
     expect(errors).toBeUndefined();
     return data.readDelegateList;
@@ -76,13 +77,30 @@ describe("a file with a list of delegates", () => {
     expect(await read("", {}, await server.administrator())).toMatchObject({ code: "NOT_FOUND" });
   });
 
-  it("may be larger than the requests of strangers, but may have only 500 people", async () => {
-    const lines = (count: number): string => `ZM,${"Long Name ".repeat(15)},Adviser\n`.repeat(count);
-    expect((await read(`Country,Name,Function\n${lines(500)}`)).list.people).toHaveLength(500);
-    expect(await read(`Country,Name,Function\n${lines(501)}`)).toMatchObject({
+  it("may be larger than the requests of strangers, but may have only 5,000 people", async () => {
+    const lines = (count: number): string => "ZM,Ada Banda,Adviser\n".repeat(count);
+    expect((await read(`Country,Name,Function\n${lines(5_000)}`)).list.people).toHaveLength(5_000);
+    expect(await read(`Country,Name,Function\n${lines(5_001)}`)).toMatchObject({
       code: "INVALID_INPUT",
-      message: "The list has 501 people. Divide it into lists of up to 500.",
+      message: "The list has 5001 people. Divide it into lists of up to 5000.",
     });
-    expect(await server.client().send(READ, { input: { file: lines(500) } })).toMatchObject({ status: 413 });
+    expect(await server.client().send(READ, { input: { file: lines(5_000) } })).toMatchObject({ status: 413 });
+  });
+
+  it("can be a workbook, unless it is cut off", async () => {
+    const workbook = await workbookOf({
+      Kenya: [
+        ["Name", "Function"],
+        ["Ben", "Member"],
+      ],
+    });
+    const functions = [{ text: "Member", function: "ADVISER" }];
+    const { list } = await read(null, { workbook: workbook.toString("base64"), functions });
+    expect(list.people).toEqual([{ line: 2, name: "Ben", country: "KE", function: "ADVISER" }]);
+    expect(await read(null, { workbook: workbook.subarray(0, 900).toString("base64") })).toMatchObject({
+      code: "INVALID_INPUT",
+      message: expect.stringContaining("damaged"),
+    });
+    expect(await read(null)).toMatchObject({ message: "Send either file or workbook." });
   });
 });

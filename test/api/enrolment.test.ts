@@ -262,13 +262,13 @@ describe("a list of delegates", () => {
     expect(data.ballot.eligibleDelegations).toEqual([{ delegation: { country: { code: "ZM" } } }]);
   });
 
-  it("may have 1 to 500 rows, and at most 50 people per delegation", async () => {
+  it("may have 1 to 5,000 rows, and at most 50 people per delegation", async () => {
     const conference = await buildConference(server, { number: 3 });
     const secretariat = await conference.as("secretariat");
     const enrolMany = (rows: readonly Row[]) => enrolIn(conference.id, rows, secretariat);
     expect(await enrolMany([])).toMatchObject({ code: "INVALID_INPUT" });
     const countries = ["ZM", "KE", "NG", "GH", "TZ", "UG", "CA", "US"];
-    const rows = Array.from({ length: 501 }, (_, place) => row(countries[place % 8]!, `P${place}`));
+    const rows = Array.from({ length: 5_001 }, (_, place) => row(countries[place % 8]!, `P${place}`));
     expect(await enrolMany(rows)).toMatchObject({ code: "INVALID_INPUT" });
     const full = await enrolMany(rows.slice(0, 500));
     expect(full.code).toBe("ENROLMENT_HAS_PROBLEMS");

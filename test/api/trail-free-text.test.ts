@@ -119,7 +119,8 @@ describe("free text and the audit trail", () => {
   async function accredit() {
     const delegationId = (await delegationsOf(secretariat!, conference)).get("ng")!.id;
     await send(secretariat!, "addDelegate", { delegationId, function: "ADVISER", name: TEXT });
-    const rows = [{ country: "NG", name: TEXT, function: "DELEGATE" }];
+    const address = mark("enrolDelegates.rows.email").replaceAll(" ", "-").replace(";", "@example.org");
+    const rows = [{ country: "NG", name: TEXT, function: "DELEGATE", sheet: TEXT, email: address }];
     await send(secretariat!, "enrolDelegates", { conferenceId: conference.id, rows, dryRun: false });
     const entries = [{ delegationId, isPresent: true, note: TEXT }];
     await send(africa.chair, "callAttendance", { roundTableId: africa.id, entries });

@@ -6,7 +6,7 @@ import {
 
 const country = (code: string) => ({ country: code, names: [] });
 const DELEGATIONS = [
-  ...["ZM", "KE", "CI", "FR", "KR", "CG", "CD", "CH", "TR", "BO"].map(country),
+  ...["ZM", "KE", "CI", "FR", "KR", "CG", "CD", "CH", "TR", "BO", "US"].map(country),
   { country: null, names: ["European Union"] },
 ];
 const NONE: ListAnswers = { columns: new Map(), functions: new Map(), countries: new Map(), countryFromAbove: null };
@@ -50,7 +50,7 @@ describe("a file with a list of delegates", () => {
     ["another title", ["País,Nombre,Función", "ZM,Ada,Jefa de gabinete"], "Jefa de gabinete"],
   ])("asks for the function of people with %s", (_title, lines, text) => {
     expect(peopleOn(lines)).toEqual(["2 ZM Ada ?"]);
-    expect(read(lines).people!.unknownFunctions).toEqual([{ text, lines: [2] }]);
+    expect(read(lines).people!.unknownFunctions).toEqual([{ text, lines: [2], names: ["Ada"] }]);
     expect(peopleOn(lines, { functions: new Map([[text.toUpperCase(), "ADVISER"]]) })).toEqual(["2 ZM Ada ADVISER"]);
     expect(peopleOn(lines, { functions: new Map([[text, null]]) })).toEqual([]);
   });
@@ -167,14 +167,82 @@ describe("a file with a list of delegates", () => {
   });
 
   it.each([
+    ["USA,", "US"],
+    ["U.S.A.,", "US"],
+    ["United States,2 delegates", "US"],
+    ["Usa,", "?"],
+    ["Untied States,", "?"],
+    ["Untied States,two people", "?"],
+    [",Untied States", "?"],
+  ])("never puts the people below the line %j into the delegation above it", (line, country) => {
+    const lines = ["Name,Function", "Kenya,", "Juma,Delegate", line, "Grace,Delegate"];
+    const functions = new Map([
+      ["", null],
+      ["two people", null],
+    ]);
+    expect(peopleOn(lines, { countryFromAbove: true, functions })).toEqual([
+      "3 KE Juma DELEGATE",
+      `5 ${country} Grace DELEGATE`,
+    ]);
+  });
+
+  it("takes a doubtful line for a country or a person, as the user answers", () => {
+    const lines = ["Name,Function", "Kenya,", "Amerika,", "Grace,Delegate"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    const withAnswer = (code: string) => peopleOn(lines, { ...answers, countries: new Map([["Amerika", code]]) });
+    expect(withAnswer("US")).toEqual(["4 US Grace DELEGATE"]);
+    expect(withAnswer("KE")).toEqual(["3 KE Amerika ADVISER", "4 KE Grace DELEGATE"]);
+  });
+
+  it("loses nobody through stray quotes", () => {
+    const lines = [
+      "Country,Name,Function",
+      'ZM,"Ada,Head',
+      'ZM,"Jay" Phiri,Adviser',
+      'KE,"Otieno, Ben",Head',
+      '",Eve,Adviser',
+      '",Urs,Adviser',
+    ];
+    expect(peopleOn(lines)).toEqual([
+      "2 ZM Ada HEAD",
+      '3 ZM "Jay" Phiri ADVISER',
+      "4 KE Otieno, Ben HEAD",
+      "5 ? Eve ADVISER",
+      "6 ? Urs ADVISER",
+    ]);
+  });
+
+  it("can have any number of empty lines and columns", () => {
+    const empty = ",".repeat(300);
+    const text = `${"\n".repeat(30_000)}Country,Name${empty}Function${empty}\nZM,Ada${empty}Head${empty}`;
+    expect(peopleOn(text)).toEqual(["30002 ZM Ada HEAD"]);
+  });
+
+  it("keeps two people in one cell apart, for the enrolment to report them", () => {
+    expect(peopleOn('Country,Name,Function\nKE,"Juma Otieno\nGrace Wanjiru",Head')).toEqual([
+      "2 KE Juma Otieno\nGrace Wanjiru HEAD",
+    ]);
+  });
+
+  it.each([
+    ["E-mail,Language", "a@example.org,fr-CA", "a@example.org", "FR"],
+    ["Courriel,Langue", "no address,Anglais", "no address", "EN"],
+    ["Correo electrónico,Idioma", "n/a,Árabe", null, "AR"],
+    ["البريد الإلكتروني,اللغة", "-,الإسبانية", null, "ES"],
+    ["Email,Language", ",German", null, null],
+  ])("can have the columns %s", (headings, cells, email, language) => {
+    const { people } = read([`Country,Name,Function,${headings}`, `ZM,Ada,Head,${cells}`]).people!;
+    expect(people).toMatchObject([{ email, language }]);
+  });
+
+  it.each([
     ["", "The list is empty."],
     ["\n,,\n", "The list is empty."],
     ["Country,Name,Function", "The list has headings, but no people."],
     ["Name,Function\nAda,Head", "No column contains the country or organisation of the people."],
     ["Country,Function\nZM,Head", "No column contains the names of the people."],
-    ['Country,Name\nZM,"Ada', /^This text is not a readable CSV file: Quote Not Closed/],
-    [`Country,Name\n${"ZM,Ada\n".repeat(5_001)}`, /^The list is too large/],
-  ])("is rejected with a reason: %j", (text, reason) => {
+    [`Country,Name\n${"ZM,Ada\n".repeat(10_000)}`, /^The list is too large/],
+  ])("is rejected with a reason (%#)", (text, reason) => {
     const sentence = expect.stringMatching(reason);
     expect(readDelegateList(text, DELEGATIONS, NONE)).toEqual(typeof reason === "string" ? reason : sentence);
   });

@@ -2,13 +2,18 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   type DelegationRoster,
-  foldName,
   type ListedRow,
   MOST_DELEGATES,
   planEnrolment,
 } from "../../src/domain/accreditation/enrolment.rules.js";
+import { foldName } from "../../src/domain/accreditation/person-names.rules.js";
 
-const member = (name: string, place: string) => ({ delegateId: `d-${name}`, name, function: place });
+const member = (name: string, place: string) => ({
+  delegateId: `d-${name}`,
+  participationId: `p-${name}`,
+  name,
+  function: place,
+});
 const zambia: DelegationRoster = {
   id: "zm",
   country: "ZM",
@@ -41,10 +46,49 @@ describe("a list of delegates", () => {
     expect(outcome(line("ZM", name, "HEAD"))).toEqual(["UNCHANGED"]);
   });
 
-  it("compares names in any Unicode normalisation, but with their accents", () => {
+  it("compares names in any Unicode normalisation, and reports one that differs only in accents", () => {
     expect(outcome(line("ZM", "Jose\u0301 Phiri", "ADVISER"))).toEqual(["UNCHANGED"]);
-    expect(outcome(line("ZM", "Jose Phiri", "ADVISER"))).toEqual(["ADD"]);
+    expect(outcome(line("ZM", "Jose Phiri", "ADVISER"))).toEqual([
+      expect.stringContaining("The delegation has José Phiri."),
+    ]);
     expect(foldName("  JOSE\u0301 ")).toBe("josé");
+  });
+
+  it.each([
+    ["Awa N'Diaye", "Awa N’Diaye"],
+    ["ليلى حداد", "\u200fليلى حداد"],
+    ["أحمد عبد الله", "احمـد عبدالله"],
+    ["Jean-Luc Koné", "Jean Luc Kone"],
+    ["Ada Banda", "Banda, Ada"],
+    ["BANDA Ada", "Ada Banda"],
+  ])("reports %j and %j as one person", (one, other) => {
+    expect(outcome(line("KE", one), line("KE", other))).toEqual([
+      "ADD",
+      "name: The list has this person in line 1 already.",
+    ]);
+  });
+
+  it("accepts names that only resemble each other or a placeholder", () => {
+    const names = ["Ali Hassan", "Hassan Ali", "Na", "Li Na", "Nan", "王伟", "कमल", "कमला"];
+    expect(outcome(...names.map((name) => line("KE", name)))).toEqual(names.map(() => "ADD"));
+  });
+
+  it.each([
+    "#N/A",
+    "#¡REF!",
+    "-",
+    "???",
+    "0",
+    "TBC",
+    "(t.b.d.)",
+    "n/a",
+    "À confirmer",
+    "غير محدد",
+    "XXX",
+    "Ji?í",
+    "Juma Otieno\nGrace Wanjiru",
+  ])("does not enrol %j as a person", (name) => {
+    expect(outcome(line("KE", name))).toEqual([expect.stringMatching(/^name: /)]);
   });
 
   it.each(["zm", " ZMB", "zambia", "ZAMBIE"])("recognises %j as Zambia", (country) => {

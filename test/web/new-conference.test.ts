@@ -130,7 +130,7 @@ describeInBrowser("a new conference", () => {
   it("lets the secretariat enrol two delegations from a list and issue their badges", async () => {
     await openDeskPage(secretariat, "People", "Import a list");
     const list = { name: "list.csv", mimeType: "text/csv", buffer: Buffer.from(LIST) };
-    await secretariat.getByLabel("List (CSV)").setInputFiles(list);
+    await secretariat.getByLabel("List (Excel or CSV)").setInputFiles(list);
     await secretariat.getByRole("button", { name: "Carry out 2 changes" }).click();
     await secretariat.getByText("Done: added 2").waitFor();
     await secretariat.getByRole("link", { name: "Badges" }).click();

@@ -65,7 +65,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
       `${"x".repeat(201)};FJ;DELEGATE`,
       "Head of NCB, Zambia;ZM;Delegate",
     ].join("\r\n");
-    await page.getByLabel("List (CSV)").setInputFiles(file("list.csv", list));
+    await page.getByLabel("List (Excel or CSV)").setInputFiles(file("list.csv", list));
     await page.getByLabel("What does the column “Position” contain?").selectOption("Function in the delegation");
     await expectAccessible(page, "a question about a list");
     await page.getByRole("button", { name: "Continue" }).click();
@@ -96,18 +96,18 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
   it("reads lists in older encodings, and lets the user correct the encoding", async () => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/list`);
     const list = Buffer.from("sep=;\r\nPays;Nom;Fonction\r\nCôte d'Ivoire;José Núñez;Conseiller\r\n", "latin1");
-    await page.getByLabel("List (CSV)").setInputFiles(file("list.csv", list));
+    await page.getByLabel("List (Excel or CSV)").setInputFiles(file("list.csv", list));
     await page.getByRole("cell", { name: "José Núñez" }).waitFor();
     await expectValue(() => page.getByRole("radio", { name: "José Núñez" }).isChecked(), true);
-    await page.getByRole("radio").last().click(); // Excel for Mac stored other letters in these bytes
+    await page.getByRole("radio", { name: "CÙte" }).click(); // Excel for Mac stored other letters in these bytes
     await page.getByText("Which delegation is “CÙte d'Ivoire”?").waitFor();
     // Browsers ignore a corrected file with the same name, unless the input is empty.
     const chooser = page.waitForEvent("filechooser");
-    await page.getByLabel("List (CSV)").click();
+    await page.getByLabel("List (Excel or CSV)").click();
     await chooser;
-    await expectValue(() => page.getByLabel("List (CSV)").inputValue(), "");
-    await page.getByLabel("List (CSV)").setInputFiles(file("list.xlsx", "PK\u0003\u0004"));
-    await page.getByText("This is a workbook.").waitFor();
+    await expectValue(() => page.getByLabel("List (Excel or CSV)").inputValue(), "");
+    await page.getByLabel("List (Excel or CSV)").setInputFiles(file("list.xlsx", "PK\u0003\u0004"));
+    await page.getByText("The file is damaged or is not an Excel workbook.").waitFor();
     await context.close();
   });
 

@@ -109,7 +109,9 @@ describeInBrowser("a whole conference", () => {
       await openDeskPage(secretariat, "People", "Import a list");
       const lines = countries.map((code) => `${code},${DELEGATES[code] ?? `Head of ${code}`},Head`);
       const buffer = Buffer.from(["Country,Name,Function", ...lines].join("\n"));
-      await secretariat.getByLabel("List (CSV)").setInputFiles({ name: "list.csv", mimeType: "text/csv", buffer });
+      await secretariat
+        .getByLabel("List (Excel or CSV)")
+        .setInputFiles({ name: "list.csv", mimeType: "text/csv", buffer });
       await press(secretariat, `Carry out ${countries.length} changes`);
       await secretariat.getByText(`Done: added ${countries.length}`).waitFor();
       await secretariat.getByRole("link", { name: "Badges" }).click();

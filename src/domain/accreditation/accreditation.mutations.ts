@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Field, ID, InputType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
 import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
@@ -11,31 +11,7 @@ import type { CredentialsOfficerService } from "./credentials-officer.service.js
 import type { CredentialsService } from "./credentials.service.js";
 import type { DelegateService } from "./delegate.service.js";
 import type { EnrolmentService } from "./enrolment.service.js";
-import { EnrolmentRow } from "./enrolment.types.js";
-
-@InputType({ description: "One line of a list of delegates." })
-class DelegateRowInput {
-  @Field(() => Int, {
-    nullable: true,
-    description: "The number of the line in your file, for messages. By default the position in `rows`, from 1.",
-  })
-  line?: number | null;
-
-  @Field(() => String, {
-    description:
-      "The delegation: an ISO 3166-1 code of two or three letters, a name of the country in Arabic, English, French or Spanish, or the name of an observer organisation.",
-  })
-  country!: string;
-
-  @Field(() => String, {
-    description:
-      "The person's name, up to 200 characters. A delegate of the delegation with the same name is treated as the same person. Upper and lower case and extra spaces are ignored.",
-  })
-  name!: string;
-
-  @Field(() => DelegateFunction, { description: "The function in the delegation." })
-  function!: DelegateFunction;
-}
+import { DelegateRowInput, EnrolmentRow } from "./enrolment.types.js";
 
 @InputType({ description: "Input for deciding on the credentials of a delegation." })
 export class DecideCredentialsInput {
@@ -158,7 +134,7 @@ export class EnrolDelegatesInput {
   conferenceId!: string;
 
   @Field(() => [DelegateRowInput], {
-    description: "The list, 1 to 500 lines. Delegates who are not on it do not change.",
+    description: "The list, 1 to 5,000 lines. Delegates who are not on it do not change.",
   })
   rows!: DelegateRowInput[];
 

@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
+import type { StoredContact } from "./enrolment-contacts.rules.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment.rules.js";
 
 interface PersonRow {
@@ -16,10 +17,12 @@ interface PersonRow {
 const PEOPLE = `
   SELECT d.delegation_id, d.id AS delegate_id, d.participation_id, p.display_name AS name, d.function, d.withdrawn_at IS NULL AS is_in,
          d.withdrawn_at IS NOT NULL AND EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at IS NULL) AS is_elsewhere
-  FROM delegate d JOIN participation p ON p.id = d.participation_id WHERE d.conference_id = $1 ORDER BY d.id`;
+  FROM delegate d JOIN participation p ON p.id = d.participation_id WHERE d.delegation_id = ANY($1) ORDER BY d.id`;
 
-/** All delegations at a conference, with their current and former members. */
-export async function rostersOf(tx: EntityManager, conferenceId: string): Promise<DelegationRoster[]> {
+type NamedDelegation = Pick<DelegationRoster, "id" | "country" | "names">;
+
+/** All delegations at a conference, with what a list can call them. */
+export async function delegationsOf(tx: EntityManager, conferenceId: string): Promise<NamedDelegation[]> {
   const delegations: {
     id: string;
     country_code: string | null;
@@ -30,21 +33,49 @@ export async function rostersOf(tx: EntityManager, conferenceId: string): Promis
      WHERE conference_id = $1 AND position <> ${CHAIR_POSITION} ORDER BY position`,
     [conferenceId],
   );
-  const people: PersonRow[] = await tx.query(PEOPLE, [conferenceId]);
-  const members = new Map<string, CurrentDelegate[]>();
-  const formerMembers = new Map<string, FormerDelegate[]>();
-  for (const row of people) {
-    const { delegation_id: id, delegate_id: delegateId, participation_id: participationId, name } = row;
-    if (row.is_in) listIn(members, id).push({ delegateId, name, function: row.function });
-    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ participationId, name });
-  }
   return delegations.map(({ id, country_code: country, country_names: names, organisation }) => ({
     id,
     country,
     names: organisation === null ? ownNames(country!, names!) : [organisation],
-    members: members.get(id) ?? [],
-    formerMembers: formerMembers.get(id) ?? [],
   }));
+}
+
+/** The delegations with current and former members. Only those of the delegations with `ids` are loaded. */
+export async function rostersOf(
+  tx: EntityManager,
+  delegations: readonly NamedDelegation[],
+  ids: readonly string[],
+): Promise<DelegationRoster[]> {
+  const people: PersonRow[] = await tx.query(PEOPLE, [ids]);
+  const members = new Map<string, CurrentDelegate[]>();
+  const formerMembers = new Map<string, FormerDelegate[]>();
+  for (const row of people) {
+    const { delegation_id: id, delegate_id: delegateId, participation_id: participationId, name } = row;
+    if (row.is_in) listIn(members, id).push({ delegateId, participationId, name, function: row.function });
+    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ participationId, name });
+  }
+  return delegations.map((delegation) => ({
+    ...delegation,
+    members: members.get(delegation.id) ?? [],
+    formerMembers: formerMembers.get(delegation.id) ?? [],
+  }));
+}
+
+/** The contacts of the people of these delegations, and of everybody at the conference with one of these addresses. */
+export function contactsOf(
+  tx: EntityManager,
+  conferenceId: string,
+  delegationIds: readonly string[],
+  addresses: readonly string[],
+): Promise<StoredContact[]> {
+  return tx.query(
+    `SELECT p.id AS "participationId", p.display_name AS name, c.address, c.language,
+            NOT p.is_secretariat AND coalesce((SELECT bool_and(d.withdrawn_at IS NOT NULL) FROM delegate d WHERE d.participation_id = p.id), false) AS "hasLeft"
+     FROM contact c JOIN participation p ON p.id = c.participation_id
+     WHERE p.conference_id = $1
+       AND (p.id IN (SELECT participation_id FROM delegate WHERE delegation_id = ANY($2)) OR lower(c.address) IN (SELECT lower(unnest($3::text[]))))`,
+    [conferenceId, delegationIds, addresses],
+  );
 }
 
 /** The ids of the round tables where each of these delegations has a seat. */

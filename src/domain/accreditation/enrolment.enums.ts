@@ -3,6 +3,7 @@ import { registerEnumType } from "type-graphql";
 export enum EnrolmentAction {
   ADD = "ADD",
   CHANGE_FUNCTION = "CHANGE_FUNCTION",
+  CHANGE_CONTACT = "CHANGE_CONTACT",
   UNCHANGED = "UNCHANGED",
   PROBLEM = "PROBLEM",
 }
@@ -12,6 +13,7 @@ registerEnumType(EnrolmentAction, {
   valuesConfig: {
     ADD: { description: "Adds the person to the delegation." },
     CHANGE_FUNCTION: { description: "Gives a current delegate another function." },
+    CHANGE_CONTACT: { description: "Changes only the e-mail address or the language of a current delegate." },
     UNCHANGED: { description: "Changes nothing: the person already has this function in the delegation." },
     PROBLEM: { description: "The line cannot be applied. `field` and `message` explain the problem." },
   },

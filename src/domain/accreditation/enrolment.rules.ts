@@ -1,18 +1,27 @@
-import { normalizeText, textProblem } from "../../platform/kernel/text.js";
+import type { Locale } from "../../platform/graphql/locale.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
+import { normalizeText } from "../../platform/kernel/text.js";
+import { type ContactChange, planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "./find-delegations.rules.js";
+import { KnownPeople, lineOf } from "./known-people.rules.js";
 
 /** One line of a list of delegates as the client sent it. */
 export interface ListedRow {
   /** The line number that messages use. By default the position in the list, from 1. */
   readonly line?: number | null;
+  readonly sheet?: string | null;
   readonly country: string;
   readonly name: string;
   readonly function: string;
+  /** Empty: remove the address. Without a value, the address or language stays. */
+  readonly email?: string | null;
+  readonly language?: Locale | null;
 }
 
 /** A person who is in a delegation now. */
 export interface CurrentDelegate {
   readonly delegateId: string;
+  readonly participationId: string;
   readonly name: string;
   readonly function: string;
 }
@@ -31,48 +40,49 @@ export interface DelegationRoster extends Nameable {
 }
 
 export interface RowProblem {
-  readonly field: "country" | "name" | "function";
+  readonly field: "country" | "name" | "function" | "email";
   readonly message: string;
 }
 
 /** What one line changes. */
 export interface PlannedRow {
   readonly number: number;
-  readonly action: "ADD" | "CHANGE_FUNCTION" | "UNCHANGED" | "PROBLEM";
+  readonly sheet: string | null;
+  readonly action: "ADD" | "CHANGE_FUNCTION" | "CHANGE_CONTACT" | "UNCHANGED" | "PROBLEM";
   readonly delegation: DelegationRoster | null;
   /** The normalised name that will be stored. */
   readonly name: string;
   readonly function: string;
   readonly member: CurrentDelegate | null;
   readonly former: FormerDelegate | null;
+  readonly contact?: ContactChange;
   readonly problem: RowProblem | null;
 }
 
 /** A delegation has at most one delegate with this function. */
 export const HEAD = "HEAD";
-const NAME_LENGTH = 200;
 /** The people on one list. */
-export const MOST_ROWS = 500;
+export const MOST_ROWS = 5_000;
 /** The same limit as for delegations in a conference file. */
 export const MOST_DELEGATES = 50;
-
-/** Normalises a name for comparison: Unicode NFC, lower case, trimmed, single spaces between words. */
-export function foldName(name: string): string {
-  return normalizeText(name).replace(/\s+/g, " ").toLowerCase();
-}
 
 /**
  * Returns what each line of a list would change. People are identified by their delegation and name. A head can only be
  * replaced by another head, never removed. The lines without problems have the same effect if they are enrolled alone.
  */
-export function planEnrolment(rows: readonly ListedRow[], rosters: readonly DelegationRoster[]): PlannedRow[] {
+export function planEnrolment(
+  rows: readonly ListedRow[],
+  rosters: readonly DelegationRoster[],
+  contacts: readonly StoredContact[] = [],
+): PlannedRow[] {
   const find = delegationFinder(rosters);
-  const firstLines = new Map<string, number>();
-  let planned = rows.map((row, index) => identify(row, row.line ?? index + 1, find(row.country), firstLines));
+  const people = new Map(rosters.map((roster) => [roster, new KnownPeople(roster)]));
+  const identified = rows.map((row, index) => identify(row, row.line ?? index + 1, find(row.country), people));
+  let planned = planContacts(identified, rows, contacts);
   // A line can depend on another one, such as the old head on the new head. So each new problem can cause others.
   for (let problems = -1; problems < countProblems(planned);) {
     problems = countProblems(planned);
-    planned = checkDelegations(planned, rosters);
+    planned = checkDelegations(planned);
   }
   return planned;
 }
@@ -80,16 +90,10 @@ export function planEnrolment(rows: readonly ListedRow[], rosters: readonly Dele
 const countProblems = (rows: readonly PlannedRow[]): number => rows.filter(({ problem }) => problem).length;
 
 /** Checks the lines without problems against the rules that concern a whole delegation. */
-function checkDelegations(rows: readonly PlannedRow[], rosters: readonly DelegationRoster[]): PlannedRow[] {
-  const heads = new Map(
-    rosters.map((roster) => [
-      roster.id,
-      headsIn(
-        rows.filter((row) => row.delegation === roster),
-        roster,
-      ),
-    ]),
-  );
+function checkDelegations(rows: readonly PlannedRow[]): PlannedRow[] {
+  const heads = new Map<string, Heads>();
+  for (const [roster, own] of groupBy(rows, (row) => row.delegation))
+    if (roster) heads.set(roster.id, headsIn(own, roster));
   const added = new Map<string, number>();
   return rows.map((row) => {
     if (row.problem || !row.delegation) return row;
@@ -98,42 +102,24 @@ function checkDelegations(rows: readonly PlannedRow[], rosters: readonly Delegat
   });
 }
 
-/** `firstLines` contains the line in which each person was first listed, to find people who are listed twice. */
 function identify(
   row: ListedRow,
   number: number,
   { found, isClear }: FoundDelegations<DelegationRoster>,
-  firstLines: Map<string, number>,
+  people: ReadonlyMap<DelegationRoster, KnownPeople>,
 ): PlannedRow {
   const delegation = isClear ? found[0]! : null;
+  const line = { number, sheet: row.sheet ?? null };
   const name = normalizeText(row.name);
-  const nameProblem = textProblem(name, NAME_LENGTH);
-  const matching =
-    delegation && !nameProblem ? delegation.members.filter((one) => foldName(one.name) === foldName(name)) : [];
-  const [member = null] = matching;
-  const former = member
-    ? null
-    : (delegation?.formerMembers.find((one) => foldName(one.name) === foldName(name)) ?? null);
-  const key = `${delegation?.id} ${foldName(name)}`;
-  const firstLine = firstLines.get(key);
-  if (delegation && !nameProblem && firstLine === undefined) firstLines.set(key, number);
-  const problem: RowProblem | null = !delegation
-    ? { field: "country", message: countryProblem(row.country, found) }
-    : nameProblem
-      ? { field: "name", message: nameProblem }
-      : firstLine !== undefined
-        ? { field: "name", message: `The list has this person in line ${firstLine} already.` }
-        : matching.length > 1
-          ? { field: "name", message: "Several delegates of the delegation have this name. Change them one by one." }
-          : null;
-  const action = problem
-    ? "PROBLEM"
-    : !member
-      ? "ADD"
-      : member.function === row.function
-        ? "UNCHANGED"
-        : "CHANGE_FUNCTION";
-  return { number, action, delegation, name, function: row.function, member, former, problem };
+  const {
+    member = null,
+    former = null,
+    message,
+  } = delegation ? people.get(delegation)!.identify(name, line) : { message: countryProblem(row.country, found) };
+  const problem: RowProblem | null = message ? { field: delegation ? "name" : "country", message } : null;
+  const change = !member ? "ADD" : member.function === row.function ? "UNCHANGED" : "CHANGE_FUNCTION";
+  const action = problem ? "PROBLEM" : change;
+  return { ...line, action, delegation, name, function: row.function, member, former, problem };
 }
 
 function countryProblem(text: string, found: readonly DelegationRoster[]): string {
@@ -166,7 +152,7 @@ function headsIn(rows: readonly PlannedRow[], { members }: DelegationRoster): He
 function headProblem(row: PlannedRow, { current, currentRow, newRow }: Heads): RowProblem | null {
   const problem = (message: string): RowProblem => ({ field: "function", message });
   if (row.function === HEAD && newRow !== row)
-    return problem(`Line ${newRow!.number} names the head already. List only one head.`);
+    return problem(`L${lineOf(newRow!).slice(1)} names the head already. List only one head.`);
   if (row.function === HEAD && current && row.member !== current && !currentRow)
     return problem(`${current.name} heads the delegation. List this person too, with another function.`);
   if (row === currentRow && row.function !== HEAD && !newRow)

@@ -2,9 +2,14 @@ import type { EntityManager } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { DataRejected } from "../../platform/database/batch-insert.js";
 import { requireId } from "../../platform/graphql/input.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { readAddress } from "../mail/address.rules.js";
+import { lockContacts } from "../mail/lock-contacts.js";
+import { storeContacts } from "../mail/store-contacts.js";
 import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
@@ -15,11 +20,15 @@ import { requireSecretariat } from "./delegation-access.js";
 import { type DelegationRoster, HEAD, MOST_ROWS, planEnrolment, type PlannedRow } from "./enrolment.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
-import { rostersOf, roundTablesOf } from "./delegation-rosters.js";
+import { contactsOf, delegationsOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
+import { delegationFinder } from "./find-delegations.rules.js";
 
 /** Enrols delegates from a list: adds new people and changes functions, but removes nobody. */
 export class EnrolmentService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly codes: AccessCodeService,
+  ) {}
 
   /**
    * Applies all lines of the list, or none if one has a problem, and returns what each line changed. Repeating it changes
@@ -41,16 +50,27 @@ export class EnrolmentService {
     await requireSecretariat(tx, viewer, id);
     if (rows.length < 1 || rows.length > MOST_ROWS)
       refuseInput("VALUE_OUT_OF_RANGE", "rows", `Send 1 to ${MOST_ROWS} lines.`);
-    const delegationIds = rostersIn(planEnrolment(rows, await rostersOf(tx, id))).map((roster) => roster.id);
+    const delegations = await delegationsOf(tx, id);
+    const find = delegationFinder(delegations);
+    const delegationIds = [...new Set(rows.flatMap(({ country }) => find(country).found.map((one) => one.id)))];
+    // This also refuses API tokens, before a problem of a line could tell them whose an address is.
+    const hasContacts = rows.some(({ email, language }) => email != null || language != null);
+    if (hasContacts) await lockContacts(tx, id);
     const roundTables = await this.lock(tx, viewer, id, delegationIds);
-    const planned = planEnrolment(rows, await rostersOf(tx, id));
+    const addresses = rows.flatMap(({ email }) => readAddress(email ?? "") ?? []);
+    const contacts = hasContacts ? await contactsOf(tx, id, delegationIds, addresses) : [];
+    const planned = planEnrolment(rows, await rostersOf(tx, delegations, delegationIds), contacts);
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
     await requireRoomForDelegates(tx, id, valid.filter(({ member }) => !member).length);
-    const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned));
-    for (const roster of rostersIn(valid))
-      publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, valid, added);
+    const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned, valid));
+    const contactChanges = valid.flatMap((row) =>
+      row.contact ? { participationId: (row.member ?? added.get(row)!).participationId, ...row.contact.after } : [],
+    );
+    await storeContacts(tx, this.codes, id, contactChanges);
+    for (const [roster, own] of groupBy(valid, (row) => row.delegation!))
+      publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, own, added);
     // After a dry run, the added delegates do not exist.
     return planned.map((row) => new EnrolmentRow(row, dryRun ? undefined : added.get(row)?.delegateId));
   }
@@ -80,17 +100,13 @@ export class EnrolmentService {
 }
 
 /** Marks the line that the database did not accept. Throws other errors. */
-function refuseRejected(error: unknown, planned: readonly PlannedRow[]): never {
+function refuseRejected(error: unknown, planned: readonly PlannedRow[], written: readonly PlannedRow[]): never {
   if (!(error instanceof DataRejected)) throw error;
   const problem = { field: "name" as const, message: error.message };
   const marked = planned.map((row) =>
-    row.number === error.path[0] ? { ...row, action: "PROBLEM" as const, problem } : row,
+    row === written[error.path[0] as number] ? { ...row, action: "PROBLEM" as const, problem } : row,
   );
   return refuse(new EnrolmentHasProblems(marked.map((row) => new EnrolmentRow(row))));
-}
-
-function rostersIn(rows: readonly PlannedRow[]): DelegationRoster[] {
-  return [...new Set(rows.flatMap(({ delegation }) => delegation ?? []))];
 }
 
 /** Publishes the events for one delegation: the same that the mutations for single delegates would publish. */
@@ -98,13 +114,12 @@ function publishEnrolment(
   tx: Transaction,
   topicIds: readonly string[],
   roster: DelegationRoster,
-  rows: readonly PlannedRow[],
+  own: readonly PlannedRow[],
   added: ReadonlyMap<PlannedRow, AddedDelegate>,
 ): void {
-  const own = rows.filter((row) => row.delegation === roster);
   const idOf = (row: PlannedRow): string => row.member?.delegateId ?? added.get(row)!.delegateId;
   const currentHead = roster.members.find((one) => one.function === HEAD);
-  const newHead = own.find((row) => row.function === HEAD && row.action !== "UNCHANGED");
+  const newHead = own.find((row) => row.function === HEAD && row.member?.function !== HEAD);
   const isHandedOver = newHead !== undefined && currentHead !== undefined;
   for (const row of own) {
     const delegate = added.get(row);

@@ -1,11 +1,62 @@
-import { Ctx, Field, Int, ObjectType } from "type-graphql";
+import { Ctx, Field, InputType, Int, ObjectType } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
+import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import type { PlannedRow } from "./enrolment.rules.js";
 import { EnrolmentAction } from "./enrolment.enums.js";
+
+@InputType({ description: "One line of a list of delegates." })
+export class DelegateRowInput {
+  @Field(() => Int, {
+    nullable: true,
+    description: "The number of the line in your file, for messages. By default the position in `rows`, from 1.",
+  })
+  line?: number | null;
+
+  @Field(() => String, { nullable: true, description: "The sheet of the line, for messages." })
+  sheet?: string | null;
+
+  @Field(() => String, {
+    description:
+      "The delegation: an ISO 3166-1 code of two or three letters, a name of the country in Arabic, English, French or Spanish, or the name of an observer organisation.",
+  })
+  country!: string;
+
+  @Field(() => String, {
+    description:
+      "The person's name, up to 200 characters. A delegate of the delegation with the same name is treated as the same person. Case, extra spaces, invisible characters and the kind of apostrophe are ignored. A placeholder such as TBC, or a name that differs from another one only in accents or punctuation, is a problem.",
+  })
+  name!: string;
+
+  @Field(() => DelegateFunction, { description: "The function in the delegation." })
+  function!: DelegateFunction;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The person's own e-mail address. An empty text removes it; without a value it stays. API tokens cannot send this or `language`.",
+  })
+  email?: string | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of mails, for a person with an address. Without a value it stays.",
+  })
+  language?: Locale | null;
+}
+
+@ObjectType({ description: "The e-mail address and language that a person had before a list changed them." })
+@guard(inherited)
+export class PreviousContact {
+  @Field(() => String, { nullable: true, description: "The address; null if the person had none." })
+  email!: string | null;
+
+  @Field(() => Locale, { nullable: true, description: "The language of mails; null if none was chosen." })
+  language!: Locale | null;
+}
 
 @ObjectType({ description: "One line of a list of delegates and what it changes." })
 @guard(inherited)
@@ -21,6 +72,12 @@ export class EnrolmentRow {
     description: "The person's previous function; null if the person was not in the delegation.",
   })
   before: DelegateFunction | null;
+
+  @Field(() => PreviousContact, {
+    nullable: true,
+    description: "The person's previous address and language; null if the line changes neither.",
+  })
+  contactBefore: PreviousContact | null;
 
   @Field(() => String, {
     nullable: true,
@@ -43,6 +100,8 @@ export class EnrolmentRow {
     this.number = planned.number;
     this.action = EnrolmentAction[planned.action];
     this.before = planned.member && DelegateFunction[planned.member.function as DelegateFunction];
+    const contact = planned.problem ? undefined : planned.contact?.before;
+    this.contactBefore = contact ? { email: contact.address, language: contact.language } : null;
     this.field = planned.problem?.field ?? null;
     this.message = planned.problem?.message ?? null;
     this.delegationId = planned.delegation?.id ?? null;

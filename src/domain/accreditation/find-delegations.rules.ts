@@ -29,7 +29,7 @@ export function delegationFinder<Delegation extends Nameable>(
   for (const delegation of delegations)
     for (const key of new Set(delegation.names.map(foldCountryName)))
       byName.set(key, [...(byName.get(key) ?? []), delegation]);
-  return (text) => {
+  const find = (text: string): FoundDelegations<Delegation> => {
     const key = foldCountryName(text);
     const named = byName.get(key);
     if (named) return { found: named, isClear: named.length === 1 };
@@ -37,4 +37,7 @@ export function delegationFinder<Delegation extends Nameable>(
     const found = delegations.filter(({ country }) => country !== null && codes.includes(country));
     return { found, isClear: found.length === 1 && codes.length === 1 };
   };
+  // A list repeats its countries.
+  const known = new Map<string, FoundDelegations<Delegation>>();
+  return (text) => known.get(text) ?? known.set(text, find(text)).get(text)!;
 }

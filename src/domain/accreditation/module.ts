@@ -11,14 +11,14 @@ import * as accreditationEvents from "./accreditation.events.js";
 
 export const accreditationModule: DomainModule = {
   events: [accreditationEvents],
-  create: ({ database, transactions }) => ({
+  create: ({ database, transactions, codes }) => ({
     resolvers: [
       new AcceptCredentialsMutations(new CredentialsService(transactions)),
       new AccreditationMutations(
         new CredentialsService(transactions),
         new CredentialsOfficerService(transactions),
         new DelegateService(transactions),
-        new EnrolmentService(transactions),
+        new EnrolmentService(transactions, codes),
       ),
       new DelegateListResolver(new DelegateListService(database)),
     ],

@@ -16,7 +16,7 @@ export interface AddedDelegate {
 
 /**
  * Writes the planned changes. The number of statements does not depend on the length of the list. The previous head changes
- * function first, because a unique index allows only one head.
+ * function first, because a unique index allows only one head. The path of a `DataRejected` is the index of the row.
  */
 export async function writeEnrolment(
   tx: EntityManager,
@@ -29,11 +29,7 @@ export async function writeEnrolment(
     tx,
     changes.filter((row) => !isHead(row)),
   );
-  const added = await addPeople(
-    tx,
-    conferenceId,
-    rows.filter((row) => row.action === "ADD"),
-  );
+  const added = await addPeople(tx, conferenceId, rows);
   await setFunctions(tx, changes.filter(isHead));
   return added;
 }
@@ -49,8 +45,10 @@ async function setFunctions(tx: EntityManager, rows: readonly PlannedRow[]): Pro
 async function addPeople(
   tx: EntityManager,
   conferenceId: string,
-  rows: readonly PlannedRow[],
+  all: readonly PlannedRow[],
 ): Promise<Map<PlannedRow, AddedDelegate>> {
+  const indexes = new Map(all.map((row, index) => [row, index]));
+  const rows = all.filter((row) => row.action === "ADD");
   const returning = await tx.findBy(Participation, {
     id: In(rows.flatMap(({ former }) => former?.participationId ?? [])),
   });
@@ -63,13 +61,13 @@ async function addPeople(
   const people = [...added]
     .filter(([row]) => !row.former)
     .map(([row, { participationId }]) => ({
-      path: [row.number],
+      path: [indexes.get(row)!],
       name: row.name,
       participationId,
       accountId: uuidv7(),
     }));
   const delegates = [...added].map(([row, { delegateId, participationId }]) => ({
-    path: [row.number],
+    path: [indexes.get(row)!],
     row: {
       id: delegateId,
       delegationId: row.delegation!.id,

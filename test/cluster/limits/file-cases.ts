@@ -1,8 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { zipSync } from "fflate";
 import { packageRoot } from "../../../src/platform/package-root.js";
 import { runCommand } from "../../support/command.js";
+import { textCell, withRows, workbookOf } from "../../support/workbooks.js";
 import { HEAP_CAP } from "./page.js";
 import { accents, ACCEPTED, type Case, RESULT, type Scene, send, times } from "./scene.js";
 
@@ -12,21 +14,41 @@ const READ_LIST = `query ($input: ReadDelegateListInput!) { result: readDelegate
 
 const readList = ({ secretariat, conference }: Scene, file: string): Promise<string> =>
   send(secretariat, READ_LIST, { input: { conferenceId: conference.id, file } });
+const readWorkbook = ({ secretariat, conference }: Scene, bytes: Uint8Array): Promise<string> =>
+  send(secretariat, READ_LIST, {
+    input: { conferenceId: conference.id, workbook: Buffer.from(bytes).toString("base64") },
+  });
+const readWithCells = async (scene: Scene, row: number, cells: string): Promise<string> =>
+  readWorkbook(scene, withRows(await workbookOf({ List: [["Country", "Name"]] }), `<row r="${row}">${cells}</row>`));
 const people = (count: number): string =>
   `Country,Name,Function\n${times(count, (index) => `ZM,Person ${index},Adviser`).join("\n")}`;
 
 export const FILE_CASES: Readonly<Record<string, Case>> = {
   "people in a list": {
     attempt: (scene, size) => readList(scene, people(size)),
-    farPast: (scene) => readList(scene, people(4_999)),
+    farPast: (scene) => readList(scene, people(9_999)),
   },
-  "lines of a list, without the empty ones at its end": {
+  "lines of a list, without empty ones": {
     attempt: (scene, size) => readList(scene, people(size - 1)),
     farPast: (scene) => readList(scene, "a\n".repeat(340_000)),
   },
-  "columns of a list": {
-    attempt: (scene, size) => readList(scene, `Country,Name,Function\nZM,Ada,Adviser${",".repeat(size - 3)}`),
-    farPast: (scene) => readList(scene, `a${",".repeat(1_000_000)}`),
+  "columns of a list, without empty ones": {
+    attempt: (scene, size) => readList(scene, `Country,Name,Function\nZM,Ada,Adviser${",a".repeat(size - 3)}`),
+    farPast: (scene) => readList(scene, ",a".repeat(500_000)),
+  },
+  "unpacked size of a workbook, without pictures": {
+    attempt: (scene, size) => readWorkbook(scene, zipSync({ "xl/workbook.xml": new Uint8Array(size) })),
+  },
+  "last row with a value in a sheet": {
+    attempt: (scene, size) => readWithCells(scene, size, textCell(`A${size}`, "Note")),
+    farPast: (scene) => readWithCells(scene, 1_048_576, textCell("XFD1048576", "Note")),
+  },
+  "last column with a value in a sheet": {
+    // GA is column 183.
+    attempt: (scene, size) => readWithCells(scene, 3, textCell(`G${String.fromCharCode(65 + size - 183)}3`, "Note")),
+  },
+  "characters in the cells of a workbook": {
+    attempt: async (scene, size) => readWorkbook(scene, await workbookOf({ List: [["a".repeat(size)]] })),
   },
   "characters of a file for `rotunda import`": {
     attempt: (scene, size) => importWithCommand(scene, EXAMPLE.padEnd(size)),
@@ -78,6 +100,9 @@ export const COSTLY_LISTS: Readonly<Record<string, (scene: Scene) => Promise<str
   "all lines and columns": (scene) => readList(scene, times(5_000, (index) => `${index}${",a".repeat(99)}`).join("\n")),
   "long cells in its first lines": (scene) =>
     readList(scene, times(30, () => times(100, (index) => `${index} ${"ab ".repeat(110)}`).join()).join("\n")),
+  "a row that has a very high number and a value in its first cell": (scene) =>
+    readWithCells(scene, 4_000_000_000, textCell("A2", "Note")),
+  "capitals in an address": (scene) => readList(scene, `Country,Name,E-mail\nZM,Ada,${"AB ".repeat(330_000)}`),
   quotes: (scene) => readList(scene, '"a'.repeat(330_000)),
 };
 

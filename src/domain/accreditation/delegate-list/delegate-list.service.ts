@@ -1,12 +1,15 @@
 import type { Database } from "../../../platform/database/database.js";
 import { requireId } from "../../../platform/graphql/input.js";
+import { REASONS } from "../../error-reason.enums.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput } from "../../refusals.js";
 import { requireSecretariat } from "../delegation-access.js";
-import { rostersOf } from "../delegation-rosters.js";
+import { delegationsOf } from "../delegation-rosters.js";
 import { MOST_ROWS } from "../enrolment.rules.js";
-import { readDelegateList } from "./delegate-list.rules.js";
-import { DelegateList, type ReadDelegateListInput } from "./delegate-list.types.js";
+import type { ReadDelegateListInput } from "./delegate-list-input.types.js";
+import { type ListAnswers, readDelegateList } from "./delegate-list.rules.js";
+import { DelegateList } from "./delegate-list.types.js";
+import { readInProcess } from "./workbook/read-in-process.js";
 
 /** Reads lists of delegates from files. Changes nothing. */
 export class DelegateListService {
@@ -16,22 +19,35 @@ export class DelegateListService {
     const id = requireId(input.conferenceId);
     const delegations = await this.database.read(async (tx) => {
       await requireSecretariat(tx, viewer, id);
-      return rostersOf(tx, id);
+      return delegationsOf(tx, id);
     });
-    const reading = readDelegateList(input.file, delegations, {
-      columns: new Map(input.columns.map(({ column, content }) => [column, content])),
-      functions: new Map(input.functions.map((answer) => [answer.text, answer.function ?? null])),
-      countries: new Map(input.countries.map(({ text, country }) => [text, country ?? null])),
-      countryFromAbove: input.countryFromAbove ?? null,
-    });
-    if (typeof reading === "string") return refuseInput("VALUE_INVALID", "file", reading);
+    const { file, workbook } = input;
+    if ((file == null) === (workbook == null))
+      refuseInput(file == null ? "VALUE_MISSING" : "VALUES_CONFLICT", "file", "Send either file or workbook.");
+    const [field, answers] = [workbook == null ? "file" : "workbook", answersIn(input)];
+    const reading =
+      workbook == null
+        ? readDelegateList(file!, delegations, answers)
+        : await readInProcess({ workbook, delegations, answers });
+    if (typeof reading === "string") return refuseInput("VALUE_INVALID", field, reading);
+    if ("reason" in reading) return refuseInput(reading.reason, field, reading.detail ?? REASONS[reading.reason]);
     const count = reading.people?.people.length ?? 0;
     if (count > MOST_ROWS)
       refuseInput(
         "VALUE_OUT_OF_RANGE",
-        "file",
+        field,
         `The list has ${count} people. Divide it into lists of up to ${MOST_ROWS}.`,
       );
     return new DelegateList(reading);
   }
+}
+
+function answersIn(input: ReadDelegateListInput): ListAnswers {
+  return {
+    sheets: input.sheets ?? null,
+    columns: new Map(input.columns.map(({ column, content }) => [column, content])),
+    functions: new Map(input.functions.map((answer) => [answer.text, answer.function ?? null])),
+    countries: new Map(input.countries.map(({ text, country }) => [text, country ?? null])),
+    countryFromAbove: input.countryFromAbove ?? null,
+  };
 }

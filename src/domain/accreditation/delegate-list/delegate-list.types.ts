@@ -1,99 +1,52 @@
-import { Ctx, Field, ID, InputType, Int, ObjectType, registerEnumType } from "type-graphql";
+import { Ctx, Field, Int, ObjectType } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
+import { Locale } from "../../../platform/graphql/locale.js";
 import { mutationResult } from "../../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { smallRows } from "../../../platform/graphql/row-budget.js";
 import { DelegateFunction } from "../../conference/delegations/delegate.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
-import type { ListColumn, ListedPerson, ListReading, UnknownTerm } from "./delegate-list.rules.js";
+import type { ListColumn } from "./columns.rules.js";
+import { ColumnContent } from "./delegate-list.enums.js";
+import type { ListReading } from "./delegate-list.rules.js";
+import type { ListedPerson, UnknownTerm } from "./people.rules.js";
+import type { ListSheet } from "./sheets.rules.js";
 
-export enum ColumnContent {
-  DELEGATION = "DELEGATION",
-  NAME = "NAME",
-  FIRST_NAME = "FIRST_NAME",
-  LAST_NAME = "LAST_NAME",
-  FUNCTION = "FUNCTION",
-  OTHER = "OTHER",
-}
-registerEnumType(ColumnContent, {
-  name: "DelegateListColumnContent",
-  description: "What a column of a list of delegates contains.",
-  valuesConfig: {
-    DELEGATION: { description: "The country or the observer organisation." },
-    NAME: { description: "The name of the person." },
-    FIRST_NAME: { description: "The first name, if the family name has its own column." },
-    LAST_NAME: { description: "The family name, if the first name has its own column." },
-    FUNCTION: { description: "The function in the delegation." },
-    OTHER: { description: "Something that is not needed." },
-  },
-});
+@ObjectType({ description: "A sheet of a workbook that is not empty." })
+@guard(inherited)
+export class DelegateListSheet {
+  @Field(() => String, { description: "The name of the sheet." })
+  name: string;
 
-@InputType({ description: "The answer to the question what a column of a list of delegates contains." })
-export class ColumnAnswerInput {
-  @Field(() => Int, { description: "The number of the column, from 1." })
-  column!: number;
-
-  @Field(() => ColumnContent, { description: "What the column contains." })
-  content!: ColumnContent;
-}
-
-@InputType({ description: "The answer to the question which function a text in a list of delegates means." })
-export class FunctionAnswerInput {
-  @Field(() => String, { description: "The text in the list. An empty text stands for people without a function." })
-  text!: string;
-
-  @Field(() => DelegateFunction, { nullable: true, description: "The function. Null: leave these people out." })
-  function?: DelegateFunction | null;
-}
-
-@InputType({ description: "The answer to the question which delegation a text in a list of delegates means." })
-export class CountryAnswerInput {
-  @Field(() => String, { description: "The text in the list." })
-  text!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The code of the country, or the name of the observer organisation. Null: leave these people out.",
-  })
-  country?: string | null;
-}
-
-@InputType({
-  description:
-    "Input for reading a list of delegates. Send it without answers first, then again with the answers to the questions in the result.",
-})
-export class ReadDelegateListInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-
-  @Field(() => String, {
-    description:
-      "The text of a CSV file with at most 500 people. Commas, semicolons, tabs or vertical lines separate the columns. Titles above the headings and empty lines are ignored.",
-  })
-  file!: string;
-
-  @Field(() => [ColumnAnswerInput], { defaultValue: [], description: "What the columns contain." })
-  columns!: ColumnAnswerInput[];
-
-  @Field(() => [FunctionAnswerInput], { defaultValue: [], description: "Which functions the texts mean." })
-  functions!: FunctionAnswerInput[];
-
-  @Field(() => [CountryAnswerInput], { defaultValue: [], description: "Which delegations the texts mean." })
-  countries!: CountryAnswerInput[];
+  @Field(() => Boolean, { description: "Whether the workbook hides the sheet." })
+  isHidden: boolean;
 
   @Field(() => Boolean, {
     nullable: true,
-    description:
-      "What a line without a country means. True: the country of the line above, as in merged cells. False: the country is missing.",
+    description: "Whether its people are on the list. Null is a question: answer it in `sheets`.",
   })
-  countryFromAbove?: boolean | null;
+  isRead: boolean | null;
+
+  @Field(() => [Int], { description: "The lines of this sheet that are left out, because they name nobody." })
+  linesWithoutName: number[];
+
+  constructor({ name, isHidden, isRead }: ListSheet, linesWithoutName: readonly number[]) {
+    this.name = name;
+    this.isHidden = isHidden;
+    this.isRead = isRead;
+    this.linesWithoutName = [...linesWithoutName];
+  }
 }
 
 @ObjectType({ description: "A column of a list of delegates." })
 @guard(inherited)
 export class DelegateListColumn {
-  @Field(() => Int, { description: "The number of the column, from 1." })
+  @Field(() => Int, {
+    description:
+      "The number of the column, from 1. A sheet with other headings continues the numbers of those before it.",
+  })
   number: number;
 
   @Field(() => String, { description: "The heading; empty if there is none." })
@@ -118,9 +71,13 @@ export class DelegateListColumn {
 
 @ObjectType({ description: "A person on a list of delegates. `enrolDelegates` accepts the same fields." })
 @guard(inherited)
+@smallRows
 export class ListedDelegate {
-  @Field(() => Int, { description: "The number of the line in the file." })
+  @Field(() => Int, { description: "The number of the line in the file, or in its sheet." })
   line: number;
+
+  @Field(() => String, { nullable: true, description: "The name of the sheet, if several sheets are read." })
+  sheet: string | null;
 
   @Field(() => String, { description: "The name of the person." })
   name: string;
@@ -138,10 +95,25 @@ export class ListedDelegate {
   })
   function: DelegateFunction | null;
 
+  @Field(() => String, {
+    nullable: true,
+    description: "The e-mail address as it is written; null if the line has none.",
+  })
+  email: string | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language; null unless the line names one working language.",
+  })
+  language: Locale | null;
+
   constructor(person: ListedPerson) {
     this.line = person.number;
+    this.sheet = person.sheet;
     this.name = person.name;
     this.country = person.country;
+    this.email = person.email;
+    this.language = person.language;
     this.function = person.function && DelegateFunction[person.function];
   }
 }
@@ -155,9 +127,13 @@ export class UnknownFunction {
   @Field(() => [Int], { description: "The lines that have the text." })
   lines: number[];
 
-  constructor({ text, lines }: UnknownTerm) {
+  @Field(() => [String], { description: "The names of up to five people in these lines." })
+  names: string[];
+
+  constructor({ text, lines, names }: UnknownTerm) {
     this.text = text;
     this.lines = [...lines];
+    this.names = [...names];
   }
 }
 
@@ -170,12 +146,16 @@ export class UnknownCountry {
   @Field(() => [Int], { description: "The lines that have the text." })
   lines: number[];
 
+  @Field(() => [String], { description: "The names of up to five people in these lines." })
+  names: string[];
+
   constructor(
-    { text, lines }: UnknownTerm,
+    { text, lines, names }: UnknownTerm,
     private readonly candidateIds: readonly string[],
   ) {
     this.text = text;
     this.lines = [...lines];
+    this.names = [...names];
   }
 
   @Field(() => [Delegation], { description: "The delegations that the text can mean. Often there are none." })
@@ -187,15 +167,19 @@ export class UnknownCountry {
 
 @ObjectType({
   description:
-    "A list of delegates as the server understands it. It is complete when no question is open: no column without content, and no unknown function, unknown country or line without a country.",
+    "A list of delegates as the server understands it. It is complete when no question is open: no sheet without `isRead`, no column without content, and no unknown function, unknown country or line without a country.",
 })
 @guard(inherited)
 export class DelegateList {
+  @Field(() => [DelegateListSheet], { description: "The sheets of a workbook; empty for a CSV file." })
+  sheets: DelegateListSheet[];
+
   @Field(() => [DelegateListColumn], { description: "The columns." })
   columns: DelegateListColumn[];
 
   @Field(() => [ListedDelegate], {
-    description: "The people on the list. Like all lists of texts and lines, it is empty until all columns are known.",
+    description:
+      "The people on the list. Like all lists of texts and lines, it is empty until all sheets and columns are known.",
   })
   people: ListedDelegate[];
 
@@ -213,7 +197,10 @@ export class DelegateList {
   @Field(() => [Int], { description: "Lines that are left out, because they name nobody." })
   linesWithoutName: number[];
 
-  constructor({ columns, people }: ListReading<{ readonly id: string }>) {
+  constructor({ sheets, columns, people }: ListReading<{ readonly id: string }>) {
+    this.sheets = sheets.map(
+      (sheet) => new DelegateListSheet(sheet, people?.linesWithoutNameBySheet.get(sheet.name) ?? []),
+    );
     this.columns = columns.map((column) => new DelegateListColumn(column));
     this.people = people?.people.map((person) => new ListedDelegate(person)) ?? [];
     this.unknownFunctions = people?.unknownFunctions.map((term) => new UnknownFunction(term)) ?? [];

@@ -1,7 +1,9 @@
+import type { Locale } from "../../../platform/graphql/locale.js";
 import { foldCountryName } from "../../conference/find-countries.rules.js";
 
 /** What a column of a list of delegates contains. */
-export type ColumnContent = "DELEGATION" | "NAME" | "FIRST_NAME" | "LAST_NAME" | "FUNCTION" | "OTHER";
+export type ColumnContent =
+  "DELEGATION" | "NAME" | "FIRST_NAME" | "LAST_NAME" | "FUNCTION" | "EMAIL" | "LANGUAGE" | "OTHER";
 export type FunctionName = "HEAD" | "ALTERNATE" | "DELEGATE" | "ADVISER";
 
 /** Headings in English, French, Spanish and Arabic. A heading that is not here is a question for the user. */
@@ -21,7 +23,12 @@ const HEADINGS: Readonly<Record<ColumnContent, string>> = {
   LAST_NAME: `last name|surname|family name|nom de famille|apellido|apellidos|اللقب|اسم العائلة|الاسم العائلي`,
   FUNCTION: `function|role|function in the delegation|role in the delegation|fonction|rôle
     |fonction dans la délégation|función|función en la delegación|الصفة|الصفة في الوفد`,
-  OTHER: `no|nr|n°|number|numéro|número|رقم|الرقم|email|e-mail|email address|courriel|correo electrónico|correo|البريد الإلكتروني
+  EMAIL: `email|e-mail|mail|email address|e-mail address|courriel|mél|adresse électronique|adresse e-mail|adresse email|adresse mail
+    |adresse courriel|courrier électronique|correo electrónico|correo|correo-e|dirección de correo electrónico|dirección de correo
+    |البريد الإلكتروني|عنوان البريد الإلكتروني|الإيميل`,
+  LANGUAGE: `language|preferred language|working language|language of correspondence|langue|langue préférée|langue de travail
+    |langue de correspondance|idioma|lengua|idioma preferido|idioma de trabajo|اللغة|اللغة المفضلة|لغة العمل|لغة المراسلة`,
+  OTHER: `problem|no|nr|n°|number|numéro|número|رقم|الرقم
     |phone|telephone|mobile|téléphone|teléfono|الهاتف
     |gender|sex|mr/ms|sexe|civilité|sexo|tratamiento|الجنس
     |date of birth|passport|passport number|date de naissance|passeport|fecha de nacimiento|pasaporte|تاريخ الميلاد|جواز السفر`,
@@ -40,6 +47,17 @@ const FUNCTIONS: Readonly<Record<FunctionName, string>> = {
   ADVISER: "adviser|advisor|conseiller|conseillère|conseiller(ère)|asesor|asesora|asesor/a|مستشار|مستشارة",
 };
 
+const LANGUAGES: Readonly<Record<`${Locale}`, string>> = {
+  AR: "ar|ara|Arabic|arabe|العربية|عربي",
+  EN: "en|eng|English|anglais|inglés|الإنجليزية|الإنكليزية|إنجليزي|إنكليزي",
+  FR: "fr|fra|fre|French|français|francés|الفرنسية|فرنسي",
+  ES: "es|sp|spa|esp|Spanish|espagnol|español|castellano|الإسبانية|إسباني",
+};
+
+/** A name in four languages is shorter. Looking up the parts of a megabyte would take seconds. */
+const LONGEST_TERM = 400;
+
+const LANGUAGE_BY_TERM = index(LANGUAGES);
 const CONTENT_BY_HEADING = index(HEADINGS);
 const FUNCTION_BY_TERM = index(FUNCTIONS);
 
@@ -53,13 +71,19 @@ export function functionOf(text: string): FunctionName | null {
   return agreedMeaning(text, (part) => FUNCTION_BY_TERM.get(foldTerm(part)) ?? null);
 }
 
+/** Returns the working language that a name or a tag such as fr-CA means; null if it is not exactly one of the four. */
+export function languageOf(text: string): Locale | null {
+  const name = text.replace(/^([a-z]{2})[-_]\w{2,3}$/i, "$1");
+  return agreedMeaning(name, (part) => LANGUAGE_BY_TERM.get(foldTerm(part)) ?? null) as Locale | null;
+}
+
 /**
  * Returns what a text means, or what all its parts mean if they agree: bilingual lists write “Pays / Country” and
  * “Suisse (Switzerland)”.
  */
 export function agreedMeaning<Meaning>(text: string, find: (part: string) => Meaning | null): Meaning | null {
   const whole = find(text);
-  if (whole !== null) return whole;
+  if (whole !== null || text.length > LONGEST_TERM) return whole;
   const parts = text.split(/[/|()\n]|\s[-–—]\s/).filter((part) => part.trim() !== "");
   const meanings = new Set(parts.map(find));
   return meanings.size === 1 ? [...meanings][0]! : null;

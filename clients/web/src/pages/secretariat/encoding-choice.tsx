@@ -1,30 +1,30 @@
-import { useId, useState } from "react";
+import { useId, useMemo, useState } from "react";
 import { t } from "../../messages/messages.js";
-import { encodingOf, likelyEncoding, OLDER_ENCODINGS } from "./text-encoding.js";
+import { decodingsOf } from "./text-encoding.js";
 
 interface EncodingChoiceProps {
+  /** A text in an older encoding. */
   readonly bytes: Uint8Array;
   readonly onChoose: (text: string) => void;
 }
 
-/** Lets the user correct the encoding of a file that does not say which one it has. Shows nothing for other files. */
+/** Lets the user correct the encoding of a file that does not say which one it has. */
 export function EncodingChoice({ bytes, onChoose }: EncodingChoiceProps) {
   const name = useId();
-  const [chosen, choose] = useState(() => encodingOf(bytes) ?? likelyEncoding(bytes));
-  if (!(OLDER_ENCODINGS as readonly string[]).includes(chosen)) return null;
+  const decodings = useMemo(() => decodingsOf(bytes), [bytes]);
+  const [chosen, choose] = useState(decodings[0]!.encoding);
   return (
     <fieldset className="choices">
       <legend>{t("list.encoding")}</legend>
-      {OLDER_ENCODINGS.map((one) => {
-        const text = new TextDecoder(one).decode(bytes);
+      {decodings.map(({ encoding, sample }) => {
         const change = (): void => {
-          choose(one);
-          onChoose(text);
+          choose(encoding);
+          onChoose(new TextDecoder(encoding).decode(bytes));
         };
         return (
-          <label key={one} className="radio">
-            <input type="radio" name={name} checked={one === chosen} onChange={change} />
-            <bdi>{/.*[^\0-\x7f].*/.exec(text)?.[0].slice(0, 100)}</bdi>
+          <label key={encoding} className="radio">
+            <input type="radio" name={name} checked={encoding === chosen} onChange={change} />
+            <bdi>{sample}</bdi>
           </label>
         );
       })}

@@ -4,22 +4,37 @@ import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import type { Line } from "./types.js";
 
+interface EnrolmentTableProps {
+  readonly lines: readonly Line[];
+  /** Whether all lines, or some, have been enrolled. */
+  readonly isDone: boolean;
+  readonly isBegun: boolean;
+}
+
+/** Drawing thousands of lines at once would take seconds. */
+const LINES_AT_ONCE = 500;
+
 /** The lines of the list with the effect of each; optionally only those with problems. */
-export function EnrolmentTable({ lines, isDone }: { readonly lines: readonly Line[]; readonly isDone: boolean }) {
+export function EnrolmentTable({ lines, isDone, isBegun }: EnrolmentTableProps) {
   const [onlyProblems, setOnlyProblems] = useState(false);
+  const [most, setMost] = useState(LINES_AT_ONCE);
+  const hasSheets = lines.some(({ sheet }) => sheet !== null);
+  const hasContacts = lines.some(({ email, language }) => email !== null || language !== null);
   const count = (action: string): number => lines.filter(({ result }) => result?.action === action).length;
   const problems = count("PROBLEM");
   const shown = onlyProblems ? lines.filter(({ result }) => result?.action === "PROBLEM") : lines;
   return (
     <>
-      <p role="status" className={isDone ? "notice is-good" : problems > 0 ? "notice is-warning" : "notice"}>
-        {t(isDone ? "list.done" : "list.would", {
-          add: count("ADD"),
-          change: count("CHANGE_FUNCTION"),
-          same: count("UNCHANGED"),
-          problems,
-        })}
-      </p>
+      {(isDone || !isBegun) && (
+        <p role="status" className={isDone ? "notice is-good" : problems > 0 ? "notice is-warning" : "notice"}>
+          {t(isDone ? "list.done" : "list.would", {
+            add: count("ADD"),
+            change: count("CHANGE_FUNCTION") + count("CHANGE_CONTACT"),
+            same: count("UNCHANGED"),
+            problems,
+          })}
+        </p>
+      )}
       <label className="radio">
         <input type="checkbox" checked={onlyProblems} onChange={({ target }) => setOnlyProblems(target.checked)} />
         {t("list.onlyProblems")}
@@ -28,33 +43,56 @@ export function EnrolmentTable({ lines, isDone }: { readonly lines: readonly Lin
         <table className="list">
           <thead>
             <tr>
+              {hasSheets && <th scope="col">{t("list.sheet")}</th>}
               <th scope="col">{t("list.number")}</th>
               <th scope="col">{t("people.country")}</th>
               <th scope="col">{t("people.name")}</th>
               <th scope="col">{t("people.function")}</th>
+              {hasContacts && <th scope="col">{t("list.email")}</th>}
+              {hasContacts && <th scope="col">{t("list.language")}</th>}
               <th scope="col">{t("list.action")}</th>
             </tr>
           </thead>
           <tbody>
-            {shown.map((line) => (
-              <tr key={line.number} data-action={line.result?.action}>
-                <td className="number">{number(line.number)}</td>
-                <td dir="auto">{line.delegation}</td>
-                <td dir="auto">{line.name}</td>
-                <td>{enumLabel("function", line.function)}</td>
-                <td>
-                  {line.result ? enumLabel("enrolment", line.result.action) : "…"}
-                  {line.result?.message && (
-                    <span className="problem" lang="en" dir="auto">
-                      {line.result.message}
-                    </span>
-                  )}
-                </td>
-              </tr>
+            {shown.slice(0, most).map((line) => (
+              <LineRow key={`${line.sheet} ${line.number}`} line={line} hasContacts={hasContacts} />
             ))}
           </tbody>
         </table>
       </div>
+      {shown.length > most && (
+        <button type="button" className="button" onClick={() => setMost(most + LINES_AT_ONCE)}>
+          {t("list.more", { shown: number(most), all: number(shown.length) })}
+        </button>
+      )}
     </>
+  );
+}
+
+function LineRow({ line, hasContacts }: { readonly line: Line; readonly hasContacts: boolean }) {
+  const replaced = line.email && line.result?.contactBefore?.email;
+  return (
+    <tr data-action={line.result?.action}>
+      {line.sheet !== null && <td dir="auto">{line.sheet}</td>}
+      <td className="number">{number(line.number)}</td>
+      <td dir="auto">{line.delegation}</td>
+      <td dir="auto">{line.name}</td>
+      <td>{enumLabel("function", line.function)}</td>
+      {hasContacts && (
+        <td>
+          <bdi>{line.email}</bdi>{" "}
+          {replaced && replaced !== line.email && <small>{t("list.replaces", { address: replaced })}</small>}
+        </td>
+      )}
+      {hasContacts && <td>{line.language && enumLabel("language", line.language)}</td>}
+      <td>
+        {line.result ? enumLabel("enrolment", line.result.action) : "…"}
+        {line.result?.message && (
+          <span className="problem" lang="en" dir="auto">
+            {line.result.message}
+          </span>
+        )}
+      </td>
+    </tr>
   );
 }

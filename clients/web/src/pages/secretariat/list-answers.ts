@@ -21,6 +21,8 @@ const CONTENTS: readonly DelegateListColumnContent[] = [
   "FIRST_NAME",
   "LAST_NAME",
   "FUNCTION",
+  "EMAIL",
+  "LANGUAGE",
   "OTHER",
 ];
 /** The value that leaves people out. No function and no delegation is called so. */
@@ -28,8 +30,8 @@ const NOBODY = "-";
 
 /** Returns a question for everything that the server does not know for certain. */
 export function questionsAbout(list: DelegateList, delegations: DelegationNames): Question[] {
-  const peopleIn = (lines: readonly number[]): string =>
-    listOf(list.people.flatMap(({ line, name }) => (lines.includes(line) ? name : [])).slice(0, 5));
+  const lines = new Set(list.linesWithoutCountry);
+  const withoutCountry = list.people.filter(({ line, country }) => country === "" && lines.has(line));
   const nobody = [NOBODY, t("list.leaveOut")] as const;
   const options = delegationOptions(delegations);
   return [
@@ -39,16 +41,16 @@ export function questionsAbout(list: DelegateList, delegations: DelegationNames)
       examples: samples.join(" · "),
       options: CONTENTS.map((one) => [one, enumLabel("content", one)] as const),
     })),
-    ...list.unknownFunctions.map(({ text, lines }) => ({
+    ...list.unknownFunctions.map(({ text, names }) => ({
       id: `function ${text}`,
       text: text ? t("list.whichFunction", { text }) : t("list.noFunction"),
-      examples: peopleIn(lines),
+      examples: listOf(names),
       options: [nobody, ...FUNCTIONS.map((one) => [one, enumLabel("function", one)] as const)],
     })),
-    ...list.unknownCountries.map(({ text, lines, candidates }) => ({
+    ...list.unknownCountries.map(({ text, names, candidates }) => ({
       id: `country ${text}`,
       text: t("list.whichCountry", { text }),
-      examples: peopleIn(lines),
+      examples: listOf(names),
       options: [nobody, ...(candidates.length > 0 ? delegationOptions(candidates) : options)],
     })),
     ...(list.linesWithoutCountry.length > 0
@@ -56,7 +58,7 @@ export function questionsAbout(list: DelegateList, delegations: DelegationNames)
           {
             id: "above",
             text: t("list.noCountry"),
-            examples: peopleIn(list.linesWithoutCountry),
+            examples: listOf(withoutCountry.slice(0, 5).map(({ name }) => name)),
             options: [["true", t("list.fromAbove")] as const, ["false", t("list.missing")] as const],
           },
         ]

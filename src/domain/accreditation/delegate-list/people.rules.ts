@@ -1,0 +1,224 @@
+import type { Locale } from "../../../platform/graphql/locale.js";
+import type { Nameable } from "../find-delegations.rules.js";
+import { isPlaceholder } from "../person-names.rules.js";
+import { cellsWith, type ListColumn } from "./columns.rules.js";
+import { countryLineIn, type DelegationSearch, wordsIn } from "./country-lines.rules.js";
+import { foldTerm, type FunctionName, functionOf, languageOf } from "./list-terms.rules.js";
+import { oneLine, type TableRow } from "./table.rules.js";
+
+/** What the user has answered about texts in the list. Null: leave these people out. */
+export interface TermAnswers {
+  readonly functions: ReadonlyMap<string, FunctionName | null>;
+  /** Codes or names of organisations. */
+  readonly countries: ReadonlyMap<string, string | null>;
+  /** Whether an empty country means the country of the line above, as in merged cells. Null: not answered. */
+  readonly countryFromAbove: boolean | null;
+}
+
+/** The lines of a CSV file or of one sheet, with known columns. */
+export interface Section {
+  readonly sheet: string | null;
+  readonly rows: readonly TableRow[];
+  readonly columns: readonly ListColumn[];
+  readonly hasCountryColumn: boolean;
+  readonly hasCountryLines: boolean;
+}
+
+/** A person on the list. */
+export interface ListedPerson {
+  /** The number of the line. */
+  readonly number: number;
+  /** Null unless several sheets are read. */
+  readonly sheet: string | null;
+  readonly name: string;
+  /** A code, or the name of an organisation; empty if the line has none. Null if the user must explain it. */
+  readonly country: string | null;
+  /** Null if the user must explain it. */
+  readonly function: FunctionName | null;
+  /** As the list has it; the enrolment checks it. */
+  readonly email: string | null;
+  readonly language: Locale | null;
+}
+
+/** A text that the user must explain, with the numbers of the lines that have it and the first names in them. */
+export interface UnknownTerm {
+  readonly text: string;
+  readonly lines: readonly number[];
+  readonly names: readonly string[];
+}
+
+export interface ListedPeople<Delegation> {
+  readonly people: readonly ListedPerson[];
+  /** People without a function have the text "". */
+  readonly unknownFunctions: readonly UnknownTerm[];
+  /** `candidates`: the delegations that the text can mean. */
+  readonly unknownCountries: readonly (UnknownTerm & { readonly candidates: readonly Delegation[] })[];
+  /** Lines without a country, if the user must say what that means. */
+  readonly linesWithoutCountry: readonly number[];
+  /** Lines that name nobody, such as headings between delegations. They are left out. */
+  readonly linesWithoutName: readonly number[];
+  readonly linesWithoutNameBySheet: ReadonlyMap<string | null, readonly number[]>;
+}
+
+/** Reads the people on a list. Whatever is not certain is a question, until `answers` has the answer. */
+export function readPeople<Delegation extends Nameable>(
+  sections: readonly Section[],
+  answers: TermAnswers,
+  search: DelegationSearch<Delegation>,
+): ListedPeople<Delegation> {
+  const reader = new PeopleReader(answers, search);
+  const withoutName = new Map(
+    sections.map((section) => [section.sheet, reader.read(section, sections.length > 1 ? section.sheet : null)]),
+  );
+  return {
+    people: reader.people,
+    unknownFunctions: reader.functions.unknown(),
+    unknownCountries: reader.countries.unknown().map((term) => ({ ...term, candidates: search.find(term.text).found })),
+    linesWithoutCountry: reader.linesWithoutCountry,
+    linesWithoutName: [...withoutName.values()].flat(),
+    linesWithoutNameBySheet: withoutName,
+  };
+}
+
+/** The texts that name the country of a line. `isDoubtful`: they may be something else, so the user must explain them. */
+interface CountryTexts {
+  readonly texts: readonly string[];
+  readonly isDoubtful?: boolean;
+}
+
+class PeopleReader {
+  readonly people: ListedPerson[] = [];
+  readonly linesWithoutCountry: number[] = [];
+  readonly functions: UnknownTerms<FunctionName | null>;
+  readonly countries: UnknownTerms<string | null>;
+
+  constructor(
+    private readonly answers: TermAnswers,
+    private readonly search: DelegationSearch<Nameable>,
+  ) {
+    this.functions = new UnknownTerms(answers.functions);
+    this.countries = new UnknownTerms(answers.countries);
+  }
+
+  /** Adds the people of a section, and returns the numbers of its lines that name nobody. */
+  read(section: Section, sheet: string | null): number[] {
+    const { columns } = section;
+    const linesWithoutName: number[] = [];
+    const ofSheet = this.countryOfSheet(section);
+    let above: CountryTexts | null = null;
+    let hasLinesAmongNames = false;
+    for (const row of section.rows) {
+      const { number } = row;
+      const name = nameIn(row, columns);
+      const cells = cellsWith("DELEGATION", columns, row).map(oneLine);
+      const countryLine = countryLineIn(row, columns, this.search);
+      if (name === "" || countryLine !== null) {
+        linesWithoutName.push(number);
+        above = countryLine === null ? (headingIn(row, cells) ?? above) : { texts: [countryLine] };
+        hasLinesAmongNames ||= countryLine !== null && cells.length === 0;
+        continue;
+      }
+      const text = oneLine(cellsWith("FUNCTION", columns, row).join());
+      // A dash is no function either.
+      const place = functionOf(text) ?? this.functions.answerFor(foldTerm(text) && text, number, name);
+      const inherited: CountryTexts | null = cells.length === 0 && ofSheet === null ? above : null;
+      if (inherited && this.answers.countryFromAbove === null) this.linesWithoutCountry.push(number);
+      const own = cells.length > 0 ? { texts: cells } : ofSheet;
+      const country = this.countryIn(own ?? (this.answers.countryFromAbove ? inherited : null), number, name);
+      if (own) above = own;
+      // Where countries stand among the names, this line may be a country that is misspelt.
+      else if (hasLinesAmongNames && functionOf(text) === null && (wordsIn(row).length === 1 || place === null)) {
+        above = { texts: [name], isDoubtful: true };
+        if (this.countries.isAnsweredOtherwise(name, country)) {
+          linesWithoutName.push(number);
+          continue;
+        }
+      }
+      if (country !== null && place !== null)
+        this.people.push({
+          number,
+          sheet,
+          name,
+          country: country ?? null,
+          function: place ?? null,
+          ...contactIn(row, columns),
+        });
+    }
+    return linesWithoutName;
+  }
+
+  /** The name of a sheet is the country of its people if nothing else in it names one. */
+  private countryOfSheet({ sheet, rows, columns, hasCountryLines }: Section): CountryTexts | null {
+    if (sheet === null || hasCountryLines) return null;
+    if (rows.some((row) => cellsWith("DELEGATION", columns, row).length > 0)) return null;
+    return { texts: [sheet], isDoubtful: !this.search.isCountry(sheet) };
+  }
+
+  /** Returns "" without a country, undefined for an open question, and null if the user leaves these people out. */
+  private countryIn(country: CountryTexts | null, line: number, name: string): string | null | undefined {
+    if (country === null) return "";
+    const [found, ...others] = new Set(country.texts.map(this.search.findClearly));
+    if (found && others.length === 0 && !country.isDoubtful) return found.country ?? found.names[0]!;
+    return this.countries.answerFor(country.texts.join(" / "), line, name);
+  }
+}
+
+/** Returns what may be the country in a line without a name. Headings such as “Advisers:” are none. */
+function headingIn(row: TableRow, countryCells: readonly string[]): CountryTexts | null {
+  if (countryCells.length > 0) return { texts: countryCells };
+  const [text] = wordsIn(row);
+  if (text === undefined || functionOf(text) || functionOf(text.replace(/s ?:?$/i, ""))) return null;
+  return { texts: [text], isDoubtful: true };
+}
+
+/** A column called “Name” has the first name if there is a column for the family name, and the other way round. */
+function nameIn(row: TableRow, columns: readonly ListColumn[]): string {
+  const [name, first, last] = (["NAME", "FIRST_NAME", "LAST_NAME"] as const).map(
+    (one) => cellsWith(one, columns, row)[0],
+  );
+  const parts = first && last ? [first, last] : [first ?? name, last ?? (first ? name : undefined)];
+  const whole = parts.filter(Boolean).join(" ");
+  // A name that only wraps is joined. Several whole names keep their lines, which the enrolment reports.
+  const wholeNames = whole.split("\n").filter((line) => /[ \p{sc=Han}\p{sc=Hangul}]/u.test(line));
+  return wholeNames.length > 1 ? whole : oneLine(whole);
+}
+
+function contactIn(row: TableRow, columns: readonly ListColumn[]): Pick<ListedPerson, "email" | "language"> {
+  const [[email], [language]] = [cellsWith("EMAIL", columns, row), cellsWith("LANGUAGE", columns, row)];
+  return {
+    email: email && (email.includes("@") || !isPlaceholder(email)) ? email : null,
+    language: language ? languageOf(language) : null,
+  };
+}
+
+const SAMPLE_NAMES = 5;
+
+/** Collects the texts that have no answer yet. Spellings of one text are one question. */
+class UnknownTerms<Answer> {
+  private readonly answers: ReadonlyMap<string, Answer>;
+  private readonly terms = new Map<string, { text: string; lines: number[]; names: string[] }>();
+
+  constructor(answers: ReadonlyMap<string, Answer>) {
+    this.answers = new Map([...answers].map(([text, answer]) => [foldTerm(text), answer]));
+  }
+
+  /** Returns undefined if there is no answer. */
+  answerFor(text: string, line: number, name: string): Answer | undefined {
+    const key = foldTerm(text);
+    if (this.answers.has(key)) return this.answers.get(key);
+    const term = this.terms.get(key) ?? { text, lines: [], names: [] };
+    this.terms.set(key, term);
+    term.lines.push(line);
+    if (term.names.length < SAMPLE_NAMES) term.names.push(name);
+    return undefined;
+  }
+
+  isAnsweredOtherwise(text: string, answer: Answer | undefined): boolean {
+    const key = foldTerm(text);
+    return this.answers.has(key) && this.answers.get(key) !== answer;
+  }
+
+  unknown(): UnknownTerm[] {
+    return [...this.terms.values()];
+  }
+}

@@ -1,0 +1,61 @@
+import type { Locale } from "../../platform/graphql/locale.js";
+import { ADDRESS_PROBLEM, readAddress } from "../mail/address.rules.js";
+import type { ListedRow, PlannedRow } from "./enrolment.rules.js";
+import { lineOf } from "./known-people.rules.js";
+
+export interface Contact {
+  readonly address: string | null;
+  readonly language: Locale | null;
+}
+
+export interface StoredContact extends Contact {
+  readonly participationId: string;
+  readonly name: string;
+  readonly address: string;
+  /** True for somebody who was withdrawn and has no other task. The address is then free for another person. */
+  readonly hasLeft: boolean;
+}
+
+/** What a line changes in the address and language of its person. */
+export interface ContactChange {
+  readonly before: Contact;
+  readonly after: Contact;
+}
+
+/**
+ * Adds the changes of addresses and languages to the planned lines. Two people cannot share an address, because its owner
+ * could sign in as both. `listed` has the same order as `planned`.
+ */
+export function planContacts(
+  planned: readonly PlannedRow[],
+  listed: readonly ListedRow[],
+  stored: readonly StoredContact[],
+): PlannedRow[] {
+  const byPerson = new Map(stored.map((one) => [one.participationId, one]));
+  const owners = new Map(stored.filter(({ hasLeft }) => !hasLeft).map((one) => [one.address.toLowerCase(), one]));
+  const firstLines = new Map<string, PlannedRow>();
+  return planned.map((row, index) => {
+    if (row.problem) return row;
+    const { email, language } = listed[index]!;
+    const own = byPerson.get((row.member ?? row.former)?.participationId ?? "");
+    const before = { address: own?.address ?? null, language: own?.language ?? null };
+    const address = email == null ? before.address : readAddress(email);
+    if (email && address === null) return withProblem(row, ADDRESS_PROBLEM);
+    const key = email && address!.toLowerCase();
+    if (key && (own?.hasLeft || key !== before.address?.toLowerCase())) {
+      const [firstLine, owner] = [firstLines.get(key), owners.get(key)];
+      if (firstLine) return withProblem(row, `The list has this address in ${lineOf(firstLine)} already. ${ONE_EACH}`);
+      if (owner) return withProblem(row, `This is the address of ${owner.name}. ${ONE_EACH}`);
+      firstLines.set(key, row);
+    }
+    const after = { address, language: address === null ? null : (language ?? before.language) };
+    if (after.address === before.address && after.language === before.language) return row;
+    return { ...row, action: row.action === "UNCHANGED" ? "CHANGE_CONTACT" : row.action, contact: { before, after } };
+  });
+}
+
+const ONE_EACH = "Each person needs an address of their own.";
+
+function withProblem(row: PlannedRow, message: string): PlannedRow {
+  return { ...row, action: "PROBLEM", problem: { field: "email", message } };
+}

@@ -1,0 +1,75 @@
+import { normalizeText, textProblem, withoutInvisible } from "../../platform/kernel/text.js";
+
+const NAME_LENGTH = 200;
+/** Letters that Unicode does not take apart, and what people type instead. */
+const PLAIN_LETTERS: Readonly<Record<string, string>> = {
+  ı: "i",
+  ł: "l",
+  ø: "o",
+  đ: "d",
+  ß: "ss",
+  ة: "ه",
+  ى: "ي",
+  ی: "ي",
+  ک: "ك",
+};
+
+/** What lists have instead of a name that is not known yet, in the form of `looseName()`. */
+const PLACEHOLDERS = new Set(
+  `n/a|n.n.|n/d|s/o|s/n|tba|tbc|tbd|t.b.a.|t.b.c.|t.b.d.|to be announced|to be confirmed|to be determined|to be decided|to be advised
+  |to be named|to be nominated|unknown|not known|not available|none|null|undefined|vacant|pending|no name|name|same as above|ditto|idem|total
+  |à confirmer|à déterminer|à désigner|à préciser|à définir|inconnu|inconnue|néant|en attente|non communiqué
+  |por confirmar|por determinar|por designar|por definir|a confirmar|desconocido|pendiente|vacante|sin nombre
+  |غير معروف|غير محدد|غير متوفر|لا يوجد|شاغر|يحدد لاحقا|سيحدد لاحقا|لم يحدد بعد|قيد التأكيد`
+    .split("|")
+    .map(looseName),
+);
+
+/** Returns why a text cannot be the name of one new person, as a sentence; null if it can. */
+export function placeholderProblem(name: string): string | null {
+  if (name.includes("\n")) return "The name has several lines. Give each person a line of the list.";
+  if (isPlaceholder(name)) return "This is a placeholder. Write the name of the person, or remove the line.";
+  if (/[?\ufffd]/.test(name))
+    return "The name has a question mark. If letters were lost, save the list as a workbook or as “CSV UTF-8”.";
+  return null;
+}
+
+/** Spreadsheets start their errors with #, in every language. */
+export function isPlaceholder(text: string): boolean {
+  if (text.length > NAME_LENGTH) return false;
+  return !/\p{L}/u.test(text) || /^[#=]|^x{2,6}$/i.test(text) || PLACEHOLDERS.has(looseName(text));
+}
+
+/** Returns why a normalised text cannot be stored as a name; null if it can. */
+export const nameProblem = (name: string): string | null => textProblem(name, NAME_LENGTH);
+
+/**
+ * Returns the same for all ways to type one spelling of a name. It ignores case, spaces, invisible characters, the kind of
+ * apostrophe or hyphen, and the vowel signs and stretching of Arabic.
+ */
+export function foldName(name: string): string {
+  return withoutInvisible(normalizeText(name))
+    .replace(/[‘’‛ʼʻ`´′]/gu, "'")
+    .replace(/\p{Pd}/gu, "-")
+    .replace(/[\u0640\u064b-\u0652\u0670]/gu, "")
+    .replace(/\s+/g, " ")
+    .trim()
+    .toLowerCase();
+}
+
+/**
+ * Returns the same for spellings that probably mean one person. It also ignores accents, punctuation, the variants of Arabic
+ * letters, and a family name that is put first, as in “Banda, Ada” and “BANDA Ada”. Any other order counts, because Ali Hassan
+ * and Hassan Ali are two people.
+ */
+export function looseName(name: string): string {
+  const [, family, given] =
+    /^([^,]+),([^,]+)$/.exec(name) ?? /^((?:\p{Lu}[\p{Lu}'’-]+ )+)(.*\p{Ll}.*)$/u.exec(name) ?? [];
+  return foldName(family ? `${given} ${family}` : name)
+    .normalize("NFKD")
+    .replace(/(?<=[\p{sc=Latin}\p{sc=Greek}\p{sc=Arabic}])\p{M}+|'/gu, "")
+    .replace(/[ıłøđßةىیک]/gu, (letter) => PLAIN_LETTERS[letter]!)
+    .replace(/[\s\p{P}]+/gu, " ")
+    .replace(/(?<=(?:^| )عبد) /gu, "")
+    .trim();
+}
