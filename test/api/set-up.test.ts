@@ -138,6 +138,15 @@ describe("a conference without credentials", () => {
   });
 });
 
+it("tells only the secretariat how many delegates cannot sign in", async () => {
+  const { id, as, secretariat, read } = await create();
+  const [austria, germany] = await Promise.all([as("at"), as("de")]);
+  await secretariat.mutate("revokeAccessCodes", { participationId: await participationOf(germany) });
+  expect(await read("delegateWithoutAccessCount")).toEqual({ delegateWithoutAccessCount: 1 });
+  const { data } = await austria.send(`{ conference(id: "${id}") { delegateWithoutAccessCount } }`);
+  expect(data.conference).toEqual({ delegateWithoutAccessCount: null });
+});
+
 describe("the title of a series", () => {
   it("follows the latest edition, after a warning, while each edition keeps its own", async () => {
     const code = seriesCode("RENAME");

@@ -15,13 +15,13 @@ const ready: Sitting = {
 };
 const short = { ...ready.quorum, isMet: false, presentCount: 20 };
 const text = { id: "text", title: "One calendar", missing: ["AR"] } as const;
-const members = { count: 49, emptyCount: 0 };
+const members = { count: 49, lackingCount: 0 };
 const tomorrow = { id: "2", name: "Plenary", startsAt: "2026-04-11T09:30:00Z" };
 
 describe("the tasks of the secretariat", () => {
   const kindsOf = (sittings: readonly Sitting[], more: object = {}): string[] =>
-    findTasks({ conference: "IN_SESSION", sittings, pendingIds: [], members, now, ...more }).map((task) =>
-      "sitting" in task ? `${task.kind} ${task.sitting.name}` : task.kind,
+    findTasks({ conference: "IN_SESSION", sittings, pendingIds: [], members, delegates: members, now, ...more }).map(
+      (task) => ("sitting" in task ? `${task.kind} ${task.sitting.name}` : task.kind),
     );
 
   it.each<[string, Partial<Sitting>, string[]]>([
@@ -58,10 +58,17 @@ describe("the tasks of the secretariat", () => {
   });
 
   it("begin with the delegates before the conference, and later only if there are none at all", () => {
-    const some = { members: { count: 12, emptyCount: 1 } };
+    const some = { members: { count: 12, lackingCount: 1 } };
     expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["ENROL_DELEGATES", "OPEN_CONFERENCE"]);
     expect(kindsOf([], some)).toEqual([]);
-    expect(kindsOf([], { members: { count: 12, emptyCount: 12 } })).toEqual(["ENROL_DELEGATES"]);
+    expect(kindsOf([], { members: { count: 12, lackingCount: 12 } })).toEqual(["ENROL_DELEGATES"]);
+  });
+
+  it("include access for the delegates before the conference, and later only if nobody has it", () => {
+    const some = { delegates: { count: 30, lackingCount: 2 } };
+    expect(kindsOf([], { ...some, conference: "PLANNED" })).toEqual(["GIVE_ACCESS", "OPEN_CONFERENCE"]);
+    expect(kindsOf([], some)).toEqual([]);
+    expect(kindsOf([], { delegates: { count: 30, lackingCount: 30 } })).toEqual(["GIVE_ACCESS"]);
   });
 
   it("are grouped by their kind, in the order of the most urgent of each", () => {
@@ -70,7 +77,9 @@ describe("the tasks of the secretariat", () => {
       { ...ready, id: "2", hasChair: false },
       { ...ready, id: "3", quorum: short },
     ];
-    const groups = groupTasks(findTasks({ conference: "IN_SESSION", sittings, pendingIds: ["pl"], members, now }));
+    const groups = groupTasks(
+      findTasks({ conference: "IN_SESSION", sittings, pendingIds: ["pl"], members, delegates: members, now }),
+    );
     expect(groups.map((group) => group.map(({ kind }) => kind))).toEqual([
       ["REACH_QUORUM", "REACH_QUORUM"],
       ["FIND_CHAIR"],

@@ -59,6 +59,8 @@ describeInBrowser("the set-up of a conference", () => {
       await page.getByText("Added: 3. Already there: 0. Not clear: 4.").waitFor();
       await press(page, "Continue to round tables");
       await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/unclearNames");
+      // In a window that shows the whole step, the button that stays in view covers no field.
+      await page.setViewportSize({ width: 1280, height: 2400 });
       await expectAccessible(page, "questions about a list of countries");
       await page.setViewportSize({ width: 360, height: 800 });
       await expectNoSidewaysScroll(page, "questions about a list of countries");
@@ -103,6 +105,7 @@ describeInBrowser("the set-up of a conference", () => {
         function: "HEAD",
       }));
       await (await server.signIn(accessCode as string)).mutate("enrolDelegates", { ...input, rows, dryRun: false });
+      await page.reload();
       await press(page, "Accept credentials");
       await page.getByText(/need a head .*: 2, among them United Republic of Tanzania and Nile Forum/).waitFor();
       await page.getByLabel("Uganda").uncheck();
@@ -112,7 +115,8 @@ describeInBrowser("the set-up of a conference", () => {
     });
 
     await step("a printed badge is in English and French, and has its code only on the lower half", async () => {
-      await openDeskPage(page, "People", "Badges");
+      await page.getByText("4 delegates cannot sign in yet").waitFor();
+      await page.getByRole("link", { name: "Print badges" }).click();
       await press(page, "New badge Head of CD");
       await expectText(
         page.locator(".badge-front"),
@@ -127,6 +131,10 @@ describeInBrowser("the set-up of a conference", () => {
       expect(["Lakes", "Chef", code.slice(0, 9), new URL(server.url).host, "détacher"].map(halfOf)).toEqual([
         0, 0, 1, 1, 1,
       ]);
+      const [badge] = await server.sql(`SELECT (c.expires_at AT TIME ZONE 'UTC')::date - f.ends_on AS days
+        FROM access_code c JOIN account a ON a.id = c.account_id JOIN conference f ON f.id = a.conference_id
+        WHERE a.display_name = 'Head of CD'`);
+      expect(badge).toEqual({ days: 15 }); // until the end of the 14th day after the conference
       await press(page, "Done: hide the codes");
     });
 

@@ -1,4 +1,4 @@
-import { Arg, Args, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
+import { Arg, Args, Ctx, FieldResolver, ID, Int, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
@@ -7,8 +7,14 @@ import { readTogether } from "../../platform/graphql/read-plan.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { Conference } from "./conference.entity.js";
-import { conferenceById, participationIn, ruleSetById, seriesById } from "./conference.loaders.js";
-import { mayRead } from "./conference.policy.js";
+import {
+  conferenceById,
+  delegatesWithoutAccess,
+  participationIn,
+  ruleSetById,
+  seriesById,
+} from "./conference.loaders.js";
+import { mayManage, mayRead } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
 import { RuleSet } from "./rule-set.entity.js";
 import { Series } from "./series.entity.js";
@@ -64,6 +70,15 @@ export class ConferenceResolver {
   @FieldResolver(() => RuleSet, { description: "The rules of procedure of the conference." })
   async ruleSet(@Root() conference: Conference, @Ctx() context: Context): Promise<RuleSet> {
     return (await context.load(ruleSetById, conference.ruleSetId))!;
+  }
+
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description:
+      "How many delegates have neither a valid access code, nor an invitation, nor an identity link; null unless the viewer belongs to the secretariat.",
+  })
+  async delegateWithoutAccessCount(@Root() { id }: Conference, @Ctx() context: Context): Promise<number | null> {
+    return mayManage(await participationIn(context, id)) ? context.load(delegatesWithoutAccess, id) : null;
   }
 
   @FieldResolver(() => Participation, {

@@ -6,6 +6,7 @@ import { useAction } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import type { Translator } from "../../messages/use-translators.js";
+import { useApp } from "../../parts/app-context.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { searchable } from "../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
@@ -19,8 +20,16 @@ type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;
 /** Maximum number of access codes in one request. */
 const MAX_CODES = 200;
 
-/** How long access codes for progress reports are valid, in milliseconds: one year. */
-const YEAR = 365 * 86_400_000;
+const DAY = 86_400_000;
+
+/**
+ * Returns when new codes expire. A badge can be made months ahead, so it works until 14 days after the conference, but at most for a
+ * year. Codes for progress reports work for a year.
+ */
+function expiryOf({ endsOn }: Conference, isForReports: boolean, now: number): string {
+  const afterEnd = Math.max(Date.parse(endsOn) + DAY, now) + 14 * DAY;
+  return new Date(Math.min(isForReports ? Infinity : afterEnd, now + 365 * DAY)).toISOString();
+}
 
 /** Whether a person may report for the country what it does about the conclusions. */
 const mayReport = ({ delegate }: Participant): boolean =>
@@ -33,6 +42,7 @@ const placeOf = ({ person, lines }: { readonly person: Participant; readonly lin
 /** Issues access codes and prints them as badges, for selected people or again for one person. */
 export function Badges({ conference }: { readonly conference: Conference }) {
   const { described, names, error, reload } = useDescribedPeople(conference.id);
+  const { clock } = useApp();
   const issue = useAction(SecretariatIssueAccessCodesDocument);
   const [search, setSearch] = useState("");
   /** Whether the list shows only people without a valid code. */
@@ -50,7 +60,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
       !(isForReports && !mayReport(person)),
   );
   const print = async (ids: readonly string[]): Promise<void> => {
-    const expiresAt = isForReports ? new Date(Date.now() + YEAR).toISOString() : null;
+    const expiresAt = expiryOf(conference, isForReports, clock.now());
     const outcome = await issue.run({ input: { participationIds: [...ids], replace, expiresAt } });
     if (outcome?.kind !== "done") return;
     reload();

@@ -78,7 +78,7 @@ function wayOut({ kind, path }: Warning) {
   const page = PAGES_OF_WARNINGS[kind];
   return (
     <span className="quiet">
-      {t("warning.inFile")} <code dir="ltr">{path}</code>{" "}
+      {t("warning.inFile")} <code dir="ltr">{path}</code> ·{" "}
       {page ? t("warning.later", { page: t(page.label) }) : <Link href="/conference/new">{t("file.toForm")}</Link>}
     </span>
   );

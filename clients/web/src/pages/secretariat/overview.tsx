@@ -1,6 +1,10 @@
 import "./overview.css";
 import { useCallback, useMemo, useState } from "react";
-import { SecretariatDelegationsDocument, SecretariatRoundTablesDocument } from "../../api/generated/secretariat.js";
+import {
+  SecretariatAccessDocument,
+  SecretariatDelegationsDocument,
+  SecretariatRoundTablesDocument,
+} from "../../api/generated/secretariat.js";
 import { useApp } from "../../parts/app-context.js";
 import { useNow } from "../../parts/use-now.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -11,17 +15,12 @@ import { RoundTableRow } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
 import { TaskGroup, type TaskGroupProps } from "./task-group.js";
 import { findTasks, groupTasks, type Sitting } from "./tasks.js";
-import type { Conference } from "./types.js";
+import type { Conference, Delegation } from "./types.js";
 
 /** All round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
 export function Overview({ conference }: { readonly conference: Conference }) {
   const variables = { id: conference.id };
   const [{ data, error }, refetch] = useQuery({ query: SecretariatRoundTablesDocument, variables });
-  const [{ data: people }] = useQuery({
-    query: SecretariatDelegationsDocument,
-    variables: { ...variables, locale: locale() },
-    requestPolicy: "cache-and-network",
-  });
   const [sittings, setSittings] = useState<ReadonlyMap<string, Sitting>>(new Map());
   const update = useCallback(
     (sitting: Sitting) => setSittings((earlier) => new Map(earlier).set(sitting.id, sitting)),
@@ -30,19 +29,9 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   const now = useNow();
   const transport = useTransport(conference.id);
   const { roundTables, ruleSet } = data?.conference ?? {};
-  const delegations = people?.conference?.delegations;
-  const members = delegations?.filter(({ kind }) => kind === "MEMBER") ?? [];
-  const pending = members.filter(({ credentials }) => credentials === "PENDING");
-  const empty = members.filter(({ delegates }) => delegates.every(({ withdrawnAt }) => withdrawnAt !== null));
+  const people = usePeople(conference.id);
   const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
-  const isComplete = delegations !== undefined && found.length === roundTables?.length;
-  const tasks = findTasks({
-    conference: conference.state,
-    sittings: found,
-    pendingIds: pending.map(({ id }) => id),
-    members: { count: members.length, emptyCount: empty.length },
-    now,
-  });
+  const isComplete = people !== null && found.length === roundTables?.length;
   return (
     <>
       <h1>{t("lobby.title")}</h1>
@@ -68,9 +57,40 @@ export function Overview({ conference }: { readonly conference: Conference }) {
           </table>
         </div>
       )}
-      {isComplete && <Tasks tasks={tasks} conference={conference} delegations={pending} />}
+      {isComplete && (
+        <Tasks
+          tasks={findTasks({ ...people, conference: conference.state, sittings: found, now })}
+          conference={conference}
+          delegations={people.pending}
+        />
+      )}
     </>
   );
+}
+
+/** Returns what the tasks need to know about delegations and delegates; null while it is loaded. */
+function usePeople(id: string) {
+  const requestPolicy = "cache-and-network";
+  const [{ data }] = useQuery({
+    query: SecretariatDelegationsDocument,
+    variables: { id, locale: locale() },
+    requestPolicy,
+  });
+  const [{ data: access, error }] = useQuery({ query: SecretariatAccessDocument, variables: { id }, requestPolicy });
+  const delegations = data?.conference?.delegations;
+  if (!delegations || !(access || error)) return null;
+  const sizeOf = ({ delegates }: Delegation): number => delegates.filter((one) => one.withdrawnAt === null).length;
+  const members = delegations.filter(({ kind }) => kind === "MEMBER");
+  const pending = members.filter(({ credentials }) => credentials === "PENDING");
+  return {
+    pending,
+    pendingIds: pending.map((one) => one.id),
+    members: { count: members.length, lackingCount: members.filter((one) => sizeOf(one) === 0).length },
+    delegates: {
+      count: delegations.reduce((sum, one) => sum + sizeOf(one), 0),
+      lackingCount: access?.conference?.delegateWithoutAccessCount ?? 0,
+    },
+  };
 }
 
 function Tasks({ tasks, ...props }: Omit<TaskGroupProps, "isFirst">) {

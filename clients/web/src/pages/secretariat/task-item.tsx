@@ -40,6 +40,14 @@ export function TaskItem({ task, isFirst, conference, delegations }: TaskItemPro
         </Link>
       </TaskLayout>
     );
+  if (task.kind === "GIVE_ACCESS")
+    return (
+      <TaskLayout title={t("task.access", { count: task.count })} explanation={t("task.accessWords")}>
+        <Link className={style} href={`/conference/${conference.id}/${conference.hasMail ? "mail" : "badges"}`}>
+          {t(conference.hasMail ? "task.invite" : "task.print")}
+        </Link>
+      </TaskLayout>
+    );
   if (task.kind === "EXAMINE_CREDENTIALS") {
     const [first] = delegations;
     const count = delegations.length;

@@ -26,6 +26,7 @@ export interface Sitting {
 export type Task =
   | { readonly kind: "OPEN_CONFERENCE" }
   | { readonly kind: "ENROL_DELEGATES"; readonly count: number }
+  | { readonly kind: "GIVE_ACCESS"; readonly count: number }
   | SittingTask
   | { readonly kind: "EXAMINE_CREDENTIALS"; readonly delegationIds: readonly string[] };
 
@@ -34,25 +35,34 @@ export type SittingTask =
   | { readonly kind: "WRITE_AGENDA" | "FIND_CHAIR" | "REACH_QUORUM"; readonly sitting: Sitting }
   | { readonly kind: "TRANSLATE"; readonly sitting: Sitting; readonly text: Sitting["untranslated"][number] };
 
+interface Share {
+  readonly count: number;
+  readonly lackingCount: number;
+}
+
 interface Situation {
   readonly conference: ConferenceState;
   readonly sittings: readonly Sitting[];
   /** The members whose credentials nobody has examined. */
   readonly pendingIds: readonly string[];
   /** How many members there are, and how many of them have no delegates. */
-  readonly members: { readonly count: number; readonly emptyCount: number };
+  readonly members: Share;
+  /** How many delegates there are, and how many of them cannot sign in. */
+  readonly delegates: Share;
   /** The time of the server, in milliseconds. */
   readonly now: number;
 }
 
 /** Returns the tasks of the secretariat: first what stops a sitting now, then the others by the time of their sitting. */
-export function findTasks({ conference, sittings, pendingIds, members, now }: Situation): Task[] {
+export function findTasks({ conference, sittings, pendingIds, members, delegates, now }: Situation): Task[] {
   if (conference === "CLOSED") return [];
   const byTime = sittings.filter(({ state }) => state !== "CLOSED" && state !== "CANCELLED").toSorted(compareStart);
-  // Once the conference is in session, a member without delegates has probably not come.
-  const lacksDelegates = members.emptyCount > 0 && (conference === "PLANNED" || members.emptyCount === members.count);
+  // Once the conference is in session, those who lack something have probably not come, unless all do.
+  const lacks = (kind: "ENROL_DELEGATES" | "GIVE_ACCESS", { count, lackingCount }: Share): Task[] =>
+    lackingCount > 0 && (conference === "PLANNED" || lackingCount === count) ? [{ kind, count: lackingCount }] : [];
   return [
-    ...(lacksDelegates ? [{ kind: "ENROL_DELEGATES", count: members.emptyCount } as const] : []),
+    ...lacks("ENROL_DELEGATES", members),
+    ...lacks("GIVE_ACCESS", delegates),
     ...(conference === "PLANNED" ? [{ kind: "OPEN_CONFERENCE" } as const] : []),
     ...byTime.filter((sitting) => isDue(sitting, now)).flatMap(findObstacle),
     ...byTime.flatMap((sitting) => sitting.untranslated.map((text) => ({ kind: "TRANSLATE", sitting, text }) as const)),
