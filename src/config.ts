@@ -180,7 +180,9 @@ export interface ConfigProblem {
 
 /** Returns all problems of the variables, and the configuration with defaults in place of invalid values. */
 export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; problems: ConfigProblem[] } {
-  const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ""));
+  // A shell keeps the carriage returns of a file of settings that was written on Windows.
+  const entries = Object.entries(environment).map(([name, value]) => [name, value?.replace(/\r$/, "")] as const);
+  const given = Object.fromEntries(entries.filter(([, value]) => value !== ""));
   const problems = readSecretFiles(given);
   const formerNames = readFormerVariables(given);
   for (const { path, message } of Environment.safeParse(given).error?.issues ?? []) {
