@@ -18,6 +18,14 @@ it("reads pasted names in one or two columns, and skips links that exist", () =>
   });
 });
 
+it("finds the address before further columns, unless there are two", () => {
+  const two = "José N’Dour\tjose@example.org\tassistant@example.org";
+  expect(readPasted(`Ali Hassan\tali@example.org\tchecked\n${two}`, people, "email")).toEqual({
+    entries: { 1: "ali@example.org" },
+    left: [two],
+  });
+});
+
 it("does not guess whom a pasted line means", () => {
   const left = ["Hassan Ali\ta@x", "Kim Lee\tb@x", "Eva Berg\tc@x", "José N’Dour\td@x", "José N’Dour\te@x", "f@x"];
   expect(readPasted(left.join("\n"), people, "email")).toEqual({ entries: {}, left });

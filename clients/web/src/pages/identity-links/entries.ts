@@ -9,15 +9,17 @@ interface Person {
 }
 
 /**
- * Reads lines from a spreadsheet: the last column is the value, and the others are the name. `left` has the lines that need a
- * decision, because a wrong guess would let somebody vote for another delegation. Links that exist already are skipped.
+ * Reads lines from a spreadsheet: the name in one or more columns, then the value. Columns after an address are ignored. `left`
+ * has the lines that need a decision, because a wrong guess would let somebody vote for another delegation. Links that exist already are skipped.
  */
 export function readPasted(text: string, people: readonly Person[], kind: Kind): { entries: Entries; left: string[] } {
   const names = people.map((person) => ({ person, name: comparableName(person.displayName) }));
   const rows = [...new Set(text.split("\n").map((line) => line.trim()))].filter(Boolean).map((line) => {
     const cells = line.split(line.includes("\t") ? "\t" : /[;,]/);
-    const value = cells.pop()!.trim();
-    const name = comparableName(cells.join(" "));
+    const addresses = kind === "email" ? cells.filter((cell) => cell.includes("@")) : [];
+    const place = addresses.length === 1 ? cells.indexOf(addresses[0]!) : cells.length - 1;
+    const value = cells[place]!.trim();
+    const name = comparableName(cells.slice(0, place).join(" "));
     const found = names.filter((one) => one.name === name);
     return { line, value, person: found.length === 1 && value !== "" ? found[0]!.person : null };
   });
