@@ -28,7 +28,7 @@ describe("the slides of a presentation", () => {
 
   it("can be uploaded and replaced, and are downloads that no browser opens", async () => {
     const { facilitator, observer } = viewers.as;
-    for (const size of [10 * 1024 * 1024, 700_000]) {
+    for (const size of [11 * 1024 * 1024, 700_000]) {
       const file = pdf(size);
       expect((await send(facilitator, "PUT", file)).status).toBe(204);
       const response = await send(observer, "GET");
@@ -47,12 +47,12 @@ describe("the slides of a presentation", () => {
     ]);
   });
 
-  it("must be a complete PDF file of at most 10 MB", async () => {
+  it("must be a complete PDF file of at most 50 MB", async () => {
     const upload = async (file: Buffer): Promise<number> =>
       (await send(viewers.as.facilitator, "PUT", file, "fr")).status;
     expect(await upload(Buffer.from("<script>alert(1)</script>%%EOF"))).toBe(400);
     expect(await upload(pdf(50_000).subarray(0, 40_000))).toBe(400);
-    expect(await upload(pdf(10 * 1024 * 1024 + 1))).toBe(413);
+    expect(await upload(pdf(50 * 1024 * 1024 + 1))).toBe(413);
     expect((await send(viewers.as.facilitator, "GET", undefined, "fr")).status).toBe(404);
   });
 

@@ -105,7 +105,7 @@ describe.each([
   it("accepts the largest slides and conference files", async () => {
     if (!proxy) return;
     const presentationId = await openPresentation(roundTable.chair, roundTable.agendaItemId);
-    const pdf = `${"%PDF-1.7\n".padEnd(10 * 1024 * 1024 - 6, "x")}%%EOF\n`;
+    const pdf = `${"%PDF-1.7\n".padEnd(50 * 1024 * 1024 - 6, "x")}%%EOF\n`;
     const put = { method: "PUT", headers: { authorization: `Bearer ${token}` } };
     expect(await proxy.send(`/slides/${presentationId}/en`, put, pdf)).toEqual({ status: 204, text: "" });
     const file = " ".repeat(LIMITS.signedInPayloadBytes - 100);

@@ -9,6 +9,7 @@ import { Locale } from "../../platform/graphql/locale.js";
 import type { HttpRoute, RouteRequest } from "../../platform/http/routes.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { Semaphore } from "../../platform/kernel/semaphore.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { findAdmission, lockRow } from "../round-table/access.js";
 import { Presentation, PresentationSpeaker, Slides } from "./presentation.entity.js";
@@ -16,9 +17,9 @@ import { requireMayRun } from "./presentation.policy.js";
 import { publishChange } from "./presentation.service.js";
 import { ApiTokenScope } from "../identity/api-token.enums.js";
 
-const MAX_BYTES = 10 * 1024 * 1024;
+const MAX_BYTES = 50 * 1024 * 1024;
 /** Enough for the largest file with 1 Mbit/s, because the Wi-Fi of a conference can be slow. */
-export const UPLOAD_MS = 90_000;
+export const UPLOAD_MS = 450_000;
 /** Downloads read a file in parts of this size, so that hundreds of them fit into the memory. */
 const PART_BYTES = 256 * 1024;
 /** A download ends if the client reads nothing for this time. */
@@ -28,9 +29,12 @@ const PATH = /^\/slides\/(?<presentationId>[\w-]+)\/(?<locale>ar|en|fr|es)$/;
 
 /** Uploads and downloads the slides of presentations: PDF files, one for each language. */
 export class SlidesService {
+  /** Storing a file needs three more copies of it in memory, so a server stores one at a time. */
+  private readonly storing = new Semaphore(1, 30_000);
+
   constructor(private readonly transactions: Transactions) {}
 
-  /** An upload needs up to four times the size of its file in memory. */
+  /** An upload keeps its whole file in memory. */
   readonly routes: readonly HttpRoute[] = [
     {
       method: "GET",
@@ -57,7 +61,14 @@ export class SlidesService {
     const locale = localeOf(parameters["locale"]!);
     const viewer = principal as Viewer;
     await this.requireMayUpload(viewer, presentationId); // before the file is read
-    const content = await readPdf(message);
+    const parts = await readPdf(message);
+    await this.storing.run(() => this.store(viewer, presentationId, locale, Buffer.concat(parts.splice(0))));
+    response.writeHead(204).end();
+  }
+
+  private async store(viewer: Viewer, presentationId: string, locale: Locale, content: Buffer): Promise<void> {
+    // The end marker is in the last kilobyte. Without it, the file is incomplete.
+    if (!content.subarray(-1024).includes("%%EOF")) throw notPdf();
     await this.transactions.run(viewer, async (tx) => {
       const { row: presentation, admission } = await lockRow(tx, viewer, Presentation, presentationId);
       requireMayRun(admission, await tx.findBy(PresentationSpeaker, { presentationId }));
@@ -65,7 +76,6 @@ export class SlidesService {
       await tx.insert(Slides, { id: uuidv7(), presentationId, locale, size: content.length, content });
       publishChange(tx, presentation);
     });
-    response.writeHead(204).end();
   }
 
   private async requireMayUpload(viewer: Viewer, presentationId: string): Promise<void> {
@@ -131,7 +141,7 @@ export class SlidesService {
 const localeOf = (tag: string): Locale => Locale[tag.toUpperCase() as keyof typeof Locale];
 
 /** Reads a PDF file from a request. Stops reading at the first part that shows that it is none, or that it is too large. */
-async function readPdf(message: IncomingMessage): Promise<Buffer> {
+async function readPdf(message: IncomingMessage): Promise<Buffer[]> {
   const parts: Buffer[] = [];
   let size = 0;
   if (Number(message.headers["content-length"]) > MAX_BYTES) throw tooLarge();
@@ -141,10 +151,7 @@ async function readPdf(message: IncomingMessage): Promise<Buffer> {
     if (size > MAX_BYTES) throw tooLarge();
     if (size >= START.length && !isPdfStart(parts)) throw notPdf();
   }
-  const content = Buffer.concat(parts);
-  // The end marker is in the last kilobyte. Without it, the file is incomplete.
-  if (!content.subarray(-1024).includes("%%EOF")) throw notPdf();
-  return content;
+  return parts;
 }
 
 const START = "%PDF-";
@@ -155,5 +162,5 @@ function isPdfStart([first, ...others]: readonly Buffer[]): boolean {
 }
 
 const tooLarge = (): RequestError =>
-  new RequestError("LIMIT_EXCEEDED", "The file is larger than 10 MB. Send a smaller PDF.");
+  new RequestError("LIMIT_EXCEEDED", "The file is larger than 50 MB. Send a smaller PDF.");
 const notPdf = (): RequestError => new RequestError("BAD_REQUEST", "This is not a complete PDF file. Send a PDF.");

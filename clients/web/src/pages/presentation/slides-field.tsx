@@ -5,6 +5,8 @@ import { enumLabel } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
 
+const MAX_BYTES = 50 * 1024 * 1024;
+
 interface SlidesFieldProps {
   readonly presentation: { readonly id: string; readonly slides: readonly { readonly locale: Locale }[] };
   readonly languages: readonly Locale[];
@@ -15,15 +17,22 @@ interface SlidesFieldProps {
 export function SlidesField({ presentation: { id, slides }, languages, onUploaded }: SlidesFieldProps) {
   const { session } = useApp();
   const [problem, setProblem] = useState<string | null>(null);
+  const [sending, setSending] = useState<readonly Locale[]>([]);
   const upload = async (locale: Locale, file: File | undefined): Promise<void> => {
     if (!file) return;
+    if (file.size > MAX_BYTES) return setProblem(t("presentation.edit.notPdf"));
     setProblem(null);
+    setSending((earlier) => [...earlier, locale]);
     const headers = { "content-type": "application/pdf" };
     const response = await session
       .fetch(`/slides/${id}/${locale.toLowerCase()}`, { method: "PUT", headers, body: file })
       .catch(() => null);
+    setSending((earlier) => earlier.filter((one) => one !== locale));
     if (response?.ok) onUploaded();
-    else setProblem(t(response ? "presentation.edit.notPdf" : "refusal.UNANSWERED"));
+    else
+      setProblem(
+        t(response && [400, 413].includes(response.status) ? "presentation.edit.notPdf" : "refusal.UNANSWERED"),
+      );
   };
   return (
     <fieldset className="stack">
@@ -37,6 +46,7 @@ export function SlidesField({ presentation: { id, slides }, languages, onUploade
             accept="application/pdf"
             onChange={({ target }) => void upload(locale, target.files?.[0])}
           />
+          {sending.includes(locale) && <progress aria-label={t("presentation.edit.slides")} />}
         </label>
       ))}
       <Problem message={problem} />
