@@ -69,6 +69,8 @@ import { CreateDraftingGroup1764000192000 } from "./1764000192000-CreateDrafting
 import { AddMasthead1764000200000 } from "./1764000200000-AddMasthead.js";
 import { SetUpConference1764000210000 } from "./1764000210000-SetUpConference.js";
 import { ContinueAsSecretariat1764000211000 } from "./1764000211000-ContinueAsSecretariat.js";
+import { KeepSubmittedAnswer1764000220000 } from "./1764000220000-KeepSubmittedAnswer.js";
+import { DraftAnswerPart1764000221000 } from "./1764000221000-DraftAnswerPart.js";
 import { CreateMail1764000230000 } from "./1764000230000-CreateMail.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -144,5 +146,7 @@ export const MIGRATIONS = [
   AddMasthead1764000200000,
   SetUpConference1764000210000,
   ContinueAsSecretariat1764000211000,
+  KeepSubmittedAnswer1764000220000,
+  DraftAnswerPart1764000221000,
   CreateMail1764000230000,
 ];

@@ -243,6 +243,11 @@ describe("a consultation", () => {
       if (index < 11) await expectSuccess(client.mutate("submitAnswer", { consultationId, expectedVersion: 1 }));
     };
     await Promise.all(heads.map(answer));
+    // The first one changes its mind without submitting again, so its first choice counts.
+    await expectSuccess(heads[0]!.mutate("reopenAnswer", { consultationId }));
+    await expectSuccess(
+      heads[0]!.mutate("saveAnswerPart", { consultationId, questionNumber: 2, choices: [1], expectedVersion: 1 }),
+    );
     const [facilitator, other] = await signIn(["facilitator-africa", "facilitator-americas"]);
     const totals = async (client: Client): Promise<any> => {
       const fields = "totals { questionNumber option bureauCount region { code } }";

@@ -92,6 +92,14 @@ describeInBrowser("the consultation page", () => {
       await laptop.getByText("A late idea.").waitFor({ state: "detached" });
     });
 
+    await step("the head changes the answer without submitting it again", async () => {
+      await press(phone, "Change the answer");
+      await phone.getByText("still counts", { exact: false }).waitFor();
+      await textOn(phone).fill("Second thoughts.");
+      await press(phone, "Save this answer 1");
+      await phone.getByText("Not saved", { exact: false }).waitFor({ state: "detached" });
+    });
+
     await step("the secretariat reads it after the close and files a theme", async () => {
       await confirm(desk, "Close the consultation");
       await press(desk, "Add a theme");
@@ -102,6 +110,9 @@ describeInBrowser("the consultation page", () => {
       await desk.getByLabel("Training", { exact: true }).check();
       await desk.getByText("How many bureaus put each option first").waitFor();
       await expectAccessible(desk, "the answers");
+      await laptop.reload();
+      await laptop.getByText("Its later changes were not submitted", { exact: false }).waitFor();
+      await laptop.getByText("Better databases. Training for officers.").waitFor();
     });
 
     await step("two colleagues file themes at the same time, and no theme is lost", async () => {

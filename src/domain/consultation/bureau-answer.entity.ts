@@ -38,9 +38,18 @@ export class BureauAnswer {
   @Column({ type: "integer", default: 0 })
   version!: number;
 
-  @Field(() => Date, { nullable: true, description: "When the answer was submitted; null while it is a draft." })
+  /** The last submission. An answer counts if it has one, whatever happens afterwards. */
   @Column({ type: "timestamptz", nullable: true })
   submittedAt!: Date | null;
+
+  /** Read it with `isReopened()`. */
+  @Column({ type: "timestamptz", nullable: true })
+  reopenedAt!: Date | null;
+}
+
+export interface AnswerValue {
+  readonly text: string;
+  readonly choices: number[];
 }
 
 @ObjectType({ implements: Node, description: "The answer of a bureau to one question. Each part has its own version." })
@@ -66,16 +75,16 @@ export class AnswerPart {
   @Column({ type: "integer" })
   questionNumber!: number;
 
-  @Field(() => String, { description: "The text; empty for other kinds of questions, and if it was removed." })
+  /** Once the answer was submitted, only the next submission changes this and `choices`. */
   @Column({ type: "text" })
   text!: string;
 
-  @Field(() => [Int], {
-    description:
-      "For CHOICE, the number of the option, starting at 1. For RANK, the numbers of the options, the most important one first. For SCALE, a number from 1 to 5. Empty for TEXT, and if it was removed.",
-  })
   @Column({ type: "integer", array: true })
   choices!: number[];
+
+  /** What the delegation has written since it reopened the answer. */
+  @Column({ type: "jsonb", nullable: true })
+  draft!: AnswerValue | null;
 
   @Field(() => Int, {
     description: "Grows with each change. Send it as `expectedVersion`, so that you overwrite no words of a colleague.",

@@ -70,7 +70,7 @@ class ReopenAnswerInput {
 
 const ReopenAnswer = mutationResult(
   "reopenAnswer",
-  "The answer is a draft again. It must be submitted again before the close.",
+  "The answer is a draft again. What was submitted counts until a newer answer is submitted.",
   CONSULTATION,
   [InvalidState],
 );
@@ -102,7 +102,7 @@ export class BureauAnswerMutations {
 
   @mutation(
     ReopenAnswer,
-    "Makes the submitted answer of the viewer's bureau a draft again. Only the head of the delegation or an alternate may do this, before the close.",
+    "Makes the submitted answer of the viewer's bureau a draft again. What was submitted counts until a newer answer is submitted. Only the head of the delegation or an alternate may do this, before the close.",
   )
   async reopenAnswer(@input(ReopenAnswerInput) { consultationId }: ReopenAnswerInput, @currentViewer viewer: Viewer) {
     return ReopenAnswer.success({ consultation: await this.answers.reopen(viewer, consultationId) });

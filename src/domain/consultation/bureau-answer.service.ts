@@ -9,13 +9,12 @@ import { Delegation, DelegationKind } from "../conference/delegations/delegation
 import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
-import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { AnswerPart, type AnswerValue, BureauAnswer } from "./bureau-answer.entity.js";
 import type { SaveAnswerPartInput } from "./bureau-answer.mutations.js";
+import { isEmpty, isEqual, isReopened, newestValue } from "./bureau-answer.rules.js";
 import { type Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
 import { answerProblem } from "./consultation.rules.js";
 import { lockConsultation, requireState } from "./lock-consultation.js";
-
-type Value = Pick<AnswerPart, "text" | "choices">;
 
 /**
  * The answers of bureaus. Nothing here publishes an event, writes to the audit trail or uses idempotency keys: their rows would
@@ -34,12 +33,14 @@ export class BureauAnswerService {
       const question = await tx.findOneBy(ConsultationQuestion, { consultationId, number: questionNumber });
       const value = requireValue(question ?? refuse(new NotFound()), input);
       const part = await tx.findOneBy(AnswerPart, { answerId, questionNumber });
-      if (part && isEqual(part, value)) return consultation;
+      if (part && isEqual(newestValue(answer, part), value)) return consultation;
       const version = part?.version ?? 0;
       // With the part in `objects`, the client can show the text of the colleague.
       if (version !== expectedVersion) refuse(new StaleVersion(version), part ? [part] : []);
+      const submitted = { text: part?.text ?? "", choices: part?.choices ?? [] };
       const row = {
-        ...value,
+        ...(isReopened(answer) ? submitted : value),
+        draft: isReopened(answer) ? value : null,
         id: part?.id ?? uuidv7(),
         answerId,
         consultationId,
@@ -57,22 +58,33 @@ export class BureauAnswerService {
     return this.transactions.run(viewer, async (tx) => {
       const { answer, own, consultation } = await lockAnswer(tx, viewer, consultationId);
       requireMaySubmit(own);
-      if (answer.submittedAt) return consultation;
+      if (!isDraft(answer)) return consultation;
       if (answer.version !== expectedVersion) refuse(new StaleVersion(answer.version));
       const parts = await tx.findBy(AnswerPart, { answerId: answer.id });
-      if (parts.every(({ text, choices }) => text === "" && choices.length === 0))
+      if (parts.every((part) => isEmpty(newestValue(answer, part))))
         refuseState("ANSWER_EMPTY", "DRAFT", "The answer is empty. Answer at least one question.");
-      await tx.query("UPDATE bureau_answer SET submitted_at = clock_timestamp() WHERE id = $1", [answer.id]);
+      for (const part of parts.filter(({ draft }) => draft !== null)) {
+        const { text, choices } = newestValue(answer, part);
+        await tx.update(AnswerPart, { id: part.id }, { text, choices, draft: null });
+      }
+      await tx.query("UPDATE bureau_answer SET submitted_at = clock_timestamp(), reopened_at = NULL WHERE id = $1", [
+        answer.id,
+      ]);
       return consultation;
     });
   }
 
-  /** Makes a submitted answer a draft again. Repeating it changes nothing. */
+  /** Lets the delegation draft a new answer. The submitted one counts until that is submitted. Repeating it changes nothing. */
   reopen(viewer: Viewer, consultationId: string): Promise<Consultation> {
     return this.transactions.run(viewer, async (tx) => {
       const { answer, own, consultation } = await lockAnswer(tx, viewer, consultationId);
       requireMaySubmit(own);
-      await tx.update(BureauAnswer, { id: answer.id }, { submittedAt: null });
+      if (isDraft(answer)) return consultation;
+      // A node of an earlier release submits without removing the drafts.
+      await tx.update(AnswerPart, { answerId: answer.id }, { draft: null });
+      await tx.query("UPDATE bureau_answer SET reopened_at = greatest(clock_timestamp(), submitted_at) WHERE id = $1", [
+        answer.id,
+      ]);
       return consultation;
     });
   }
@@ -116,8 +128,10 @@ function requireMaySubmit(own: Delegate): void {
     refuseViewer("DELEGATION_OFFICE", "Only the head of the delegation or an alternate can submit the answer.");
 }
 
-function requireDraft({ submittedAt }: BureauAnswer): void {
-  if (submittedAt)
+const isDraft = (answer: BureauAnswer): boolean => answer.submittedAt === null || isReopened(answer);
+
+function requireDraft(answer: BureauAnswer): void {
+  if (!isDraft(answer))
     refuseState(
       "ANSWER_SUBMITTED",
       "SUBMITTED",
@@ -126,14 +140,10 @@ function requireDraft({ submittedAt }: BureauAnswer): void {
 }
 
 /** Returns the value as it is stored. An empty value removes the earlier one. Throws `InvalidInput` if it does not fit the question. */
-function requireValue(question: ConsultationQuestion, input: SaveAnswerPartInput): Value {
-  const isEmpty = (input.text ?? "").trim() === "";
-  const value = { text: isEmpty ? "" : requireText("text", input.text!, 5_000), choices: [...(input.choices ?? [])] };
+function requireValue(question: ConsultationQuestion, input: SaveAnswerPartInput): AnswerValue {
+  const isBlank = (input.text ?? "").trim() === "";
+  const value = { text: isBlank ? "" : requireText("text", input.text!, 5_000), choices: [...(input.choices ?? [])] };
   const problem = answerProblem(question, value);
   if (problem) refuseInput("VALUE_OUT_OF_RANGE", problem.field, problem.message);
   return value;
-}
-
-function isEqual(part: Value, { text, choices }: Value): boolean {
-  return part.text === text && part.choices.join() === choices.join();
 }

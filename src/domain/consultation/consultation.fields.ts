@@ -12,7 +12,7 @@ import { Region } from "../conference/region.entity.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
-import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
 import * as load from "./consultation.loaders.js";
 import { mayReadAnswers, mayReadConsultation, mayReadMentions, visibleThemes } from "./consultation.policy.js";
@@ -104,21 +104,6 @@ export class ConsultationQuestionResolver {
     @Arg("locale", () => Locale, LOCALE) locale: Locale | null,
   ): string[] {
     return options.map(({ text, translations }) => textIn(locale, text, translations));
-  }
-}
-
-@Resolver(() => BureauAnswer)
-export class BureauAnswerResolver {
-  @FieldResolver(() => Delegation, { description: "The delegation of the bureau." })
-  async delegation(@Root() { delegationId }: BureauAnswer, @Ctx() context: Context): Promise<Delegation> {
-    return (await context.load(delegationById, delegationId))!;
-  }
-
-  @FieldResolver(() => [AnswerPart], {
-    description: "The answers to the questions, in their order. Questions that nobody has answered are missing.",
-  })
-  parts(@Root() { id }: BureauAnswer, @Ctx() context: Context): Promise<AnswerPart[]> {
-    return context.load(load.partsOf, id);
   }
 }
 

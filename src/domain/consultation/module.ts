@@ -1,10 +1,10 @@
 import type { DomainModule } from "../domain-module.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
+import { AnswerPartResolver, BureauAnswerResolver } from "./bureau-answer.fields.js";
 import { BureauAnswerMutations } from "./bureau-answer.mutations.js";
 import { BureauAnswerService } from "./bureau-answer.service.js";
 import { Consultation, ConsultationQuestion } from "./consultation.entity.js";
 import {
-  BureauAnswerResolver,
   ConferenceConsultationsResolver,
   ConsultationQuestionResolver,
   ConsultationResolver,
@@ -33,6 +33,7 @@ export const consultationModule: DomainModule = {
       new ConsultationTotalsResolver(),
       new OptionTotalResolver(),
       new BureauAnswerResolver(),
+      new AnswerPartResolver(),
       new ThemeResolver(),
       new ThemeGroupResolver(),
     ],

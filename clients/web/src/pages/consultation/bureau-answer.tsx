@@ -26,6 +26,9 @@ export function BureauAnswer({ consultation, ownFunction, reload }: BureauAnswer
     <div className="consultation">
       {state === "OPEN" && <p className="quiet">{t("consultation.private")}</p>}
       {state !== "OPEN" && !myAnswer?.submittedAt && <p className="notice">{t("consultation.notSubmitted")}</p>}
+      {state !== "OPEN" && myAnswer?.hasUnsubmittedChanges && (
+        <p className="notice">{t("consultation.changesLeftOut")}</p>
+      )}
       <ol className="consultation">
         {questions.map((question) => (
           <li key={question.number} className="consultation-question">
@@ -84,7 +87,12 @@ function Submission({ consultation, maySubmit, reload }: SubmissionProps) {
       <p role="status">
         {submittedAt
           ? t("consultation.submitted", { at: times.moment(submittedAt) })
-          : t("consultation.mustSubmit", { at: times.moment(closesAt) })}
+          : myAnswer?.lastSubmittedAt
+            ? t("consultation.stillCounts", {
+                submitted: times.moment(myAnswer.lastSubmittedAt),
+                at: times.moment(closesAt),
+              })
+            : t("consultation.mustSubmit", { at: times.moment(closesAt) })}
       </p>
       {!maySubmit && <p className="quiet">{t("consultation.whoSubmits")}</p>}
       <Problem message={isUnsaved ? t("consultation.saveFirst") : (submit.problem ?? reopen.problem)} />
