@@ -72,6 +72,9 @@ import { ContinueAsSecretariat1764000211000 } from "./1764000211000-ContinueAsSe
 import { KeepSubmittedAnswer1764000220000 } from "./1764000220000-KeepSubmittedAnswer.js";
 import { DraftAnswerPart1764000221000 } from "./1764000221000-DraftAnswerPart.js";
 import { CreateMail1764000230000 } from "./1764000230000-CreateMail.js";
+import { AllowErasure1764000240000 } from "./1764000240000-AllowErasure.js";
+import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.js";
+import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -149,4 +152,7 @@ export const MIGRATIONS = [
   KeepSubmittedAnswer1764000220000,
   DraftAnswerPart1764000221000,
   CreateMail1764000230000,
+  AllowErasure1764000240000,
+  EraseDraftTitles1764000240100,
+  EraseDraftTexts1764000240200,
 ];

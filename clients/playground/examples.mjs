@@ -29,6 +29,7 @@ const GROUPS = {
   webhooks: "Webhooks",
   administration: "Setting up",
   "api-tokens": "API tokens",
+  "personal-data": "Personal data",
   trail: "Audit trail",
 };
 

@@ -19,6 +19,7 @@ const TITLES = {
   drafting: ["Drafting", "Going through a text paragraph by paragraph, agreeing changes, and drafting groups."],
   feed: ["Live events", "Subscriptions to what happens at a round table."],
   notices: ["Notices", "What is new for each person, and announcements of the secretariat."],
+  "personal-data": ["Personal data", "Correcting names, anonymising people and erasing texts."],
   "speakers-list": ["Speakers", "Requests for the floor, speaking time and points of order."],
   presentations: ["Questions and polls", "Presentations with questions from the floor and polls."],
   programme: ["Programme", "Times and rooms of sittings, changes of the agenda, calendars."],

@@ -76,6 +76,7 @@ const server = {
     "/graphql": { target: API, ws: true, changeOrigin: true, headers: { origin: API } },
     "/files/": API,
     "/emblems/": API,
+    "/personal-data.json": API,
     "/single-sign-on": API,
   },
 };

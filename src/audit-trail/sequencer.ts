@@ -131,6 +131,16 @@ export class Sequencer {
     });
   }
 
+  /** Adds all waiting events of one scope, and signs its head. */
+  async complete(scopeId: string): Promise<void> {
+    await this.checkTimeline();
+    await this.database.transaction(async (tx) => {
+      await store.lockTrail(tx, scopeId);
+      while ((await this.chainIn(tx, scopeId)).processed === BATCH);
+      await this.signIn(tx, scopeId, (await store.headOf(tx, scopeId))!);
+    });
+  }
+
   private wake(): void {
     if (!this.polling || this.wakeTimer) return;
     this.wakeTimer = setTimeout(() => {
@@ -189,7 +199,9 @@ export class Sequencer {
 
   private async chain(scopeId: string): Promise<number> {
     const batch = await this.database.transaction(async (tx) =>
-      (await store.tryLockTrail(tx, scopeId)) ? this.chainIn(tx, scopeId) : null,
+      (await store.tryLockTrail(tx, scopeId)) && !(await store.isDeleted(tx, scopeId))
+        ? this.chainIn(tx, scopeId)
+        : null,
     );
     if (!batch) return 0;
     this.entries += batch.added;

@@ -37,7 +37,7 @@ export async function tryLockTrail(tx: EntityManager, scopeId: string): Promise<
 }
 
 /** Locks the audit trail of a scope until the commit. Waits for other sequencers. */
-export async function lockTrail(tx: EntityManager, scopeId: string): Promise<void> {
+export async function lockTrail(tx: Pick<EntityManager, "query">, scopeId: string): Promise<void> {
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0))", [scopeId]);
 }
 
@@ -80,6 +80,11 @@ export async function newestBody(
     [scopeId, kinds, upTo],
   );
   return row ? (JSON.parse(row.content) as { body: OwnBody }).body : null;
+}
+
+export async function isDeleted(tx: EntityManager, scopeId: string): Promise<boolean> {
+  const rows: unknown[] = await queryPrepared(tx, "has_scope", "SELECT FROM live_topic WHERE topic_id = $1", [scopeId]);
+  return rows.length === 0;
 }
 
 export async function allScopes(tx: EntityManager): Promise<string[]> {

@@ -6,7 +6,7 @@ import { readConfig } from "../config.js";
 import * as audit from "../verification/trail/audit.js";
 import { type KeptHead, readKeptHead, readKey } from "../verification/trail/heads.js";
 import { type VerificationResult, verifyExport } from "../verification/trail/file.js";
-import type { Query } from "../verification/trail/rows.js";
+import type { Query } from "../verification/trail/tables.js";
 import { linesOf } from "../verification/trail/lines.js";
 import { CommandRefused, say, UsageError } from "./command.js";
 import { readDatabase } from "./read-database.js";
@@ -34,7 +34,7 @@ export async function verify(which: string | undefined, options: VerifyOptions):
       const mine = since.filter(({ scope }) => editions.length === 1 || scope === null || scope === id);
       show(name, await audit.verifyDatabase(query, id, { key, since: mine }));
     }
-    if (which === undefined) await showDeletedConferences(query, editions, since);
+    if (which === undefined) await showDeletedConferences(query, editions, since, key);
   });
 }
 
@@ -51,6 +51,7 @@ export async function printHead(which: string | undefined): Promise<void> {
 
 function onlyOne(editions: readonly Edition[]): string {
   if (editions.length === 1) return editions[0]!.id;
+  if (editions.length === 0) throw new CommandRefused("There is no conference.");
   throw new UsageError(`Name one conference: ${editions.map(({ name }) => name).join(", ")}.`);
 }
 
@@ -89,7 +90,7 @@ async function withEditions(
     const query: Query = (sql, parameters) => tx.query(sql, [...parameters]);
     await audit.begin(query);
     const editions = await editionsOf(query, which);
-    if (editions.length === 0) throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
+    if (editions.length === 0) await refuseMissing(query, which);
     await work(query, editions);
   });
 }
@@ -102,18 +103,45 @@ async function editionsOf(query: Query, which: string | undefined): Promise<Edit
   )) as Edition[];
 }
 
-/** Reports conferences that were deleted although they have an audit trail or a kept head. */
+/** Without `which`, a server whose conferences were all deleted still has something to verify. */
+async function refuseMissing(query: Query, which: string | undefined): Promise<void> {
+  const deleted = await deletedConferences(query);
+  if (which === undefined && deleted.length > 0) return;
+  const named = deleted.findLast(({ id, name }) => name === which || id === which?.toLowerCase());
+  if (named) throw new CommandRefused(`${named.name} was deleted at ${named.at}. Its last signed head: ${named.head}`);
+  throw new CommandRefused(`There is no conference${which ? ` ${which}` : ""}.`);
+}
+
+async function deletedConferences(query: Query): Promise<(Edition & { at: string; head: string })[]> {
+  const sql =
+    "SELECT id, symbol AS name, deleted_at::timestamptz(0)::text AS at, last_head AS head FROM deleted_conference ORDER BY deleted_at";
+  return (await query(sql, [])) as (Edition & { at: string; head: string })[];
+}
+
+/** Lists the recorded deletions. Reports conferences that are gone although they have an audit trail or another kept head. */
 async function showDeletedConferences(
   query: Query,
   editions: readonly Edition[],
   since: readonly KeptHead[],
+  key: KeyObject | null,
 ): Promise<void> {
   const known = new Set(editions.map(({ id }) => id));
+  const lastHashes = new Map<string, string>();
+  for (const { id, name, at, head: jws } of await deletedConferences(query)) {
+    const head = readKeptHead(jws, key) ?? "is not a signed head";
+    if (typeof head === "string") fail(`${name}: it was deleted at ${at}, and its last head ${head}.`);
+    else if (head.scope !== id)
+      fail(`${name}: it was deleted at ${at}, and its last head is that of another conference.`);
+    else {
+      say(`${name} note: it was deleted at ${at}. Its last signed head is ${head.number}:${head.hash}`);
+      lastHashes.set(id, head.hash);
+    }
+  }
   const scopes = await audit.scopesOf(query);
   for (const scope of scopes.filter((id) => !known.has(id)))
     fail(`${scope}: there is an audit trail of this conference, but the conference was deleted.`);
-  for (const { scope } of since)
-    if (scope !== null && !known.has(scope))
+  for (const { scope, hash } of since)
+    if (scope !== null && !known.has(scope) && lastHashes.get(scope) !== hash)
       fail(`${scope}: there is a kept head of this conference, but the conference was deleted.`);
 }
 

@@ -116,6 +116,12 @@ admin
   .requiredOption("--conference <name>", "SERIES/NUMBER, such as HNCB/15", conferenceName)
   .action(lazy(loadAdmin, "closeTrail"));
 admin
+  .command("delete-conference")
+  .description("shows what deleting a conference would remove; with the code that it prints, deletes it for good")
+  .requiredOption("--conference <name>", "SERIES/NUMBER, such as HNCB/15", conferenceName)
+  .option("--confirm <code>", "the code from the dry run")
+  .action(lazy(() => import("./delete-conference.js"), "deleteConference"));
+admin
   .command("raise-epoch")
   .description("makes all clients reload; use it after restoring a disk snapshot")
   .action(lazy(loadAdmin, "raiseEpoch"));

@@ -206,6 +206,7 @@ export const REASONS = {
   IDENTITY_IN_USE: "Two people of the conference would have the same identity for single sign-on.",
   IS_HALL_SCREEN: "This account belongs to a hall screen.",
   OBSERVERS_CANNOT_VOTE: "Observers have no voting rights.",
+  PERSON_ANONYMISED: "The person was anonymised.",
   PERSON_HAS_DELEGATION: "The person already belongs to a delegation.",
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
   MAIL_OFF: "E-mail is not set up on this server.",

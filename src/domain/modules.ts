@@ -16,6 +16,7 @@ import { identityModule } from "./identity/module.js";
 import { mailModule } from "./mail/module.js";
 import { nodesModule } from "./nodes/module.js";
 import { noticesModule } from "./notices/module.js";
+import { personalDataModule } from "./personal-data/module.js";
 import { presentationsModule } from "./presentations/module.js";
 import { programmeModule } from "./programme/module.js";
 import { recommendationModule } from "./recommendation/module.js";
@@ -52,6 +53,7 @@ export const MODULES: readonly DomainModule[] = [
   documentsModule,
   webhooksModule,
   auditTrailModule,
+  personalDataModule,
   rehearsalModule,
   feedModule,
   nodesModule,

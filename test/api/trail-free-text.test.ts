@@ -135,6 +135,7 @@ describe("free text and the audit trail", () => {
 
     const { data } = await zambia!.send("{ viewer { participations { id } } }");
     const participationId = data.viewer.participations[0].id;
+    await send(secretariat!, "correctName", { participationId, name: TEXT });
     const email = mark("linkIdentities.links.email").replaceAll(" ", "-").replace(";", "@example.org");
     await send(secretariat!, "linkIdentities", { links: [{ participationId, email }] });
     await send(secretariat!, "linkIdentities", { links: [{ participationId, subject: TEXT }] });

@@ -78,8 +78,8 @@ const INNER_IDS = [
   "onBehalfOfId",
   "chairId",
 ];
-/** priorities.test.ts and notices.test.ts test who may use these ids. */
-const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId"];
+/** priorities.test.ts, notices.test.ts and personal-data.test.ts test who may use these ids. */
+const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId"];
 /** test/rehearsal tests who may use these ids. */
 const SERVER_IDS = ["rehearsalId"];
 /** follow-up.test.ts tests who may use these ids. */

@@ -4,7 +4,7 @@ import pg from "pg";
 import { begin, verifyDatabase } from "../../src/verification/trail/audit.js";
 import type { VerificationResult } from "../../src/verification/trail/file.js";
 import type { KeptHead } from "../../src/verification/trail/heads.js";
-import type { Query } from "../../src/verification/trail/rows.js";
+import type { Query } from "../../src/verification/trail/tables.js";
 import { chainEntry, type EntryContent } from "../../src/audit-trail/trail-entry.js";
 import { HeadSigner } from "../../src/audit-trail/head-signer.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";

@@ -11,6 +11,7 @@ import { PUBLISHED_CONCLUSIONS_ROWS } from "../recommendation/conclusions/conclu
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../recommendation/comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
+import { PERSONAL_DATA_ROWS } from "./personal-data.audit.js";
 
 /**
  * A table that the audit trail covers. `key`: its primary key. `condition`: SQL that selects the rows of a conference
@@ -36,7 +37,8 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...VOTE_ROWS, key: ["ballot_id", "delegation_id", "number"], condition: `ballot_id ${OF_BALLOT}` },
   { ...AGREEMENT_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
   { ...ENTERED_TEXT_ROWS, key: ["id"], condition: `${AT_ROUND_TABLE} AND entered_for_id IS NOT NULL` },
-  { ...VERSION_ROWS, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
+  // The hash in the first entry covers the titles, as in all releases.
+  { ...VERSION_ROWS, hidden: [], key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   {
     ...TEXT_ROWS,
     key: ["version_id", "locale"],
@@ -70,6 +72,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
   },
+  { ...PERSONAL_DATA_ROWS, key: ["id"], condition: "conference_id = $1" },
   { ...IDEA_ROWS, key: ["id"], condition: AT_ROUND_TABLE },
   { ...IDEA_WORDING_ROWS, key: ["id"], condition: `idea_id IN (SELECT id FROM idea WHERE ${AT_ROUND_TABLE})` },
   {
@@ -88,14 +91,35 @@ export async function existingRows(tx: EntityManager, conferenceId: string): Pro
   const found: { [table: string]: Json } = {};
   for (const table of AUDITED_TABLES) {
     const rows = (await rowsWithoutEvents(tx, table, conferenceId)).map((row) => toAuditRow(row));
-    const hash = createHash("sha256");
-    for (const row of rows) hash.update(`${canonicalJson(row)}\n`);
     // If rows can be replaced, each row has its own hash, so that the others can still be verified.
     const hashes = table.isReplaced && Object.fromEntries(rows.map((row) => [keyOf(table, row), hashOf(row)]));
     if (rows.length > 0)
-      found[table.table] = { rows: rows.length, ...(hashes ? { each: hashes } : { hash: hash.digest("hex") }) };
+      found[table.table] = { rows: rows.length, ...(hashes ? { each: hashes } : { hash: hashOfRows(rows) }) };
   }
   return found;
+}
+
+export function hashOfRows(rows: readonly AuditRow[]): string {
+  const hash = createHash("sha256");
+  for (const row of rows) hash.update(`${canonicalJson(row)}\n`);
+  return hash.digest("hex");
+}
+
+/** Returns the rows that the first entry summarises, at any later time. The key of the table must be `id`. */
+export async function unrecordedRows(tx: EntityManager, name: string, conferenceId: string): Promise<AuditRow[]> {
+  const { columns, hidden = [], condition } = AUDITED_TABLES.find(({ table }) => table === name)!;
+  const visible = columns.filter((column) => !hidden.includes(column));
+  const rows: { row: { [column: string]: Json } }[] = await tx.query(
+    `WITH recorded AS MATERIALIZED (
+       SELECT (f ->> 'id')::uuid AS id FROM (
+         SELECT content::jsonb -> 'record' AS record FROM trail_entry WHERE scope_id = $1 AND content LIKE '%"${name}":[%'
+         UNION ALL SELECT e.record FROM live_topic t JOIN live_event e USING (topic_id) WHERE t.scope_id = $1 AND e.record ? '${name}'
+       ) r, jsonb_array_elements(record -> '${name}') f)
+     SELECT to_jsonb(r) AS row FROM (SELECT ${visible.join(", ")} FROM ${name} WHERE ${condition}) r
+     WHERE NOT EXISTS (SELECT FROM recorded WHERE recorded.id = r.id) ORDER BY r.id`,
+    [conferenceId],
+  );
+  return rows.map(({ row }) => toAuditRow(row));
 }
 
 function keyOf({ key }: AuditTrailTable, row: AuditRow): string {

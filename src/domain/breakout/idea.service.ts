@@ -93,11 +93,15 @@ export class IdeaService {
         refuseViewer("AUTHOR_ONLY", "Only its delegation, the chair or the secretariat may withdraw an idea.");
       if (idea.withdrawnAt) return idea.id;
 
-      await tx.query("UPDATE idea SET withdrawn_at = clock_timestamp(), topic_id = NULL WHERE id = $1", [idea.id]);
-      tx.publish(IdeaWithdrawnEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: idea.id });
+      await withdrawIdea(tx, breakout, idea.id);
       return idea.id;
     });
   }
+}
+
+export async function withdrawIdea(tx: Transaction, breakout: Breakout, ideaId: string): Promise<void> {
+  await tx.query("UPDATE idea SET withdrawn_at = clock_timestamp(), topic_id = NULL WHERE id = $1", [ideaId]);
+  tx.publish(IdeaWithdrawnEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId });
 }
 
 function requireWording({ kind, body, locale }: Wording): Wording {

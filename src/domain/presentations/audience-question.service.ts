@@ -99,15 +99,21 @@ export class AudienceQuestionService {
       }
       if (question.state === WITHDRAWN) return question;
       if (question.state !== OPEN && question.state !== MERGED) refuse(questionState(question), [question]);
-      const split = await tx.findBy(AudienceQuestion, { mergedIntoId: id });
-      await tx.update(AudienceQuestion, { mergedIntoId: id }, { state: OPEN, mergedIntoId: null });
-      await tx.update(AudienceQuestion, { id }, { state: WITHDRAWN, mergedIntoId: null, isShown: false });
+      await withdrawQuestion(tx, question);
       if (question.mergedIntoId)
         await this.counts.noteSupportChange(tx, question.presentationId, question.mergedIntoId);
-      for (const one of [question, ...split]) publishQuestion(tx, one, AudienceQuestionChangedEvent);
       return tx.findOneByOrFail(AudienceQuestion, { id });
     });
   }
+}
+
+/** The questions that were merged into it are open again. */
+export async function withdrawQuestion(tx: Transaction, question: AudienceQuestion): Promise<void> {
+  const { id } = question;
+  const split = await tx.findBy(AudienceQuestion, { mergedIntoId: id });
+  await tx.update(AudienceQuestion, { mergedIntoId: id }, { state: OPEN, mergedIntoId: null });
+  await tx.update(AudienceQuestion, { id }, { state: WITHDRAWN, mergedIntoId: null, isShown: false, reason: null });
+  for (const one of [question, ...split]) publishQuestion(tx, one, AudienceQuestionChangedEvent);
 }
 
 export function publishQuestion(

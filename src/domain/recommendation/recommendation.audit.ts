@@ -5,6 +5,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 export const VERSION_ROWS: AuditedTable = {
   table: "recommendation_version",
   columns: ["id", "recommendation_id", "number", "title", "original_locale", "hash", "created_at", "created_by_id"],
+  hidden: ["title"],
 };
 
 /**

@@ -142,10 +142,7 @@ export class RecommendationService {
       if (!recommendation) return item;
       requireNotOver(roundTable);
       await requireRemovable(tx, recommendation);
-      await lapseAmendmentsTo(tx, recommendation, "The recommendation was removed.");
-      const removedAt = (): string => "clock_timestamp()";
-      await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN, removedAt });
-      tx.publish(RecommendationRemovedEvent, roundTable.id, { recommendationId: id, agendaItemId: item.id });
+      await removeText(tx, recommendation);
       return item;
     });
   }
@@ -166,6 +163,14 @@ export class RecommendationService {
       return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+export async function removeText(tx: Transaction, recommendation: Recommendation): Promise<void> {
+  const { id, roundTableId, agendaItemId } = recommendation;
+  await lapseAmendmentsTo(tx, recommendation, "The recommendation was removed.");
+  const removedAt = (): string => "clock_timestamp()";
+  await tx.update(Recommendation, { id }, { state: RecommendationState.WITHDRAWN, removedAt });
+  tx.publish(RecommendationRemovedEvent, roundTableId, { recommendationId: id, agendaItemId });
 }
 
 /** Returns the version from which a revision starts. Throws `StaleVersion` if there is none with this number. */
@@ -223,7 +228,7 @@ async function requireWithdrawable(tx: EntityManager, recommendation: Recommenda
 }
 
 /** Throws `InvalidState` if the text is part of the record of a decision: by a ballot, or by its origin or use. */
-async function requireRemovable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
+export async function requireRemovable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
   const { id, state } = recommendation;
   if (await tx.existsBy(Ballot, { recommendationId: id }))
     refuseState("TEXT_PUT_TO_VOTE", recommendation, "A ballot on this text was opened, so it stays in the record.");

@@ -12,7 +12,7 @@ import { QUOTAS } from "../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { presidingOfficerOf, reassignChair } from "./chair.service.js";
-import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot } from "./access.js";
+import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "./access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
@@ -80,12 +80,7 @@ export class AppointmentService {
     return this.transactions.run(viewer, async (tx) => {
       const { row: appointment, roundTable, admission } = await lockRow(tx, viewer, Appointment, id, "write");
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can end appointments.");
-      if (appointment.endedAt) return appointment;
-      const presiding = await presidingOfficerOf(tx, roundTable);
-      await tx.query("UPDATE appointment SET ended_at = clock_timestamp() WHERE id = $1", [id]);
-      await reassignChair(tx, roundTable, presiding, admission);
-      await revokeHallScreens(tx, this.codes, roundTable, appointment.participationId);
-      await publishAdmissionEnd(tx, [appointment.roundTableId], appointment.participationId);
+      await endAppointment(tx, this.codes, { roundTable, admission }, appointment);
       return tx.findOneByOrFail(Appointment, { id });
     });
   }
@@ -100,19 +95,43 @@ export class AppointmentService {
       if (!seen || !actor) return refuse(new NotFound());
       if (!actor.isSecretariat)
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can remove people from delegations.");
-      const seats = await lockRoundTablesOf(tx, seen.delegationId);
-      const delegate = await tx.findOneOrFail(Delegate, { where: { id }, lock: { mode: "pessimistic_write" } });
-      if (delegate.withdrawnAt) return delegate;
-      const roundTableIds = seats.map((seat) => seat.roundTableId);
-      const before = await quorumStatusesOf(tx, roundTableIds);
-      const leftSeats: Seat[] = [];
-      for (const seat of seats) if (await checkOut(tx, seat, delegate, viewer)) leftSeats.push(seat);
-      await tx.query("UPDATE delegate SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      for (const seat of leftSeats) await publishCheckOut(tx, seat, before.get(seat.roundTableId)!);
-      await publishAdmissionEnd(tx, [seen.conferenceId, ...roundTableIds], delegate.participationId);
+      await withdrawDelegate(tx, viewer, seen);
       return tx.findOneByOrFail(Delegate, { id });
     });
   }
+}
+
+/** The round table must have the write lock. */
+export async function endAppointment(
+  tx: Transaction,
+  codes: AccessCodeService,
+  { roundTable, admission }: RoundTableAccess,
+  appointment: Appointment,
+): Promise<void> {
+  if (appointment.endedAt) return;
+  const presiding = await presidingOfficerOf(tx, roundTable);
+  await tx.query("UPDATE appointment SET ended_at = clock_timestamp() WHERE id = $1", [appointment.id]);
+  await reassignChair(tx, roundTable, presiding, admission);
+  await revokeHallScreens(tx, codes, roundTable, appointment.participationId);
+  await publishAdmissionEnd(tx, [appointment.roundTableId], appointment.participationId);
+}
+
+/** Takes the locks that it needs. */
+export async function withdrawDelegate(
+  tx: Transaction,
+  viewer: Viewer,
+  { id, delegationId, conferenceId }: Delegate,
+): Promise<void> {
+  const seats = await lockRoundTablesOf(tx, delegationId);
+  const delegate = await tx.findOneOrFail(Delegate, { where: { id }, lock: { mode: "pessimistic_write" } });
+  if (delegate.withdrawnAt) return;
+  const roundTableIds = seats.map((seat) => seat.roundTableId);
+  const before = await quorumStatusesOf(tx, roundTableIds);
+  const leftSeats: Seat[] = [];
+  for (const seat of seats) if (await checkOut(tx, seat, delegate, viewer)) leftSeats.push(seat);
+  await tx.query("UPDATE delegate SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
+  for (const seat of leftSeats) await publishCheckOut(tx, seat, before.get(seat.roundTableId)!);
+  await publishAdmissionEnd(tx, [conferenceId, ...roundTableIds], delegate.participationId);
 }
 
 async function publishAdmissionEnd(

@@ -134,7 +134,7 @@ function keyOf({ kind, id }: Pick<Match, "kind" | "id">): string {
   return `${KINDS.length - KINDS.indexOf(kind)} ${id}`;
 }
 
-function requireWords(value: string): string[] {
+export function requireWords(value: string): string[] {
   const text = normalizeText(value);
   const problem = textProblem(text, MAX_LENGTH);
   if (problem) rejectArgument("text", problem);

@@ -2,7 +2,8 @@ import { isObject, isSame, type JsonObject, parseJson, type Value } from "./cano
 import { Chain, type StoredEntry } from "./chain.js";
 import { ExportWriter, resultOf, type VerificationResult, type VerifyOptions } from "./file.js";
 import { Findings } from "./findings.js";
-import { compareRows, type Query, stream } from "./rows.js";
+import { compareRows, stream } from "./rows.js";
+import type { Query } from "./tables.js";
 
 /** An event that is older than this and not in the audit trail is a finding. */
 const MAXIMUM_LAG_SECONDS = 60;

@@ -1,10 +1,9 @@
 import { createHash, type Hash } from "node:crypto";
 import { canonical, isObject, isSame, type JsonObject, type Value } from "./canonical.js";
 import type { Chain } from "./chain.js";
+import { checkErased, followRenewedHashes, noteLateRecords } from "./erasures.js";
 import type { Findings } from "./findings.js";
-import { type AuditedTable, TABLES } from "./tables.js";
-
-export type Query = (sql: string, parameters: readonly unknown[]) => Promise<unknown[]>;
+import { type AuditedTable, type Query, TABLES } from "./tables.js";
 
 interface RecordedRow {
   readonly key: string;
@@ -15,6 +14,7 @@ interface RecordedRow {
 interface Row {
   readonly key: string;
   readonly row: JsonObject;
+  readonly isErased: boolean;
 }
 
 const PAGE = 1_000;
@@ -45,6 +45,8 @@ export async function compareRows(query: Query, chain: Chain, findings: Findings
   for (const table of TABLES)
     try {
       await query("SAVEPOINT compared", []);
+      if (table.erasure) await followRenewedHashes(query, table, chain);
+      if (table.name === "personal_data_record") await noteLateRecords(query, chain, findings);
       await compareTable(query, table, chain, findings, lagSeconds);
     } catch (error) {
       await query("ROLLBACK TO compared", []);
@@ -73,9 +75,10 @@ function recordedRowsSql({ name, recordedAs = name, key }: AuditedTable, isClose
     ORDER BY 1, 2`;
 }
 
-function rowsSql({ name, key, columns, condition }: AuditedTable): string {
+function rowsSql({ name, key, columns, condition, erasure }: AuditedTable): string {
   const keyed = keySql(key, (column) => `r.${column}::text`);
-  return `SELECT ${keyed} AS key, to_jsonb(r) AS row FROM (SELECT ${columns.join(", ")} FROM ${name} WHERE ${condition}) r ORDER BY 1`;
+  return `SELECT ${keyed} AS key, to_jsonb(r) - 'is_erased' AS row, r.is_erased AS "isErased"
+    FROM (SELECT ${columns.join(", ")}, (${erasure?.when ?? false}) AS is_erased FROM ${name} WHERE ${condition}) r ORDER BY 1`;
 }
 
 async function compareTable(
@@ -92,7 +95,7 @@ async function compareTable(
   ]);
   const unrecorded: UnrecordedRows = { rows: 0, hash: createHash("sha256"), remaining: hashesOf(table, chain) };
   let next = await recordedRows.next();
-  for await (const { key, row } of stream<Row>(query, "audit_rows", rowsSql(table), [chain.scope])) {
+  for await (const { key, row, isErased } of stream<Row>(query, "audit_rows", rowsSql(table), [chain.scope])) {
     while (!next.done && next.value.key < key) {
       reportMissing(table, next.value, findings);
       next = await recordedRows.next();
@@ -100,12 +103,15 @@ async function compareTable(
     const recorded: RecordedRow[] = [];
     for (; !next.done && next.value.key === key; next = await recordedRows.next()) recorded.push(next.value);
     const found = Object.fromEntries(Object.entries(row).map(([name, value]) => [name, formatTimestamp(value)]));
-    for (const fact of table.onlyLatest ? recorded.slice(-1) : recorded) compareRow(table, fact, found, findings);
+    const erased = isErased ? checkErased(table, key, found, findings) : [];
+    for (const fact of table.onlyLatest ? recorded.slice(-1) : recorded)
+      compareRow(table, fact, found, erased, findings);
     if (recorded.length === 0) {
       unrecorded.rows += 1;
       const visible = Object.fromEntries(Object.entries(found).filter(([name]) => !table.hidden?.includes(name)));
       unrecorded.hash.update(`${canonical(visible)}\n`);
-      compareUnrecordedRow(table, key, visible, unrecorded, findings);
+      if (!isErased || !unrecorded.remaining?.delete(key))
+        compareUnrecordedRow(table, key, visible, unrecorded, findings);
     } else unrecorded.remaining?.delete(key);
   }
   for (; !next.done; next = await recordedRows.next()) reportMissing(table, next.value, findings);
@@ -151,11 +157,12 @@ function compareRow(
   { name, columns, entryNames = {} }: AuditedTable,
   { number, fact, key }: RecordedRow,
   found: JsonObject,
+  erased: readonly string[],
   findings: Findings,
 ): void {
   for (const column of columns.map((one) => one.split(" AS ").at(-1)!)) {
     const expected = fact[entryNames[column] ?? column];
-    if (expected === undefined || isSame(expected, found[column])) continue;
+    if (expected === undefined || erased.includes(column) || isSame(expected, found[column])) continue;
     const value = isObject(expected) ? "a different text" : canonical(expected);
     findings.add(
       `${entryOf(number)} recorded ${name} ${key} with ${column} ${value}, but the table has ${canonical(found[column] ?? null)}.`,

@@ -1,3 +1,7 @@
+import { sha256 } from "./canonical.js";
+
+export type Query = (sql: string, parameters: readonly unknown[]) => Promise<unknown[]>;
+
 /** A table whose rows the audit trail records. */
 export interface AuditedTable {
   readonly name: string;
@@ -15,12 +19,27 @@ export interface AuditedTable {
   readonly onlyLatest?: boolean;
   /** Names of columns in the entries, if they are different. */
   readonly entryNames?: { readonly [column: string]: string };
+  /** `when`: SQL condition under which a row must be erased. `values`: what its columns have then, unless they are null. */
+  readonly erasure?: { readonly when: string; readonly values: { readonly [column: string]: string | null } };
 }
 
 const split = (text: string): string[] => text.split(" ");
 const ROUND_TABLES = "(SELECT id FROM round_table WHERE conference_id = $1)";
 const BALLOTS = `(SELECT id FROM ballot WHERE round_table_id IN ${ROUND_TABLES})`;
 const TEXTS = `(SELECT id FROM recommendation WHERE round_table_id IN ${ROUND_TABLES})`;
+
+/** For `personal_data_record`: people can ask for an erasure after the end of the audit trail, which cannot record it. */
+export const IS_AFTER_CLOSING = `
+  (SELECT kind FROM trail_entry WHERE scope_id = $1 ORDER BY number DESC LIMIT 1) IS NOT DISTINCT FROM 'TRAIL_CLOSED'
+  AND id::text NOT IN (
+    SELECT coalesce(content::jsonb #>> '{body,recordId}', '') FROM trail_entry
+    WHERE scope_id = $1 AND kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'TEXT_ERASED'))`;
+const ERASED = "[erased]";
+const recorded = (kind: string): string =>
+  `SELECT subject_id FROM personal_data_record WHERE conference_id = $1 AND kind = '${kind}'`;
+/** No record excuses a change of a text that had a ballot. */
+const ERASED_DRAFTS = `(${recorded("DRAFT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = subject_id))`;
+const IS_ERASED_COMMENT = `id IN (${recorded("COMMENT_ERASED")}) OR recommendation_id IN ${ERASED_DRAFTS}`;
 
 export const TABLES: readonly AuditedTable[] = [
   {
@@ -71,6 +90,7 @@ export const TABLES: readonly AuditedTable[] = [
     key: ["id"],
     columns: split("id recommendation_id number title original_locale hash created_at created_by_id"),
     condition: `recommendation_id IN ${TEXTS}`,
+    erasure: { when: `recommendation_id IN ${ERASED_DRAFTS}`, values: { title: ERASED } },
   },
   {
     name: "recommendation_text",
@@ -81,6 +101,10 @@ export const TABLES: readonly AuditedTable[] = [
     ],
     condition: `version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id IN ${TEXTS})`,
     onlyLatest: true,
+    erasure: {
+      when: `version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id IN ${ERASED_DRAFTS})`,
+      values: { text_hash: sha256(ERASED) },
+    },
   },
   {
     name: "amendment",
@@ -91,6 +115,7 @@ export const TABLES: readonly AuditedTable[] = [
       "encode(sha256(convert_to(text, 'UTF8')), 'hex') AS text_hash",
     ],
     condition: `round_table_id IN ${ROUND_TABLES}`,
+    erasure: { when: `recommendation_id IN ${ERASED_DRAFTS}`, values: { text_hash: sha256(ERASED) } },
   },
   {
     name: "credential_decision",
@@ -112,6 +137,7 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id recommendation_id parent_id author_id body audience posted_at paragraph_id quote"),
     hidden: ["body", "paragraph_id", "quote"],
     condition: `round_table_id IN ${ROUND_TABLES}`,
+    erasure: { when: IS_ERASED_COMMENT, values: { body: ERASED, quote: null } },
   },
   {
     name: "comment_edit",
@@ -119,6 +145,7 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id comment_id number body edited_at"),
     hidden: ["body"],
     condition: `comment_id IN (SELECT id FROM comment WHERE round_table_id IN ${ROUND_TABLES})`,
+    erasure: { when: `comment_id IN (SELECT id FROM comment WHERE ${IS_ERASED_COMMENT})`, values: { body: ERASED } },
   },
   {
     name: "audience_question",
@@ -126,6 +153,7 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id presentation_id text asked_at"),
     hidden: ["text"],
     condition: `round_table_id IN ${ROUND_TABLES}`,
+    erasure: { when: `id IN (${recorded("QUESTION_ERASED")})`, values: { text: ERASED } },
   },
   {
     name: "idea",
@@ -139,6 +167,7 @@ export const TABLES: readonly AuditedTable[] = [
     columns: split("id idea_id number kind body locale author_id written_at"),
     hidden: ["body"],
     condition: `idea_id IN (SELECT id FROM idea WHERE round_table_id IN ${ROUND_TABLES})`,
+    erasure: { when: `idea_id IN (${recorded("IDEA_ERASED")})`, values: { body: ERASED } },
   },
   {
     name: "reported_topic",
@@ -152,5 +181,11 @@ export const TABLES: readonly AuditedTable[] = [
     key: ["conference_id"],
     columns: split("conference_id version published_at published_by_id hash"),
     condition: "conference_id = $1 AND published_at IS NOT NULL",
+  },
+  {
+    name: "personal_data_record",
+    key: ["id"],
+    columns: split("id kind subject_id recorded_by_id recorded_at renewed_hashes"),
+    condition: `conference_id = $1 AND NOT (${IS_AFTER_CLOSING})`,
   },
 ];

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { Transactions } from "../../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
 import { requireId, requireIdempotencyKey, requireText } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
@@ -128,15 +128,19 @@ export class CommentService {
   async withdraw(viewer: Viewer, commentId: string): Promise<Comment> {
     const id = requireId(commentId);
     return this.transactions.run(viewer, async (tx) => {
-      const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
+      const { comment, admission } = await lockComment(tx, viewer, id);
       if (!mayWithdrawComment(admission, comment)) refuseViewer("AUTHOR_ONLY");
       if (comment.withdrawnAt) return comment;
 
-      await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [id]);
-      tx.publish(CommentWithdrawnEvent, roundTable.id, aboutComment(comment));
+      await withdrawComment(tx, comment);
       return tx.findOneByOrFail(Comment, { id });
     });
   }
+}
+
+export async function withdrawComment(tx: Transaction, comment: Comment): Promise<void> {
+  await tx.query("UPDATE comment SET withdrawn_at = clock_timestamp() WHERE id = $1", [comment.id]);
+  tx.publish(CommentWithdrawnEvent, comment.roundTableId, aboutComment(comment));
 }
 
 /** Costs no statement if there is nobody to tell. */

@@ -1,0 +1,81 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId } from "../../platform/graphql/input.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { Idea } from "../breakout/idea.entity.js";
+import { withdrawIdea } from "../breakout/idea.service.js";
+import { lockBreakout } from "../breakout/lock-breakout.js";
+import type { Participation } from "../conference/participation.entity.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { AudienceQuestion, AudienceQuestionState } from "../presentations/audience-question.entity.js";
+import { publishQuestion, withdrawQuestion } from "../presentations/audience-question.service.js";
+import { AudienceQuestionChangedEvent } from "../presentations/presentation.events.js";
+import { Comment } from "../recommendation/comments/comment.entity.js";
+import { withdrawComment } from "../recommendation/comments/comment.service.js";
+import { lockRow } from "../round-table/access.js";
+import { eraseDraft } from "./erase-draft.js";
+import { ERASED, eraseComments } from "./erase-comments.js";
+import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import { lockAsSecretariat, recordStep } from "./record-step.js";
+
+const { COMMENT_ERASED, QUESTION_ERASED, IDEA_ERASED } = PersonalDataRecordKind;
+
+/**
+ * Lets the secretariat erase texts, also withdrawn ones and after the close. A text is withdrawn first, so that screens learn
+ * of it from events that they know.
+ */
+export class ErasureService {
+  constructor(private readonly transactions: Transactions) {}
+
+  /** Returns the earlier record if the text is erased already. */
+  erase(viewer: Viewer, textId: string): Promise<PersonalDataRecord> {
+    const id = requireId(textId);
+    return this.transactions.run(viewer, async (tx) => {
+      const actor = await lockAsSecretariat(tx, viewer);
+      const [text]: { table: keyof typeof ERASERS }[] = await tx.query(TABLE_OF, [id, actor.conferenceId]);
+      if (!text) return refuse(new NotFound());
+      const earlier = await tx.findOneBy(PersonalDataRecord, { subjectId: id });
+      return earlier ?? ERASERS[text.table](tx, viewer, actor, id);
+    });
+  }
+}
+
+type Eraser = (tx: Transaction, viewer: Viewer, actor: Participation, id: string) => Promise<PersonalDataRecord>;
+
+const eraseComment: Eraser = async (tx, viewer, actor, id) => {
+  const { row: comment } = await lockRow(tx, viewer, Comment, id, "write");
+  if (!comment.withdrawnAt) await withdrawComment(tx, comment);
+  await eraseComments(tx, "id", id);
+  return recordStep(tx, actor, COMMENT_ERASED, id);
+};
+
+const eraseQuestion: Eraser = async (tx, viewer, actor, id) => {
+  const { row: question } = await lockRow(tx, viewer, AudienceQuestion, id, "write");
+  if (question.state !== AudienceQuestionState.WITHDRAWN) await withdrawQuestion(tx, question);
+  // The question into which it was merged has less support now.
+  if (question.mergedIntoId)
+    publishQuestion(tx, { ...question, id: question.mergedIntoId }, AudienceQuestionChangedEvent);
+  await tx.update(AudienceQuestion, { id }, { text: ERASED });
+  return recordStep(tx, actor, QUESTION_ERASED, id);
+};
+
+const eraseIdea: Eraser = async (tx, viewer, actor, id) => {
+  const { breakout } = await lockBreakout(tx, viewer, (await tx.findOneByOrFail(Idea, { id })).breakoutId);
+  if (!(await tx.findOneByOrFail(Idea, { id })).withdrawnAt) await withdrawIdea(tx, breakout, id);
+  await tx.query("UPDATE idea_wording SET body = $2 WHERE idea_id = $1", [id, ERASED]);
+  return recordStep(tx, actor, IDEA_ERASED, id);
+};
+
+const ERASERS = {
+  comment: eraseComment,
+  audience_question: eraseQuestion,
+  idea: eraseIdea,
+  recommendation: eraseDraft,
+};
+
+const TABLE_OF = Object.keys(ERASERS)
+  .map(
+    (table) =>
+      `SELECT '${table}' AS "table" FROM ${table} x JOIN round_table t ON t.id = x.round_table_id WHERE x.id = $1 AND t.conference_id = $2`,
+  )
+  .join(" UNION ALL ");

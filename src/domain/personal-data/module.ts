@@ -1,0 +1,26 @@
+import type { DomainModule } from "../domain-module.js";
+import { ErasureService } from "./erasure.service.js";
+import { ownDataRoute } from "./own-data.route.js";
+import { PersonService } from "./person.service.js";
+import { DeletedConference, PersonalDataRecord } from "./personal-data.entity.js";
+import * as events from "./personal-data.events.js";
+import {
+  ConferencePersonalDataResolver,
+  ErasableTextResolver,
+  PersonalDataRecordResolver,
+} from "./personal-data.fields.js";
+import { PersonalDataMutations } from "./personal-data.mutations.js";
+
+export const personalDataModule: DomainModule = {
+  entities: [PersonalDataRecord, DeletedConference],
+  events: [events],
+  create: ({ database, transactions, codes }) => ({
+    resolvers: [
+      new PersonalDataMutations(new PersonService(transactions, codes), new ErasureService(transactions)),
+      new ConferencePersonalDataResolver(),
+      new ErasableTextResolver(),
+      new PersonalDataRecordResolver(),
+    ],
+    routes: () => [ownDataRoute(database)],
+  }),
+};

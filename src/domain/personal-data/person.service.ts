@@ -1,0 +1,106 @@
+import { IsNull } from "typeorm";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId, requireText } from "../../platform/graphql/input.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
+import { Participation } from "../conference/participation.entity.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
+import { Account } from "../identity/account.entity.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { storeContacts } from "../mail/store-contacts.js";
+import { refuseState, refuseViewer } from "../refusals.js";
+import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
+import { Appointment } from "../round-table/appointment.entity.js";
+import { endAppointment, withdrawDelegate } from "../round-table/appointment.service.js";
+import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { Seat } from "../round-table/seat.entity.js";
+import { PersonalDataRecordKind } from "./personal-data.entity.js";
+import { isAnonymised, lockAsSecretariat, recordStep } from "./record-step.js";
+
+/** The name of an anonymised person. Names have no translations. */
+const ANONYMISED = "[anonymised]";
+
+/** Lets the secretariat correct the names of participants and anonymise them. Both are safe to repeat. */
+export class PersonService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly codes: AccessCodeService,
+  ) {}
+
+  correctName(viewer: Viewer, participationId: string, name: string): Promise<Participation> {
+    const id = requireId(participationId);
+    const displayName = requireText("name", name, 200);
+    return this.transactions.run(viewer, async (tx) => {
+      const actor = await lockAsSecretariat(tx, viewer);
+      const person = await findPerson(tx, actor, id);
+      if (await isAnonymised(tx, id))
+        refuseState("PERSON_ANONYMISED", "ANONYMISED", "This person was anonymised and gets no name again.", [person]);
+      if (person.displayName === displayName) return person;
+
+      await rename(tx, person, displayName);
+      await recordStep(tx, actor, PersonalDataRecordKind.NAME_CORRECTED, id);
+      return tx.findOneByOrFail(Participation, { id });
+    });
+  }
+
+  /** The rows of the person stay, without a name, so that the votes and the attendance of the delegation stay provable. */
+  anonymise(viewer: Viewer, participationId: string): Promise<Participation> {
+    const id = requireId(participationId);
+    return this.transactions.run(viewer, async (tx) => {
+      const actor = await lockAsSecretariat(tx, viewer);
+      const person = await findPerson(tx, actor, id);
+      if (id === actor.id)
+        refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
+      if (await isAnonymised(tx, id)) return person;
+
+      await this.endFunctions(tx, viewer, person);
+      await storeContacts(tx, this.codes, person.conferenceId, [{ participationId: id, address: null }]);
+      await tx.update(Account, { id: person.accountId }, { suspendedAt: () => "clock_timestamp()" });
+      await this.codes.revokeAll(tx, person.accountId);
+      for (const sql of OF_ACCOUNT) await tx.query(sql, [person.accountId]);
+      for (const sql of OF_PARTICIPATION) await tx.query(sql, [id]);
+      await rename(tx, person, ANONYMISED);
+      await recordStep(tx, actor, PersonalDataRecordKind.PERSON_ANONYMISED, id);
+      return tx.findOneByOrFail(Participation, { id });
+    });
+  }
+
+  /** Otherwise a person who can no longer sign in could still count for the quorum, or preside. */
+  private async endFunctions(tx: Transaction, viewer: Viewer, { id: participationId }: Participation): Promise<void> {
+    const delegate = await tx.findOneBy(Delegate, { participationId, withdrawnAt: IsNull() });
+    const seats = delegate ? await tx.findBy(Seat, { delegationId: delegate.delegationId }) : [];
+    const appointments = await tx.findBy(Appointment, { participationId, endedAt: IsNull() });
+    for (const roundTableId of [...seats, ...appointments].map((one) => one.roundTableId).sort())
+      await acquireRoundTableLock(tx, roundTableId, "write");
+    for (const { id, roundTableId } of appointments) {
+      const access = await lockRoundTable(tx, viewer, roundTableId, "write");
+      await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
+    }
+    if (delegate) await withdrawDelegate(tx, viewer, delegate);
+  }
+}
+
+const OF_ACCOUNT = [
+  "DELETE FROM one_time_code WHERE link_id IN (SELECT id FROM access_code WHERE account_id = $1)",
+  "UPDATE access_code SET issuer = NULL, subject = NULL, email = NULL, revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE account_id = $1",
+  "DELETE FROM calendar_feed WHERE account_id = $1",
+];
+
+const OF_PARTICIPATION = [
+  "UPDATE participation SET is_secretariat = false, is_credentials_officer = false WHERE id = $1",
+  "UPDATE presentation_speaker SET office = NULL WHERE participation_id = $1",
+  "DELETE FROM notice WHERE participation_id = $1",
+  "DELETE FROM read_mark WHERE participation_id = $1",
+];
+
+/** Programs and hall screens are not people. */
+async function findPerson(tx: Transaction, { conferenceId }: Participation, id: string): Promise<Participation> {
+  const person = await tx.findOneBy(Participation, { id, conferenceId, apiTokenId: IsNull() });
+  return !person || (await tx.existsBy(HallScreen, { participationId: id })) ? refuse(new NotFound()) : person;
+}
+
+async function rename(tx: Transaction, { id, accountId }: Participation, displayName: string): Promise<void> {
+  await tx.update(Account, { id: accountId }, { displayName });
+  await tx.update(Participation, { id }, { displayName });
+}

@@ -1,0 +1,80 @@
+import { Field, ID, InputType, Resolver } from "type-graphql";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { Participation } from "../conference/participation.entity.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import type { ErasureService } from "./erasure.service.js";
+import type { PersonService } from "./person.service.js";
+import { PersonalDataRecord } from "./personal-data.entity.js";
+
+@InputType({ description: "Input for correcting a name." })
+class CorrectNameInput {
+  @Field(() => ID, { description: "The person." })
+  participationId!: string;
+
+  @Field(() => String, { description: "The right name, up to 200 characters." })
+  name!: string;
+}
+
+const CorrectName = mutationResult(
+  "correctName",
+  "The name was corrected.",
+  { participation: [Participation, "The person."] },
+  [InvalidInput, InvalidState],
+);
+
+@InputType({ description: "Input for anonymising a person." })
+class AnonymisePersonInput {
+  @Field(() => ID, { description: "The person." })
+  participationId!: string;
+}
+
+const AnonymisePerson = mutationResult("anonymisePerson", "The person was anonymised.", {
+  participation: [Participation, "The person, without a name."],
+});
+
+@InputType({ description: "Input for erasing a text." })
+class EraseTextInput {
+  @Field(() => ID, { description: "The id of a comment, a question from the floor, an idea or a recommendation." })
+  textId!: string;
+}
+
+const EraseText = mutationResult(
+  "eraseText",
+  "The text was erased.",
+  { record: [PersonalDataRecord, "The record of the erasure."] },
+  [InvalidState],
+);
+
+@Resolver()
+export class PersonalDataMutations {
+  constructor(
+    private readonly people: PersonService,
+    private readonly erasures: ErasureService,
+  ) {}
+
+  @mutation(
+    CorrectName,
+    "Replaces the name of a participant, also in files and earlier contributions. The old name is not kept. Only the secretariat may do this. Safe to repeat.",
+  )
+  async correctName(@input(CorrectNameInput) input: CorrectNameInput, @currentViewer viewer: Viewer) {
+    const participation = await this.people.correctName(viewer, input.participationId, input.name);
+    return CorrectName.success({ participation });
+  }
+
+  @mutation(
+    AnonymisePerson,
+    "Erases the name, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts and the votes of the delegation stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
+  )
+  async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
+    return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });
+  }
+
+  @mutation(
+    EraseText,
+    "Withdraws a comment, question or idea, or removes a recommendation on which no ballot was opened, and erases all its wordings from the database. With a recommendation, its amendments, its comments and the copies of drafting groups are erased. Only the secretariat may do this, also after the close. Cannot be undone. Safe to repeat.",
+  )
+  async eraseText(@input(EraseTextInput) { textId }: EraseTextInput, @currentViewer viewer: Viewer) {
+    return EraseText.success({ record: await this.erasures.erase(viewer, textId) });
+  }
+}

@@ -1,0 +1,55 @@
+import type { EntityManager } from "typeorm";
+import type { EventClass } from "../../event-log/declared-event.js";
+import type { Transaction } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { PERSONAL_DATA_ROWS } from "../audit-trail/personal-data.audit.js";
+import { lockConference } from "../conference/lock-conference.js";
+import { Participation } from "../conference/participation.entity.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
+import { PersonalDataRecord, PersonalDataRecordKind, type RenewedHashes } from "./personal-data.entity.js";
+import {
+  NameCorrectedEvent,
+  PersonAnonymisedEvent,
+  type RecordPayload,
+  TextErasedEvent,
+} from "./personal-data.events.js";
+
+const EVENTS: { readonly [kind in PersonalDataRecordKind]?: EventClass<RecordPayload> } = {
+  NAME_CORRECTED: NameCorrectedEvent,
+  PERSON_ANONYMISED: PersonAnonymisedEvent,
+};
+
+/** Records a correction or an erasure, in its table and in the audit trail. */
+export async function recordStep(
+  tx: Transaction,
+  { id: recordedById, conferenceId }: Participation,
+  kind: PersonalDataRecordKind,
+  subjectId: string,
+  renewedHashes: RenewedHashes = {},
+): Promise<PersonalDataRecord> {
+  const id = uuidv7();
+  await tx.insert(PersonalDataRecord, { id, conferenceId, kind, subjectId, recordedById, renewedHashes });
+  await tx.audit(PERSONAL_DATA_ROWS, { id });
+  tx.publish(EVENTS[kind] ?? TextErasedEvent, conferenceId, { recordId: id, subjectId });
+  return tx.findOneByOrFail(PersonalDataRecord, { id });
+}
+
+/**
+ * Locks the viewer's conference, so that its corrections and erasures follow each other, and returns the viewer's
+ * participation. Refuses everybody but the secretariat, before it looks at what they have named.
+ */
+export async function lockAsSecretariat(tx: EntityManager, viewer: Viewer): Promise<Participation> {
+  const seen = (await tx.findOneBy(Participation, { accountId: viewer.accountId })) ?? refuse(new NotFound());
+  await lockConference(tx, viewer, seen.conferenceId, "Correcting and erasing personal data");
+  // A colleague may have anonymised the viewer during the wait.
+  const actor = await tx.findOneByOrFail(Participation, { id: seen.id });
+  return actor.isSecretariat ? actor : refuseViewer("SECRETARIAT_ONLY");
+}
+
+export function isAnonymised(tx: EntityManager, participationId: string): Promise<boolean> {
+  const kind = PersonalDataRecordKind.PERSON_ANONYMISED;
+  return tx.existsBy(PersonalDataRecord, { subjectId: participationId, kind });
+}

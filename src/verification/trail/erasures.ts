@@ -1,0 +1,46 @@
+import { isObject, type JsonObject } from "./canonical.js";
+import type { Chain } from "./chain.js";
+import type { Findings } from "./findings.js";
+import { type AuditedTable, IS_AFTER_CLOSING, type Query } from "./tables.js";
+
+/** Checks that a row with a recorded erasure has no other text instead. Returns the erased columns. */
+export function checkErased(
+  { name, erasure }: AuditedTable,
+  key: string,
+  row: JsonObject,
+  findings: Findings,
+): string[] {
+  for (const [column, value] of Object.entries(erasure!.values))
+    if (row[column] !== null && row[column] !== value)
+      findings.add(`${name}: the erasure of the row ${key} is recorded, but its column ${column} has a text.`);
+  return Object.keys(erasure!.values);
+}
+
+/**
+ * The erasure of an imported draft changes the hash of the rows from before the first entry. Its record has the hash before and
+ * after, and counts only if the one before is the expected one. So it excuses no earlier change.
+ */
+export async function followRenewedHashes(query: Query, { name }: AuditedTable, chain: Chain): Promise<void> {
+  const summary = chain.existed[name];
+  if (!isObject(summary)) return;
+  const rows = (await query(
+    `SELECT renewed_hashes #>> ARRAY[$2, 'before'] AS before, renewed_hashes #>> ARRAY[$2, 'after'] AS after
+     FROM personal_data_record WHERE conference_id = $1 AND kind = 'DRAFT_ERASED' AND renewed_hashes ? $2`,
+    [chain.scope, name],
+  )) as { before: string; after: string }[];
+  const next = new Map<unknown, string>(rows.map(({ before, after }) => [before, after]));
+  for (let hash = summary["hash"]; next.has(hash); hash = summary["hash"]) {
+    summary["hash"] = next.get(hash)!;
+    next.delete(hash);
+  }
+}
+
+export async function noteLateRecords(query: Query, chain: Chain, findings: Findings): Promise<void> {
+  const rows = (await query(
+    `SELECT kind, subject_id AS subject, recorded_at::text AS at FROM personal_data_record
+     WHERE conference_id = $1 AND ${IS_AFTER_CLOSING} ORDER BY id`,
+    [chain.scope],
+  )) as { kind: string; subject: string; at: string }[];
+  for (const { kind, subject, at } of rows)
+    findings.note(`${kind} of ${subject} was recorded at ${at}, after the closing entry. No signed head covers it.`);
+}
