@@ -18,6 +18,7 @@ const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
+const OwnData = lazy(() => withMessages("privacy", import("./pages/personal-data/own-data.js")));
 const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {
@@ -58,6 +59,9 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}
+              </Route>
+              <Route path="/my-data">
+                <OwnData />
               </Route>
               <Route path="/search">
                 <Search />

@@ -5,18 +5,19 @@ import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Participation } from "../conference/participation.entity.js";
+import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { storeContacts } from "../mail/store-contacts.js";
-import { refuseState, refuseViewer } from "../refusals.js";
+import { refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment, withdrawDelegate } from "../round-table/appointment.service.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { PersonalDataRecordKind } from "./personal-data.entity.js";
-import { isAnonymised, lockAsSecretariat, recordStep } from "./record-step.js";
+import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import { lockAsSecretariat, recordStep } from "./record-step.js";
 
 /** The name of an anonymised person. Names have no translations. */
 const ANONYMISED = "[anonymised]";
@@ -34,8 +35,7 @@ export class PersonService {
     return this.transactions.run(viewer, async (tx) => {
       const actor = await lockAsSecretariat(tx, viewer);
       const person = await findPerson(tx, actor, id);
-      if (await isAnonymised(tx, id))
-        refuseState("PERSON_ANONYMISED", "ANONYMISED", "This person was anonymised and gets no name again.", [person]);
+      await requireNotAnonymised(tx, [id]);
       if (person.displayName === displayName) return person;
 
       await rename(tx, person, displayName);
@@ -52,7 +52,7 @@ export class PersonService {
       const person = await findPerson(tx, actor, id);
       if (id === actor.id)
         refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
-      if (await isAnonymised(tx, id)) return person;
+      if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED })) return person;
 
       await this.endFunctions(tx, viewer, person);
       await storeContacts(tx, this.codes, person.conferenceId, [{ participationId: id, address: null }]);

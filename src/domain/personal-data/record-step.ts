@@ -49,7 +49,3 @@ export async function lockAsSecretariat(tx: EntityManager, viewer: Viewer): Prom
   return actor.isSecretariat ? actor : refuseViewer("SECRETARIAT_ONLY");
 }
 
-export function isAnonymised(tx: EntityManager, participationId: string): Promise<boolean> {
-  const kind = PersonalDataRecordKind.PERSON_ANONYMISED;
-  return tx.existsBy(PersonalDataRecord, { subjectId: participationId, kind });
-}

@@ -10,6 +10,7 @@ import {
   AccessCodesRevokedEvent,
 } from "../conference/conference.events.js";
 import { Participation } from "../conference/participation.entity.js";
+import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -62,9 +63,10 @@ export class HallScreenService {
   }
 }
 
-/** Throws `InvalidState` for hall screens and `NotFound` for programs. They must not get functions that are for people. */
+/** Throws `InvalidState` for hall screens and anonymised people, and `NotFound` for programs. They must not get functions that are for people. */
 export async function requirePerson(tx: EntityManager, participationId: string): Promise<void> {
   if ((await tx.findOneBy(Participation, { id: participationId }))?.apiTokenId) refuse(new NotFound());
+  await requireNotAnonymised(tx, [participationId]);
   const screen = await tx.findOneBy(HallScreen, { participationId });
   if (screen)
     refuseState(

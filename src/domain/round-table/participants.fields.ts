@@ -33,7 +33,7 @@ export class ConferenceParticipantsResolver {
   @FieldResolver(() => ParticipationConnection, {
     nullable: true,
     description:
-      "All participants in the order of their enrolment, without hall screens and programs; null unless the viewer belongs to the secretariat.",
+      "All participants in the order of their enrolment, without hall screens, programs and people who were anonymised; null unless the viewer belongs to the secretariat.",
   })
   participants(
     @Root() conference: Conference,
@@ -43,7 +43,9 @@ export class ConferenceParticipantsResolver {
     // Sorting by id (UUIDv7) sorts by the time of enrolment.
     return loadPage(context, args, {
       name: "Conference.participants",
-      from: "participation item WHERE conference_id = $1 AND api_token_id IS NULL AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = item.id)",
+      from: `participation item WHERE conference_id = $1 AND api_token_id IS NULL
+        AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = item.id)
+        AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = item.id AND kind = 'PERSON_ANONYMISED')`,
       parameters: [conference.id],
       byId: participationById,
     });

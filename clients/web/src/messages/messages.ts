@@ -1,4 +1,5 @@
 import { i18n } from "@lingui/core";
+import type privacy from "../../messages/privacy/en.json";
 import type tokens from "../../messages/tokens/en.json";
 import type breakout from "../../messages/breakout/en.json";
 import type comments from "../../messages/comments/en.json";
@@ -53,6 +54,7 @@ export type Part =
   | "references"
   | "strawPoll"
   | "texts"
+  | "privacy"
   | "tokens"
   | "webhooks"
   | "writing"
@@ -85,6 +87,7 @@ export type Key = keyof (typeof shell &
   typeof references &
   typeof strawPoll &
   typeof texts &
+  typeof privacy &
   typeof tokens &
   typeof webhooks &
   typeof writing &

@@ -55,6 +55,9 @@ export function AccountMenu({ who, children }: AccountMenuProps) {
       <Link className="button" href="/">
         {t("page.toLobby")}
       </Link>
+      <Link className="button" href="/my-data">
+        {t("page.ownData")}
+      </Link>
       <button type="button" className="button" data-leaves onClick={signOut}>
         {t("page.signOut")}
       </button>

@@ -4,6 +4,7 @@ import type { FileFormat, FileKind } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
+import { saveResponse } from "../../parts/save-response.js";
 
 interface DownloadsProps {
   readonly kind: FileKind;
@@ -23,7 +24,7 @@ export function Downloads({ kind, title, files }: DownloadsProps) {
     setRunning((paths) => [...paths, path]);
     setFailed(false);
     try {
-      await save(await session.fetch(path, { signal: AbortSignal.timeout(120_000) }));
+      await saveResponse(await session.fetch(path, { signal: AbortSignal.timeout(120_000) }));
     } catch {
       setFailed(true);
     }
@@ -56,12 +57,4 @@ export function Downloads({ kind, title, files }: DownloadsProps) {
       {hasFailed && <Problem message={t("files.failed")} />}
     </div>
   );
-}
-
-async function save(response: Response): Promise<void> {
-  if (!response.ok) throw new Error(String(response.status));
-  const [, name = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
-  const address = URL.createObjectURL(await response.blob());
-  Object.assign(document.createElement("a"), { href: address, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

@@ -7,12 +7,9 @@ import { Loading } from "../../parts/loading.js";
 import { MissingPage } from "../../parts/missing-page.js";
 import { PageStrip } from "../../parts/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
+import { isTooLongToSearch, SEARCH_LIMITS } from "./search-limits.js";
 import { SearchResult } from "./search-result.js";
 import "./search.css";
-
-/** The limits of the query `search`. */
-const MAX_LENGTH = 200;
-const MAX_WORDS = 12;
 
 /** The words stand behind `#` in the address: the browser's Back returns to them, and they reach no log. */
 const wordsInAddress = (): string => new URLSearchParams(location.hash.slice(1)).get("words") ?? "";
@@ -32,8 +29,6 @@ export default function SearchPage() {
     history.replaceState(history.state, "", `#${new URLSearchParams({ words: typed })}`);
     setSearch({ text: typed.trim(), attempt: search.attempt + 1 });
   };
-  const words = new Set(search.text.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu));
-  const isTooLong = [...search.text].length > MAX_LENGTH || words.size > MAX_WORDS;
   return (
     <div>
       <PageStrip title={conference.title} />
@@ -56,8 +51,8 @@ export default function SearchPage() {
         <p id="search-scope" className="quiet small">
           {t("search.scope")}
         </p>
-        {isTooLong ? (
-          <p role="alert">{t("search.tooLong", { words: MAX_WORDS, characters: MAX_LENGTH })}</p>
+        {isTooLongToSearch(search.text) ? (
+          <p role="alert">{t("search.tooLong", SEARCH_LIMITS)}</p>
         ) : (
           search.text && <Results key={search.attempt} conferenceId={conference.id} text={search.text} />
         )}

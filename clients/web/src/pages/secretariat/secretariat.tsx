@@ -30,6 +30,7 @@ const ConsultationDesk = lazy(() =>
 const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
 const Announcements = lazy(() => withMessages("notices", import("../notices/announcements.js")));
 const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("../priority-table/desk.js"))));
+const PersonalData = lazy(() => withMessages("privacy", withMessages("search", import("../personal-data/desk.js"))));
 const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
 const Mail = lazy(() => withMessages("mail", import("../mail/mail.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
@@ -48,6 +49,7 @@ const PAGES = [
   "list",
   "mail",
   "badges",
+  "personal-data",
   "set-up",
   "api-tokens",
   "webhooks",
@@ -63,6 +65,7 @@ const SECRETARIAT_ONLY: readonly string[] = [
   "texts",
   "follow-up",
   "mail",
+  "personal-data",
   "api-tokens",
   "webhooks",
 ];
@@ -129,6 +132,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "priorities" && isSecretariat && <PriorityDesk id={id} />}
             {current === "texts" && isSecretariat && <Texts conference={conference} path={path} />}
             {current === "follow-up" && isSecretariat && <FollowUpDesk id={id} />}
+            {current === "personal-data" && isSecretariat && <PersonalData id={id} />}
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
             {current === "mail" && isSecretariat && <Mail id={id} path={path} />}
             {current === "webhooks" && isSecretariat && <Webhooks id={id} />}

@@ -1,0 +1,8 @@
+/** Saves a response as a file, under the name that the server has given it. Throws if it is an error. */
+export async function saveResponse(response: Response): Promise<void> {
+  if (!response.ok) throw new Error(String(response.status));
+  const [, name = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
+  const address = URL.createObjectURL(await response.blob());
+  Object.assign(document.createElement("a"), { href: address, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+}
