@@ -144,9 +144,15 @@ describe("people", () => {
 
     expect((await download(zambia!, "/personal-data.json")).status).toBe(401);
     await expect(conference.as("head-zm")).rejects.toThrow();
-    expect(await secretariat!.mutate("correctName", { participationId, name: "Back" })).toMatchObject({
-      code: "INVALID_STATE",
-    });
+    const attempts = {
+      correctName: { participationId, name: "Back" },
+      issueAccessCode: { participationId },
+      appoint: { participationId, roundTableId: africa.id, role: "RAPPORTEUR" },
+    };
+    for (const [name, input] of Object.entries(attempts))
+      expect(await secretariat!.mutate(name, input)).toMatchObject({ reason: "PERSON_ANONYMISED" });
+    const { participants } = await read(secretariat!, "participants(first: 100) { nodes { id } }");
+    expect(participants.nodes).not.toContainEqual({ id: participationId });
     expect(await server.sql("SELECT votes_for FROM decision WHERE ballot_id = $1", [ballotId])).toEqual([
       { votes_for: 3 },
     ]);

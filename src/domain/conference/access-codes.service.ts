@@ -16,6 +16,7 @@ import {
 import type { IssueAccessCodesInput } from "./conference.mutations.js";
 import { mayManage } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
+import { requireNotAnonymised } from "./require-not-anonymised.js";
 
 const DAY = 86_400_000;
 const DEFAULT_DAYS = 14;
@@ -119,6 +120,7 @@ export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonl
   // In ascending order, so that two requests for the same people cannot deadlock.
   const accountIds = owners.map(({ accountId }) => accountId);
   await tx.query("SELECT FROM account WHERE id = ANY($1) ORDER BY id FOR UPDATE", [accountIds]);
+  await requireNotAnonymised(tx, ids);
   const byId = new Map(owners.map((owner) => [owner.id, owner]));
   return ids.map((id) => byId.get(id)!);
 }

@@ -52,7 +52,8 @@ export class PersonService {
       const person = await findPerson(tx, actor, id);
       if (id === actor.id)
         refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
-      if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED })) return person;
+      if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED }))
+        return person;
 
       await this.endFunctions(tx, viewer, person);
       await storeContacts(tx, this.codes, person.conferenceId, [{ participationId: id, address: null }]);

@@ -20,7 +20,7 @@ const CorrectName = mutationResult(
   "correctName",
   "The name was corrected.",
   { participation: [Participation, "The person."] },
-  [InvalidInput, InvalidState],
+  [InvalidInput],
 );
 
 @InputType({ description: "Input for anonymising a person." })

@@ -48,4 +48,3 @@ export async function lockAsSecretariat(tx: EntityManager, viewer: Viewer): Prom
   const actor = await tx.findOneByOrFail(Participation, { id: seen.id });
   return actor.isSecretariat ? actor : refuseViewer("SECRETARIAT_ONLY");
 }
-

@@ -63,7 +63,7 @@ export class HallScreenService {
   }
 }
 
-/** Throws `InvalidState` for hall screens and anonymised people, and `NotFound` for programs. They must not get functions that are for people. */
+/** Throws `InvalidState` for hall screens, `NotFound` for programs and `NotEntitled` for anonymised people. They must not get functions that are for people. */
 export async function requirePerson(tx: EntityManager, participationId: string): Promise<void> {
   if ((await tx.findOneBy(Participation, { id: participationId }))?.apiTokenId) refuse(new NotFound());
   await requireNotAnonymised(tx, [participationId]);
