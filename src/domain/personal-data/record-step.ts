@@ -9,7 +9,7 @@ import { lockConference } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
-import { PersonalDataRecord, PersonalDataRecordKind, type RenewedHashes } from "./personal-data.entity.js";
+import { PersonalDataRecord, type PersonalDataRecordKind, type RenewedHashes } from "./personal-data.entity.js";
 import {
   NameCorrectedEvent,
   PersonAnonymisedEvent,
