@@ -75,6 +75,7 @@ import { CreateMail1764000230000 } from "./1764000230000-CreateMail.js";
 import { AllowErasure1764000240000 } from "./1764000240000-AllowErasure.js";
 import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.js";
 import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
+import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -155,4 +156,5 @@ export const MIGRATIONS = [
   AllowErasure1764000240000,
   EraseDraftTitles1764000240100,
   EraseDraftTexts1764000240200,
+  IndexReplacedTokens1764000240300,
 ];

@@ -166,9 +166,7 @@ describe("after an erasure", () => {
       .id;
     await send(secretariat!, "correctName", { participationId, name: "Caracal Serval" });
     await send(secretariat!, "linkIdentities", { links: [{ participationId, email: "caracal@example.org" }] });
-    await server.sql("INSERT INTO contact (participation_id, address) VALUES ($1, 'caracal@example.org')", [
-      participationId,
-    ]);
+    await send(secretariat!, "setContact", { participationId, address: "caracal@example.org" });
     expect(await tablesWith(server, "caracal")).toEqual(["access_code", "account", "contact", "participation"]);
     await send(secretariat!, "anonymisePerson", { participationId });
     expect(await findings()).toEqual([]);

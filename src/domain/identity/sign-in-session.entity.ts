@@ -54,6 +54,7 @@ export class RefreshToken {
   issuedAt!: Date;
 
   /** The token for which the client received this one; null for the first token of a session. */
+  @Index()
   @ForeignKey(() => RefreshToken)
   @Column({ type: "uuid", nullable: true })
   replacesId!: string | null;

@@ -1,6 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Locale } from "../../platform/graphql/locale.js";
+import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { isSameAddress } from "./address.rules.js";
 import { lockAccounts, lockContacts } from "./lock-contacts.js";
@@ -36,6 +37,10 @@ export async function storeContacts(
 ): Promise<void> {
   if (changes.length === 0) return;
   await lockContacts(tx, conferenceId);
+  await requireNotAnonymised(
+    tx,
+    changes.map(({ participationId }) => participationId),
+  );
   const stored = await contactsOf(tx, conferenceId, changes);
   const people = changes.map(({ participationId, address, language }) => {
     const before = stored.get(participationId);
