@@ -50,7 +50,7 @@ describe("e-mail addresses in a list of delegates", () => {
     );
     expect(rows).toMatchObject([
       { action: "ADD" },
-      { field: "email", message: expect.stringContaining("in line 1 of the sheet “A” already") },
+      { field: "email", message: expect.stringContaining("in line 1 (A) already") },
       { field: "email", message: expect.stringContaining("the address of Owner") },
       { field: "email", message: expect.stringContaining("not one e-mail address") },
       { field: "email", message: expect.stringContaining("not one e-mail address") },

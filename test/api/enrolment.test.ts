@@ -4,6 +4,7 @@ import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { withLock } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 
 const ROWS =
@@ -260,6 +261,18 @@ describe("a list of delegates", () => {
     const query = "query($id: ID!) { ballot(id: $id) { eligibleDelegations { delegation { country { code } } } } }";
     const { data } = await roundTable.chair.send(query, { id: ballotId });
     expect(data.ballot.eligibleDelegations).toEqual([{ delegation: { country: { code: "ZM" } } }]);
+  });
+
+  it("locks no delegation when a long list is only checked", async () => {
+    const rows = Array.from({ length: 501 }, (_, place) => row("ZM", `Long list ${place}`));
+    await withLock(
+      server,
+      "SELECT FROM delegation WHERE conference_id = $1 FOR UPDATE",
+      [viewers.conference.id],
+      async () => {
+        expect(new Set(actionsIn(await enrol(rows, true)))).toEqual(new Set(["ADD", "PROBLEM"]));
+      },
+    );
   });
 
   it("may have 1 to 5,000 rows, and at most 50 people per delegation", async () => {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
-import { openConsultation, submitAnswer } from "../support/consultation.js";
+import { openConsultation, submitAnswer, writeAnswer } from "../support/consultation.js";
 import { downloadRows } from "../support/files.js";
 import { closeWithConclusion, planAction, report } from "../support/follow-up.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -83,6 +83,8 @@ describe("what files show to whom", () => {
       return people.filter((_, index) => files[index]?.length > 0);
     };
     expect(await readers()).toEqual(["delegate", "alternate", "adviser"]);
+    await expectSuccess(delegate.mutate("reopenAnswer", { consultationId }));
+    await expectSuccess(writeAnswer(delegate, consultationId, "Never submitted.", 1));
     await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
     expect(await readers()).toEqual(["secretariat", "delegate", "alternate", "adviser"]);
     expect(await downloadRows(secretariat, "consultation", consultationId, "fr")).toMatchObject([

@@ -240,6 +240,7 @@ describe("a file with a list of delegates", () => {
     ["\n,,\n", "The list is empty."],
     ["Country,Name,Function", "The list has headings, but no people."],
     ["Name,Function\nAda,Head", "No column contains the country or organisation of the people."],
+    ["Country,Name,Function,Remarks\nZM,,Head,Arrives late", "No line has the name of a person."],
     ["Country,Function\nZM,Head", "No column contains the names of the people."],
     [`Country,Name\n${"ZM,Ada\n".repeat(10_000)}`, /^The list is too large/],
   ])("is rejected with a reason (%#)", (text, reason) => {

@@ -1,7 +1,7 @@
 import type { Locale } from "../../platform/graphql/locale.js";
-import { ADDRESS_PROBLEM, readAddress } from "../mail/address.rules.js";
+import { readAddress } from "../mail/address.rules.js";
 import type { ListedRow, PlannedRow } from "./enrolment.rules.js";
-import { lineOf } from "./known-people.rules.js";
+import { lineOf, problemOf, type ProblemKind } from "./enrolment-problems.rules.js";
 
 export interface Contact {
   readonly address: string | null;
@@ -40,12 +40,12 @@ export function planContacts(
     const own = byPerson.get((row.member ?? row.former)?.participationId ?? "");
     const before = { address: own?.address ?? null, language: own?.language ?? null };
     const address = email == null ? before.address : readAddress(email);
-    if (email && address === null) return withProblem(row, ADDRESS_PROBLEM);
+    if (email && address === null) return withProblem(row, "EMAIL_INVALID");
     const key = email && address!.toLowerCase();
     if (key && (own?.hasLeft || key !== before.address?.toLowerCase())) {
       const [firstLine, owner] = [firstLines.get(key), owners.get(key)];
-      if (firstLine) return withProblem(row, `The list has this address in ${lineOf(firstLine)} already. ${ONE_EACH}`);
-      if (owner) return withProblem(row, `This is the address of ${owner.name}. ${ONE_EACH}`);
+      if (firstLine) return withProblem(row, "EMAIL_REPEATED", lineOf(firstLine));
+      if (owner) return withProblem(row, "EMAIL_TAKEN", owner.name);
       firstLines.set(key, row);
     }
     const after = { address, language: address === null ? null : (language ?? before.language) };
@@ -54,8 +54,6 @@ export function planContacts(
   });
 }
 
-const ONE_EACH = "Each person needs an address of their own.";
-
-function withProblem(row: PlannedRow, message: string): PlannedRow {
-  return { ...row, action: "PROBLEM", problem: { field: "email", message } };
+function withProblem(row: PlannedRow, kind: ProblemKind, detail?: string): PlannedRow {
+  return { ...row, action: "PROBLEM", problem: problemOf(kind, detail) };
 }

@@ -1,4 +1,5 @@
 import { registerEnumType } from "type-graphql";
+import { PROBLEMS } from "./enrolment-problems.rules.js";
 
 export enum EnrolmentAction {
   ADD = "ADD",
@@ -16,5 +17,17 @@ registerEnumType(EnrolmentAction, {
     CHANGE_CONTACT: { description: "Changes only the e-mail address or the language of a current delegate." },
     UNCHANGED: { description: "Changes nothing: the person already has this function in the delegation." },
     PROBLEM: { description: "The line cannot be applied. `field` and `message` explain the problem." },
+  },
+});
+
+const problems = Object.entries(PROBLEMS);
+export const EnrolmentProblem = Object.fromEntries(problems.map(([kind]) => [kind, kind]));
+registerEnumType(EnrolmentProblem, {
+  name: "EnrolmentProblem",
+  description:
+    "Why a line of a list of delegates cannot be applied. `{detail}` stands for `EnrolmentRow.problemDetail`.",
+  valuesConfig: {
+    ...Object.fromEntries(problems.map(([kind, [, description]]) => [kind, { description }])),
+    NAME_INVALID: { description: "The name cannot be stored. `{detail}` says why, in English." },
   },
 });

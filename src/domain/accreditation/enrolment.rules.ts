@@ -2,8 +2,9 @@ import type { Locale } from "../../platform/graphql/locale.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { type ContactChange, planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
+import { lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "./find-delegations.rules.js";
-import { KnownPeople, lineOf } from "./known-people.rules.js";
+import { KnownPeople } from "./known-people.rules.js";
 
 /** One line of a list of delegates as the client sent it. */
 export interface ListedRow {
@@ -37,11 +38,6 @@ export interface DelegationRoster extends Nameable {
   readonly id: string;
   readonly members: readonly CurrentDelegate[];
   readonly formerMembers: readonly FormerDelegate[];
-}
-
-export interface RowProblem {
-  readonly field: "country" | "name" | "function" | "email";
-  readonly message: string;
 }
 
 /** What one line changes. */
@@ -111,22 +107,19 @@ function identify(
   const delegation = isClear ? found[0]! : null;
   const line = { number, sheet: row.sheet ?? null };
   const name = normalizeText(row.name);
-  const {
-    member = null,
-    former = null,
-    message,
-  } = delegation ? people.get(delegation)!.identify(name, line) : { message: countryProblem(row.country, found) };
-  const problem: RowProblem | null = message ? { field: delegation ? "name" : "country", message } : null;
+  const identity = delegation
+    ? people.get(delegation)!.identify(name, line)
+    : { problem: countryProblem(row.country, found) };
+  const { member = null, former = null, problem = null } = identity;
   const change = !member ? "ADD" : member.function === row.function ? "UNCHANGED" : "CHANGE_FUNCTION";
   const action = problem ? "PROBLEM" : change;
   return { ...line, action, delegation, name, function: row.function, member, former, problem };
 }
 
-function countryProblem(text: string, found: readonly DelegationRoster[]): string {
-  if (text.trim() === "") return "The country is missing.";
-  if (found.length === 0) return "No delegation at this conference represents this country.";
-  const codes = found.map(({ country, names }) => country ?? names[0]).join(" or ");
-  return `This name can mean several countries. Write the code instead: ${codes}.`;
+function countryProblem(text: string, found: readonly DelegationRoster[]): RowProblem {
+  if (text.trim() === "") return problemOf("COUNTRY_MISSING");
+  if (found.length === 0) return problemOf("COUNTRY_UNKNOWN");
+  return problemOf("COUNTRY_AMBIGUOUS", found.map(({ country, names }) => country ?? names[0]).join(" or "));
 }
 
 /** The current head of a delegation and the head that the list names. */
@@ -150,13 +143,10 @@ function headsIn(rows: readonly PlannedRow[], { members }: DelegationRoster): He
 
 /** The same rules as for single delegates: a delegation has one head, who can only be replaced by another delegate. */
 function headProblem(row: PlannedRow, { current, currentRow, newRow }: Heads): RowProblem | null {
-  const problem = (message: string): RowProblem => ({ field: "function", message });
-  if (row.function === HEAD && newRow !== row)
-    return problem(`L${lineOf(newRow!).slice(1)} names the head already. List only one head.`);
+  if (row.function === HEAD && newRow !== row) return problemOf("HEAD_REPEATED", lineOf(newRow!));
   if (row.function === HEAD && current && row.member !== current && !currentRow)
-    return problem(`${current.name} heads the delegation. List this person too, with another function.`);
-  if (row === currentRow && row.function !== HEAD && !newRow)
-    return problem("This is the head of the delegation. List the new head too.");
+    return problemOf("OLD_HEAD_MISSING", current.name);
+  if (row === currentRow && row.function !== HEAD && !newRow) return problemOf("NEW_HEAD_MISSING");
   return null;
 }
 
@@ -169,5 +159,5 @@ function capacityProblem(
   const count = (added.get(id) ?? 0) + 1;
   added.set(id, count);
   if (members.length + count <= MOST_DELEGATES) return null;
-  return { field: "country", message: `A delegation has ${MOST_DELEGATES} delegates at most.` };
+  return problemOf("DELEGATION_FULL", String(MOST_DELEGATES));
 }

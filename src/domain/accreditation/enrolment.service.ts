@@ -18,10 +18,14 @@ import type { EnrolDelegatesInput } from "./accreditation.mutations.js";
 import { requireRoomForDelegates } from "./delegate-quota.js";
 import { requireSecretariat } from "./delegation-access.js";
 import { type DelegationRoster, HEAD, MOST_ROWS, planEnrolment, type PlannedRow } from "./enrolment.rules.js";
+import { problemOf } from "./enrolment-problems.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
 import { contactsOf, delegationsOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
 import { delegationFinder } from "./find-delegations.rules.js";
+
+/** A dry run of more lines only checks them: writing them would hold up votes for seconds. */
+const MOST_TRIED_ROWS = 500;
 
 /** Enrols delegates from a list: adds new people and changes functions, but removes nobody. */
 export class EnrolmentService {
@@ -56,7 +60,8 @@ export class EnrolmentService {
     // This also refuses API tokens, before a problem of a line could tell them whose an address is.
     const hasContacts = rows.some(({ email, language }) => email != null || language != null);
     if (hasContacts) await lockContacts(tx, id);
-    const roundTables = await this.lock(tx, viewer, id, delegationIds);
+    const isWritten = !dryRun || rows.length <= MOST_TRIED_ROWS;
+    const roundTables = isWritten ? await this.lock(tx, viewer, id, delegationIds) : null;
     const addresses = rows.flatMap(({ email }) => readAddress(email ?? "") ?? []);
     const contacts = hasContacts ? await contactsOf(tx, id, delegationIds, addresses) : [];
     const planned = planEnrolment(rows, await rostersOf(tx, delegations, delegationIds), contacts);
@@ -64,6 +69,7 @@ export class EnrolmentService {
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
     await requireRoomForDelegates(tx, id, valid.filter(({ member }) => !member).length);
+    if (!roundTables) return planned.map((row) => new EnrolmentRow(row));
     const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned, valid));
     const contactChanges = valid.flatMap((row) =>
       row.contact ? { participationId: (row.member ?? added.get(row)!).participationId, ...row.contact.after } : [],
@@ -102,7 +108,7 @@ export class EnrolmentService {
 /** Marks the line that the database did not accept. Throws other errors. */
 function refuseRejected(error: unknown, planned: readonly PlannedRow[], written: readonly PlannedRow[]): never {
   if (!(error instanceof DataRejected)) throw error;
-  const problem = { field: "name" as const, message: error.message };
+  const problem = problemOf("NAME_INVALID", error.message);
   const marked = planned.map((row) =>
     row === written[error.path[0] as number] ? { ...row, action: "PROBLEM" as const, problem } : row,
   );

@@ -5,8 +5,9 @@ import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
+import type { ProblemKind } from "./enrolment-problems.rules.js";
 import type { PlannedRow } from "./enrolment.rules.js";
-import { EnrolmentAction } from "./enrolment.enums.js";
+import { EnrolmentAction, EnrolmentProblem } from "./enrolment.enums.js";
 
 @InputType({ description: "One line of a list of delegates." })
 export class DelegateRowInput {
@@ -91,6 +92,18 @@ export class EnrolmentRow {
   })
   message: string | null;
 
+  @Field(() => EnrolmentProblem, {
+    nullable: true,
+    description: "The kind of problem, for messages in other languages.",
+  })
+  problem: ProblemKind | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The other line, the person or the limit that the problem names.",
+  })
+  problemDetail: string | null;
+
   private readonly delegationId: string | null;
   /** `delegateId`: the delegate's id if the line has just added the person. */
   constructor(
@@ -102,6 +115,8 @@ export class EnrolmentRow {
     this.before = planned.member && DelegateFunction[planned.member.function as DelegateFunction];
     const contact = planned.problem ? undefined : planned.contact?.before;
     this.contactBefore = contact ? { email: contact.address, language: contact.language } : null;
+    this.problem = planned.problem?.kind ?? null;
+    this.problemDetail = planned.problem?.detail ?? null;
     this.field = planned.problem?.field ?? null;
     this.message = planned.problem?.message ?? null;
     this.delegationId = planned.delegation?.id ?? null;

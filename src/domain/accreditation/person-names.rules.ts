@@ -1,4 +1,5 @@
 import { normalizeText, textProblem, withoutInvisible } from "../../platform/kernel/text.js";
+import type { ProblemKind } from "./enrolment-problems.rules.js";
 
 const NAME_LENGTH = 200;
 /** Letters that Unicode does not take apart, and what people type instead. */
@@ -25,13 +26,11 @@ const PLACEHOLDERS = new Set(
     .map(looseName),
 );
 
-/** Returns why a text cannot be the name of one new person, as a sentence; null if it can. */
-export function placeholderProblem(name: string): string | null {
-  if (name.includes("\n")) return "The name has several lines. Give each person a line of the list.";
-  if (isPlaceholder(name)) return "This is a placeholder. Write the name of the person, or remove the line.";
-  if (/[?\ufffd]/.test(name))
-    return "The name has a question mark. If letters were lost, save the list as a workbook or as “CSV UTF-8”.";
-  return null;
+/** Returns why a text cannot be the name of one new person; null if it can. */
+export function newNameProblem(name: string): ProblemKind | null {
+  if (name.includes("\n")) return "NAME_SEVERAL_LINES";
+  if (isPlaceholder(name)) return "NAME_PLACEHOLDER";
+  return /[?\ufffd]/.test(name) ? "NAME_QUESTION_MARK" : null;
 }
 
 /** Spreadsheets start their errors with #, in every language. */

@@ -47,7 +47,11 @@ export function readDelegateList<Delegation extends Nameable>(
     const problem = columnProblem(own, hasCountryLines || sheet !== null);
     if (problem) return tables.length > 1 ? `Sheet “${sheet}”: ${problem}` : problem;
   }
-  return { sheets, columns, people: readPeople(sections, answers, search) };
+  const people = readPeople(sections, answers, search);
+  const lineCount = sections.reduce((sum, { rows }) => sum + rows.length, 0);
+  return people.linesWithoutName.length === lineCount
+    ? "No line has the name of a person."
+    : { sheets, columns, people };
 }
 
 function tableOfCsv(text: string, search: DelegationSearch<Nameable>): ReturnType<typeof chooseSheets> {

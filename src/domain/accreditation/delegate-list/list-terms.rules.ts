@@ -29,6 +29,7 @@ const HEADINGS: Readonly<Record<ColumnContent, string>> = {
   LANGUAGE: `language|preferred language|working language|language of correspondence|langue|langue préférée|langue de travail
     |langue de correspondance|idioma|lengua|idioma preferido|idioma de trabajo|اللغة|اللغة المفضلة|لغة العمل|لغة المراسلة`,
   OTHER: `problem|no|nr|n°|number|numéro|número|رقم|الرقم
+    |remarks|remark|notes|note|comments|comment|observations|remarques|commentaires|observaciones|notas|comentarios|ملاحظات
     |phone|telephone|mobile|téléphone|teléfono|الهاتف
     |gender|sex|mr/ms|sexe|civilité|sexo|tratamiento|الجنس
     |date of birth|passport|passport number|date de naissance|passeport|fecha de nacimiento|pasaporte|تاريخ الميلاد|جواز السفر`,

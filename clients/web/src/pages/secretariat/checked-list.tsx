@@ -3,7 +3,7 @@ import type { Locale } from "../../api/generated/types.js";
 import { list, number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
-import { EnrolmentTable } from "./enrolment-table.js";
+import { EnrolmentTable, problemIn } from "./enrolment-table.js";
 import { Undo } from "./enrolment-undo.js";
 import { partsOf } from "./list-parts.js";
 import { ListProgress } from "./list-progress.js";
@@ -76,7 +76,7 @@ function Rejected({ lines }: { readonly lines: readonly Line[] }) {
   const rejected = lines.filter(({ result }) => result?.action === "PROBLEM");
   if (rejected.length === 0) return null;
   const rows = rejected.map((line) =>
-    [line.country, line.name, line.function, line.result?.message, line.email, line.language].map((cell) => cell ?? ""),
+    [line.country, line.name, line.function, problemIn(line), line.email, line.language].map((cell) => cell ?? ""),
   );
   const content = writeCsv([["country", "name", "function", "problem", "e-mail", "language"], ...rows]);
   return (

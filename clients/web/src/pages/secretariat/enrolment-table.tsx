@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
-import { t } from "../../messages/messages.js";
+import { isKey, t } from "../../messages/messages.js";
 import type { Line } from "./types.js";
 
 interface EnrolmentTableProps {
@@ -87,12 +87,14 @@ function LineRow({ line, hasContacts }: { readonly line: Line; readonly hasConta
       {hasContacts && <td>{line.language && enumLabel("language", line.language)}</td>}
       <td>
         {line.result ? enumLabel("enrolment", line.result.action) : "…"}
-        {line.result?.message && (
-          <span className="problem" lang="en" dir="auto">
-            {line.result.message}
-          </span>
-        )}
+        {line.result?.problem && <span className="problem">{problemIn(line)}</span>}
       </td>
     </tr>
   );
+}
+
+/** Returns the problem of a line in the language of the page. A newer server can have kinds that the page does not know. */
+export function problemIn({ result }: Line): string {
+  const key = `lineProblem.${result?.problem}`;
+  return isKey(key) ? t(key, { detail: result?.problemDetail ?? "" }) : (result?.message ?? "");
 }

@@ -44,9 +44,9 @@ export function useDelegateList(id: string) {
       .toPromise();
     const result = data?.enrolDelegates;
     if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
+    await loadRefusals();
     if ("rows" in result && (dryRun || result.__typename !== "EnrolmentHasProblems"))
       return lines.map((line, index) => ({ ...line, result: result.rows[index]! }));
-    await loadRefusals();
     return errorMessage(result.code, {}, times, result.message);
   };
 
