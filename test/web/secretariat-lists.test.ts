@@ -80,6 +80,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await page.getByLabel("Only problems").check();
     await expectCount(page.locator("tbody tr"), 2);
     await page.getByText("This is the head of the delegation. List the new head too.").waitFor();
+    await page.evaluate("scrollTo(0, 0)"); // links that are half under the header would count as too small
     await expectAccessible(page, "a list with problems");
     const href = await page.getByRole("link", { name: "Download 2 rejected lines" }).getAttribute("href");
     expect(decodeURIComponent(href!)).toMatch(/"ZM","Head of NCB, Zambia","DELEGATE","This is the head/);
