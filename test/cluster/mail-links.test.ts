@@ -112,12 +112,10 @@ it("signs in once with a link, and sends a new one to whoever had it", async () 
 
   await step("there are at most 20 links in a day", async () => {
     for (let number = 4; number < 23; number += 1) {
-      await server.advanceClock(61);
-      await expectSuccess(requestLink(server, token));
-      await smtp.waitForMail(address!, number);
       await desk.waitUntilSent(server);
+      await expectSuccess(requestLink(server, token)); // at once, because the last link is used
+      await expectSuccess(redeem(server, (await smtp.waitForMail(address!, number)).token));
     }
-    await server.advanceClock(61);
     expect((await requestLink(server, token)).reason).toBe("QUOTA_REACHED");
   });
 

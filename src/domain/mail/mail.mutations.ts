@@ -114,7 +114,7 @@ export class MailMutations {
   @guard(anyone)
   @Extensions({ oncePerOperation: true })
   @Mutation(() => RequestMailLink.union as ClassType, {
-    description: `Sends a new link to the address that got an earlier one, at most once a minute and ${MAXIMUM_LINKS_PER_DAY} times in 24 hours. Does not require an access token. Allowed once per operation.`,
+    description: `Sends a new link to the address that got an earlier one, up to ${MAXIMUM_LINKS_PER_DAY} links in 24 hours. Within a minute it sends no second one, unless the first was used. Does not require an access token. Allowed once per operation.`,
   })
   requestMailLink(@input(RequestMailLinkInput) { token }: RequestMailLinkInput): Promise<object> {
     return returnDomainErrors(async () => {
