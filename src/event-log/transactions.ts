@@ -47,11 +47,16 @@ export class Transaction extends EntityManager {
   }
 
   /**
-   * Adds rows to the audit trail: those that have the given values by column. Call it after writing them. They are stored
-   * with the first event of the transaction.
+   * Adds rows to the audit trail: those that have the given values by column, or one value of a list. Call it after writing
+   * them. They are stored with the first event of the transaction.
    */
-  async audit({ table, columns, hidden }: AuditedTable, values: { readonly [column: string]: string }): Promise<void> {
-    const where = Object.keys(values).map((column, index) => `${column} = $${index + 1}`);
+  async audit(
+    { table, columns, hidden }: AuditedTable,
+    values: { readonly [column: string]: string | readonly string[] },
+  ): Promise<void> {
+    const where = Object.entries(values).map(([column, value], index) =>
+      typeof value === "string" ? `${column} = $${index + 1}` : `${column} = ANY($${index + 1})`,
+    );
     const sql = `SELECT to_jsonb(r) AS row FROM (SELECT ${columns.join(", ")} FROM ${table} WHERE ${where.join(" AND ")}) r`;
     const name = `audit ${hash("sha1", sql)}`;
     const rows = await queryPrepared<{ row: { [column: string]: Json } }>(this, name, sql, Object.values(values));

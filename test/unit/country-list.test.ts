@@ -36,6 +36,11 @@ describe("a pasted list of countries", () => {
     ["AT XX", "AT XX?"],
   ])("asks instead of guessing or dropping a name: %j", (text, expected) => expect(read(text)).toBe(expected));
 
+  it("is refused with more than 2,000 names, also if they are codes between spaces", () => {
+    expect(readCountryList("AT DE\n".repeat(1_000))).toHaveLength(2_000);
+    expect(readCountryList("AT DE\n".repeat(1_001))).toBeNull();
+  });
+
   it.each(LANGUAGES)("finds every official name in %s, in lines and between commas", (language) => {
     for (const [separator, ambiguous] of [
       ["\n", ["CG"]],

@@ -72,7 +72,7 @@ export class CredentialsService {
       requireNext(delegation, decision);
       if (decision === CredentialsRuling.ACCEPTED) await requireHeads(tx, [delegation]);
       const quorumBefore = await quorumStatusesOf(tx, roundTableIds);
-      await recordDecision(tx, access, decision, reason);
+      await recordDecisions(tx, [access], decision, reason);
       await publishQuorumChangesSince(tx, quorumBefore);
       return { ...delegation, credentials: Credentials[decision] };
     });
@@ -94,7 +94,7 @@ export class CredentialsService {
       for (const delegation of delegations) requireExpected(delegation, Credentials.PENDING);
       await requireHeads(tx, delegations);
       const quorumBefore = await quorumStatusesOf(tx, [...new Set(open.flatMap((one) => one.roundTableIds))]);
-      for (const access of open) await recordDecision(tx, access, CredentialsRuling.ACCEPTED, reason);
+      if (open.length > 0) await recordDecisions(tx, open, CredentialsRuling.ACCEPTED, reason);
       await publishQuorumChangesSince(tx, quorumBefore);
       return all.map(({ delegation }) => ({ ...delegation, credentials: Credentials.ACCEPTED }));
     });
@@ -180,29 +180,37 @@ async function requireHeads(tx: EntityManager, delegations: readonly Delegation[
   if (others.length > 0) refuse(new HeadMissing(), others);
 }
 
-async function recordDecision(
+/** The number of statements does not grow with the delegations, because their round tables are locked meanwhile. */
+async function recordDecisions(
   tx: Transaction,
-  { delegation, actor, roundTableIds }: DelegationAccess,
+  accesses: readonly DelegationAccess[],
   decision: CredentialsRuling,
   reason: string,
 ): Promise<void> {
-  const { id: delegationId, conferenceId, credentials } = delegation;
-  const id = uuidv7();
-  const count = await tx.countBy(CredentialDecision, { delegationId });
+  const ids = accesses.map(({ delegation }) => delegation.id);
+  const earlier: { id: string; count: number }[] = await tx.query(
+    "SELECT delegation_id AS id, count(*)::int AS count FROM credential_decision WHERE delegation_id = ANY($1) GROUP BY 1",
+    [ids],
+  );
   const message = "There can be {quota} decisions on the credentials of a delegation, and then only their rejection.";
-  if (decision !== CredentialsRuling.REJECTED) requireRoom("QUOTA_REACHED", count, QUOTAS.credentialDecisions, message);
-  await tx.update(Delegation, { id: delegationId }, { credentials: Credentials[decision] });
-  await tx.insert(CredentialDecision, {
-    id,
-    delegationId,
-    conferenceId,
-    number: count + 1,
-    before: credentials,
+  if (decision !== CredentialsRuling.REJECTED)
+    for (const { count } of earlier) requireRoom("QUOTA_REACHED", count, QUOTAS.credentialDecisions, message);
+  const counts = new Map(earlier.map(({ id, count }) => [id, count]));
+  const rows = accesses.map(({ delegation, actor }) => ({
+    id: uuidv7(),
+    delegationId: delegation.id,
+    conferenceId: delegation.conferenceId,
+    number: (counts.get(delegation.id) ?? 0) + 1,
+    before: delegation.credentials,
     decision,
     reason,
     decidedById: actor.id,
-  });
-  await tx.audit(CREDENTIAL_DECISION_ROWS, { id });
-  const payload = { delegationId, before: credentials, decision };
-  tx.publish(CredentialsDecidedEvent, [conferenceId, ...roundTableIds], payload);
+  }));
+  await tx.update(Delegation, { id: In(ids) }, { credentials: Credentials[decision] });
+  await tx.insert(CredentialDecision, rows);
+  await tx.audit(CREDENTIAL_DECISION_ROWS, { id: rows.map(({ id }) => id) });
+  for (const { delegation, roundTableIds } of accesses) {
+    const payload = { delegationId: delegation.id, before: delegation.credentials, decision };
+    tx.publish(CredentialsDecidedEvent, [delegation.conferenceId, ...roundTableIds], payload);
+  }
 }

@@ -1,7 +1,7 @@
 import { delegationFinder } from "../accreditation/find-delegations.rules.js";
 import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 
-/** The limits of a pasted list, in UTF-16 code units and in parts between separators. All 249 countries need about a quarter. */
+/** The limits of a pasted list, in UTF-16 code units and in parts between separators. All countries together need less than a quarter. */
 export const MAX_LIST_LENGTH = 40_000;
 export const MAX_LIST_PARTS = 2_000;
 
@@ -25,7 +25,9 @@ export function readCountryList(text: string): ListedCountry[] | null {
     .filter(hasLetter)
     .map((cell) => cell.split(BETWEEN_PARTS));
   const count = cells.reduce((sum, parts) => sum + (parts.length + 1) / 2, 0);
-  return count > MAX_LIST_PARTS ? null : cells.flatMap(readCell);
+  if (count > MAX_LIST_PARTS) return null;
+  const names = cells.flatMap(readCell); // a part can have many codes
+  return names.length > MAX_LIST_PARTS ? null : names;
 }
 
 /** What is never part of a name: line ends, tabs, semicolons, bullets, and numbers such as "2." within a line. */
