@@ -50,7 +50,7 @@ export function foldName(name: string): string {
   return withoutInvisible(normalizeText(name))
     .replace(/[‘’‛ʼʻ`´′]/gu, "'")
     .replace(/\p{Pd}/gu, "-")
-    .replace(/[\u0640\u064b-\u0652\u0670]/gu, "")
+    .replace(/[\u064b-\u0652\u0670]|\u0640/gu, "")
     .replace(/\s+/g, " ")
     .trim()
     .toLowerCase();
