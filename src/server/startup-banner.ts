@@ -72,7 +72,8 @@ const REVOKED_HELP = [
 ];
 
 const EMPTY_HELP = [
-  `  There is no conference yet. To import one:  ${commandLine("import", "FILE")}   (${packageFile("docs/conference-file.md")})`,
+  `  There is no conference yet. To set one up in the web app, follow ${packageFile("docs/set-up.md")}.`,
+  `  To import one:  ${commandLine("import", "FILE")}   (${packageFile("docs/conference-file.md")})`,
   SAME_SETTINGS,
 ];
 

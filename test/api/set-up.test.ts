@@ -102,7 +102,7 @@ describe("accepting many credentials", () => {
     expect(await accept(secretariat, idsOf("DE", "RS"))).toMatchObject({ code: "HEAD_MISSING" });
     expect(await accept(secretariat, idsOf("DE", "SK"))).toMatchObject({ reason: "CREDENTIALS_CHANGED" });
     expect(await accept(secretariat, idsOf("DE", "DE"))).toMatchObject({ reason: "VALUE_REPEATED" });
-    expect(await accept(secretariat, [])).toMatchObject({ reason: "VALUE_OUT_OF_RANGE" });
+    expect(await accept(secretariat, [])).toMatchObject({ code: "NOT_FOUND" });
     expect(await accept(austria, idsOf("DE"))).toMatchObject({ code: "NOT_ENTITLED" });
     for (const outsider of [administrator, (await create()).secretariat])
       expect(await accept(outsider, idsOf("DE"))).toMatchObject({ code: "NOT_FOUND" });
@@ -203,8 +203,10 @@ describe("the administrator who created a conference", () => {
 
   it("is the only one who can, and participants see no list of conferences", async () => {
     const { id, as, secretariat } = await create(late);
+    // The secretariat has then issued a code for a member of the secretariat, as the import did.
+    await secretariat.mutate("issueAccessCode", { participationId: await participationOf(secretariat) });
     for (const person of [secretariat, await as("at")]) {
-      expect(await enter(person, id)).toMatchObject({ reason: "ADMINISTRATOR_ONLY" });
+      expect(await enter(person, id)).toMatchObject({ code: "NOT_FOUND" });
       expect((await person.send(SUMMARIES)).data).toEqual({ conferenceSummaries: null });
     }
     // As if another administrator had imported it.

@@ -1,5 +1,6 @@
 import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -80,12 +81,12 @@ export class CredentialsService {
 
   /** Accepts pending credentials of several delegations, with a decision and an event for each. Repeating it changes nothing. */
   async acceptMany(viewer: Viewer, input: AcceptCredentialsInput): Promise<Delegation[]> {
-    const count = input.delegationIds.length;
-    if (count === 0 || count > MAX_DELEGATIONS)
-      refuseInput("VALUE_OUT_OF_RANGE", "delegationIds", `Name 1 to ${MAX_DELEGATIONS} delegations.`);
+    if (input.delegationIds.length > MAX_DELEGATIONS)
+      refuseInput("VALUE_OUT_OF_RANGE", "delegationIds", `Name at most ${MAX_DELEGATIONS} delegations.`);
     const ids = input.delegationIds.map(requireId);
     requireDistinct("delegationIds", ids, "Name each delegation only once.");
     const reason = requireText("reason", input.reason, 1_000);
+    if (ids.length === 0) refuse(new NotFound());
     return this.transactions.run(viewer, async (tx) => {
       const all = await lockDelegations(tx, viewer, ids, ACCEPT_CREDENTIALS);
       const open = all.filter(({ delegation }) => delegation.credentials !== Credentials.ACCEPTED);

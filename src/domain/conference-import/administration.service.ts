@@ -9,7 +9,6 @@ import { ContinuedAsSecretariatEvent } from "../conference/conference.events.js"
 import { issueOneTimeCode } from "../identity/one-time-codes.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseViewer } from "../refusals.js";
 import type { ConferenceSummary } from "./administration.types.js";
 
 /** Lets an administrator go on as the secretariat of a conference that this administrator has imported. */
@@ -21,7 +20,7 @@ export class AdministrationService {
 
   /** Returns a one-time code. Its session belongs to the access code of the import, and ends when that code is replaced. */
   async continueAsSecretariat(viewer: Viewer, conferenceId: string): Promise<string> {
-    if (!viewer.isAdmin) refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may do this.");
+    if (!viewer.isAdmin) return refuse(new NotFound());
     const id = requireId(conferenceId);
     return this.transactions.run(viewer, async (tx) => {
       const [code]: { id: string; accountId: string }[] = await tx.query(
