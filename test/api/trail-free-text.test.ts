@@ -139,8 +139,8 @@ describe("free text and the audit trail", () => {
     const email = mark("linkIdentities.links.email").replaceAll(" ", "-").replace(";", "@example.org");
     await send(secretariat!, "linkIdentities", { links: [{ participationId, email }] });
     await send(secretariat!, "linkIdentities", { links: [{ participationId, subject: TEXT }] });
-    const address = mark("setContact.address").replaceAll(" ", "-").replace(";", "@example.org");
-    await send(secretariat!, "setContact", { participationId, address });
+    const mailbox = mark("setContact.address").replaceAll(" ", "-").replace(";", "@example.org");
+    await send(secretariat!, "setContact", { participationId, address: mailbox });
   }
 
   async function present() {
