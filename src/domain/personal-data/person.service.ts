@@ -33,8 +33,7 @@ export class PersonService {
     const id = requireId(participationId);
     const displayName = requireText("name", name, 200);
     return this.transactions.run(viewer, async (tx) => {
-      const actor = await lockAsSecretariat(tx, viewer);
-      const person = await findPerson(tx, actor, id);
+      const { actor, person } = await lockPerson(tx, viewer, id);
       await requireNotAnonymised(tx, [id]);
       if (person.displayName === displayName) return person;
 
@@ -48,8 +47,7 @@ export class PersonService {
   anonymise(viewer: Viewer, participationId: string): Promise<Participation> {
     const id = requireId(participationId);
     return this.transactions.run(viewer, async (tx) => {
-      const actor = await lockAsSecretariat(tx, viewer);
-      const person = await findPerson(tx, actor, id);
+      const { actor, person } = await lockPerson(tx, viewer, id);
       if (id === actor.id)
         refuseViewer("SECOND_PERSON_NEEDED", "Another member of the secretariat must anonymise you.", [person]);
       if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED }))
@@ -95,10 +93,18 @@ const OF_PARTICIPATION = [
   "DELETE FROM read_mark WHERE participation_id = $1",
 ];
 
-/** Programs and hall screens are not people. */
-async function findPerson(tx: Transaction, { conferenceId }: Participation, id: string): Promise<Participation> {
-  const person = await tx.findOneBy(Participation, { id, conferenceId, apiTokenId: IsNull() });
-  return !person || (await tx.existsBy(HallScreen, { participationId: id })) ? refuse(new NotFound()) : person;
+/** Throws `NotFound` for people of other conferences, programs and hall screens. */
+async function lockPerson(
+  tx: Transaction,
+  viewer: Viewer,
+  id: string,
+): Promise<Record<"actor" | "person", Participation>> {
+  const seen = await tx.findOneBy(Participation, { id, apiTokenId: IsNull() });
+  const isKnown =
+    seen && (await tx.existsBy(Participation, { accountId: viewer.accountId, conferenceId: seen.conferenceId }));
+  if (!isKnown || (await tx.existsBy(HallScreen, { participationId: id }))) refuse(new NotFound());
+  const actor = await lockAsSecretariat(tx, viewer);
+  return { actor, person: await tx.findOneByOrFail(Participation, { id }) };
 }
 
 async function rename(tx: Transaction, { id, accountId }: Participation, displayName: string): Promise<void> {
