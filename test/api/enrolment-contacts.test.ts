@@ -70,5 +70,9 @@ describe("e-mail addresses in a list of delegates", () => {
           code: "NOT_ENTITLED",
         });
     expect(await contactOf("Eve")).toEqual([]);
+    // The problem of the line would tell the program whose address this is.
+    await enrol([person("Urs", { email: "urs@example.org" })]);
+    const asked = await enrol([person("Eve", { email: "urs@example.org" })], true, program);
+    expect(asked).toMatchObject({ code: "NOT_ENTITLED" });
   });
 });
