@@ -1,11 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import {
-  type DelegationRoster,
-  type ListedRow,
-  MOST_DELEGATES,
-  planEnrolment,
-} from "../../src/domain/accreditation/enrolment.rules.js";
+import { MOST_DELEGATES, planEnrolment } from "../../src/domain/accreditation/enrolment.rules.js";
+import type { DelegationRoster, ListedRow } from "../../src/domain/accreditation/enrolment-rows.rules.js";
 import { foldName } from "../../src/domain/accreditation/person-names.rules.js";
 
 const member = (name: string, place: string) => ({

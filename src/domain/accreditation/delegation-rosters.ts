@@ -2,7 +2,7 @@ import type { EntityManager } from "typeorm";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
 import type { StoredContact } from "./enrolment-contacts.rules.js";
-import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment.rules.js";
+import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";
 
 interface PersonRow {
   delegation_id: string;

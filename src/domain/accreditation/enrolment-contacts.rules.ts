@@ -1,12 +1,6 @@
-import type { Locale } from "../../platform/graphql/locale.js";
 import { readAddress } from "../mail/address.rules.js";
-import type { ListedRow, PlannedRow } from "./enrolment.rules.js";
+import type { Contact, ListedRow, PlannedRow } from "./enrolment-rows.rules.js";
 import { lineOf, problemOf, type ProblemKind } from "./enrolment-problems.rules.js";
-
-export interface Contact {
-  readonly address: string | null;
-  readonly language: Locale | null;
-}
 
 export interface StoredContact extends Contact {
   readonly participationId: string;
@@ -14,12 +8,6 @@ export interface StoredContact extends Contact {
   readonly address: string;
   /** True for somebody who was withdrawn and has no other task. The address is then free for another person. */
   readonly hasLeft: boolean;
-}
-
-/** What a line changes in the address and language of its person. */
-export interface ContactChange {
-  readonly before: Contact;
-  readonly after: Contact;
 }
 
 /**

@@ -1,59 +1,10 @@
-import type { Locale } from "../../platform/graphql/locale.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { normalizeText } from "../../platform/kernel/text.js";
-import { type ContactChange, planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
+import { planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
 import { lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
-import { delegationFinder, type FoundDelegations, type Nameable } from "./find-delegations.rules.js";
+import { delegationFinder, type FoundDelegations } from "./find-delegations.rules.js";
+import type { CurrentDelegate, DelegationRoster, ListedRow, PlannedRow } from "./enrolment-rows.rules.js";
 import { KnownPeople } from "./known-people.rules.js";
-
-/** One line of a list of delegates as the client sent it. */
-export interface ListedRow {
-  /** The line number that messages use. By default the position in the list, from 1. */
-  readonly line?: number | null;
-  readonly sheet?: string | null;
-  readonly country: string;
-  readonly name: string;
-  readonly function: string;
-  /** Empty: remove the address. Without a value, the address or language stays. */
-  readonly email?: string | null;
-  readonly language?: Locale | null;
-}
-
-/** A person who is in a delegation now. */
-export interface CurrentDelegate {
-  readonly delegateId: string;
-  readonly participationId: string;
-  readonly name: string;
-  readonly function: string;
-}
-
-/** A person who left a delegation and is in no other. If the list has this name again, it means the same person. */
-export interface FormerDelegate {
-  readonly participationId: string;
-  readonly name: string;
-}
-
-/** A delegation with its people. */
-export interface DelegationRoster extends Nameable {
-  readonly id: string;
-  readonly members: readonly CurrentDelegate[];
-  readonly formerMembers: readonly FormerDelegate[];
-}
-
-/** What one line changes. */
-export interface PlannedRow {
-  readonly number: number;
-  readonly sheet: string | null;
-  readonly action: "ADD" | "CHANGE_FUNCTION" | "CHANGE_CONTACT" | "UNCHANGED" | "PROBLEM";
-  readonly delegation: DelegationRoster | null;
-  /** The normalised name that will be stored. */
-  readonly name: string;
-  readonly function: string;
-  readonly member: CurrentDelegate | null;
-  readonly former: FormerDelegate | null;
-  readonly contact?: ContactChange;
-  readonly problem: RowProblem | null;
-}
 
 /** A delegation has at most one delegate with this function. */
 export const HEAD = "HEAD";

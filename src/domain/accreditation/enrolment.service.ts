@@ -17,7 +17,8 @@ import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent }
 import type { EnrolDelegatesInput } from "./accreditation.mutations.js";
 import { requireRoomForDelegates } from "./delegate-quota.js";
 import { requireSecretariat } from "./delegation-access.js";
-import { type DelegationRoster, HEAD, MOST_ROWS, planEnrolment, type PlannedRow } from "./enrolment.rules.js";
+import type { DelegationRoster, PlannedRow } from "./enrolment-rows.rules.js";
+import { HEAD, MOST_ROWS, planEnrolment } from "./enrolment.rules.js";
 import { problemOf } from "./enrolment-problems.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";

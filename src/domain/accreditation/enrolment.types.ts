@@ -6,7 +6,7 @@ import { Delegate, DelegateFunction } from "../conference/delegations/delegate.e
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../conference/delegations/delegation.loaders.js";
 import type { ProblemKind } from "./enrolment-problems.rules.js";
-import type { PlannedRow } from "./enrolment.rules.js";
+import type { PlannedRow } from "./enrolment-rows.rules.js";
 import { EnrolmentAction, EnrolmentProblem } from "./enrolment.enums.js";
 
 @InputType({ description: "One line of a list of delegates." })

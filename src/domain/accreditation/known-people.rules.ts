@@ -1,6 +1,6 @@
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
-import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment.rules.js";
+import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";
 import { foldName, looseName, nameProblem, newNameProblem } from "./person-names.rules.js";
 
 interface Identity {

@@ -4,7 +4,8 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import { Account } from "../identity/account.entity.js";
-import { HEAD, type PlannedRow } from "./enrolment.rules.js";
+import type { PlannedRow } from "./enrolment-rows.rules.js";
+import { HEAD } from "./enrolment.rules.js";
 
 /** A delegate whom the list added. */
 export interface AddedDelegate {
