@@ -11,8 +11,9 @@ import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open
 import { proposeText } from "../support/texts.js";
 
 const CANARY = "CANARYAFRICA";
-/** Operations that concern the whole server return the same error for every input. */
+/** Operations that concern the whole server or conference return the same error for every input. */
 const SERVER_ERRORS: Readonly<Record<string, string>> = {
+  eraseText: "NOT_ENTITLED",
   importConference: "NOT_ENTITLED",
   previewConferenceImport: "NOT_ENTITLED",
   startRehearsal: "REHEARSAL_UNAVAILABLE",
