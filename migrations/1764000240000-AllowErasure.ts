@@ -37,6 +37,10 @@ export class AllowErasure1764000240000 implements MigrationInterface {
       CREATE TRIGGER deleted_conference_append_only BEFORE UPDATE OR DELETE OR TRUNCATE ON deleted_conference
         FOR EACH STATEMENT EXECUTE FUNCTION refuse_change()`);
     await runner.query(FUNCTIONS);
+    // Otherwise temporary tables, which every role may create, could stand in for those that these functions read.
+    const [{ path }]: [{ path: string }] = await runner.query("SELECT quote_ident(current_schema()) AS path");
+    for (const name of ["is_erasure", "draft_of_version", "is_deleting_conference"])
+      await runner.query(`ALTER FUNCTION ${name} SET search_path = ${path}, pg_temp`);
     for (const [name, line] of EXCEPTIONS)
       await runner.query((await definitionOf(runner, name)).replace("BEGIN", () => `BEGIN\n${line}`));
   }
@@ -65,7 +69,7 @@ const FUNCTIONS = `
   END $$;
   CREATE FUNCTION is_deleting_conference(relation oid) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
   BEGIN
-    RETURN EXISTS (SELECT FROM deleted_conference WHERE deleted_at = now())
+    RETURN EXISTS (SELECT FROM deleted_conference WHERE deleted_at = pg_catalog.now())
       AND pg_catalog.pg_has_role((SELECT relowner FROM pg_catalog.pg_class WHERE oid = relation), 'USAGE');
   END $$;
   CREATE FUNCTION erase_version() RETURNS trigger LANGUAGE plpgsql AS $$

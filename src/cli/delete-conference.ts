@@ -67,8 +67,8 @@ async function deleteRows(tx: Connection, name: string, confirm: string): Promis
   await requireDeletable(tx, name, confirm);
   // The triggers accept deletions only in the transaction that has inserted this row.
   const [{ last_head: head }]: [{ last_head: string }] = await tx.query(
-    `INSERT INTO deleted_conference (id, symbol, last_head)
-     VALUES ($1, $2, (SELECT signed FROM trail_head WHERE scope_id = $1 ORDER BY number DESC LIMIT 1)) RETURNING last_head`,
+    `INSERT INTO deleted_conference (id, symbol, deleted_at, last_head)
+     VALUES ($1, $2, pg_catalog.now(), (SELECT signed FROM trail_head WHERE scope_id = $1 ORDER BY number DESC LIMIT 1)) RETURNING last_head`,
     [id, name],
   );
   await tx.query(deletionOf(await conferenceRows(tx)), [id]).catch((error: unknown) => {

@@ -189,7 +189,7 @@ it("logs and counts failed sign-ins with the address, but not expired access tok
   expect(lines.map((line) => line["signInMethod"])).toEqual(["access_code", "api_token", "api_token", "api_token"]);
   expect(server.logged.join()).not.toContain("wr0ng");
   const after = await series("rotunda_failed_sign_ins_total");
-  expect([...after].map(([labels, value]) => value - before.get(labels)!)).toEqual([1, 0, 3]);
+  expect([...after].map(([labels, value]) => value - before.get(labels)!)).toEqual([1, 0, 0, 3]);
 });
 
 it("measures HTTP requests and operations, with labels that clients cannot choose", async () => {

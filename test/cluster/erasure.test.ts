@@ -188,6 +188,9 @@ describe("the triggers", () => {
     ];
     const refused = (sql: string) => expect(server.sql(sql)).rejects.toMatchObject({ code: "23000" });
     for (const sql of changes("[erased]")) await refused(sql);
+    await refused(
+      `CREATE TEMP TABLE personal_data_record AS SELECT '${id}'::uuid AS subject_id, 'DRAFT_ERASED' AS kind; ${changes("[erased]")[0]}`,
+    );
     await erase(id);
     for (const sql of changes("Other words")) await refused(sql);
     await refused(`UPDATE recommendation_version SET hash = 'other' WHERE recommendation_id = '${id}'`);
@@ -237,7 +240,7 @@ describe("the verifier", () => {
     expect(await findings()).toEqual([]);
     await tamper(`UPDATE recommendation_version SET title = 'Changed' WHERE recommendation_id = '${third}'`);
     await erase(second);
-    expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: at least one of the \d+ rows/)]);
+    expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: the row .* was changed/)]);
   });
 
   it("notes an erasure after the close of the audit trail", async () => {
@@ -259,6 +262,10 @@ describe("the verifier", () => {
       expect.stringContaining(`COMMENT_ERASED of ${late}`),
       expect.stringContaining(`DRAFT_ERASED of ${africa.recommendationId}`),
     ]);
+
+    const others = `SELECT r.id FROM recommendation r JOIN round_table t ON t.id = round_table_id WHERE conference_id = '${conference.id}' AND removed_at IS NULL LIMIT 1`;
+    await tamper(`UPDATE recommendation_version SET title = 'Changed' WHERE recommendation_id = (${others})`);
+    expect((await verifiedTrail(server, conference.id)).findings).toEqual([expect.stringContaining("was changed")]);
   });
 });
 

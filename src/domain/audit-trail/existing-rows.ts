@@ -22,6 +22,8 @@ interface AuditTrailTable extends AuditedTable {
   readonly condition: string;
   /** Whether a later mutation may replace a row. */
   readonly isReplaced?: boolean;
+  /** Whether an erasure may change a row. The verifiers of earlier releases still need one hash for all rows. */
+  readonly isErasable?: boolean;
 }
 
 const OF_BALLOT =
@@ -38,7 +40,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...AGREEMENT_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
   { ...ENTERED_TEXT_ROWS, key: ["id"], condition: `${AT_ROUND_TABLE} AND entered_for_id IS NOT NULL` },
   // The hash in the first entry covers the titles, as in all releases.
-  { ...VERSION_ROWS, hidden: [], key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
+  { ...VERSION_ROWS, hidden: [], isErasable: true, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   {
     ...TEXT_ROWS,
     key: ["version_id", "locale"],
@@ -47,6 +49,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   },
   {
     ...AMENDMENT_ROWS,
+    isErasable: true,
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
   },
@@ -91,10 +94,14 @@ export async function existingRows(tx: EntityManager, conferenceId: string): Pro
   const found: { [table: string]: Json } = {};
   for (const table of AUDITED_TABLES) {
     const rows = (await rowsWithoutEvents(tx, table, conferenceId)).map((row) => toAuditRow(row));
-    // If rows can be replaced, each row has its own hash, so that the others can still be verified.
-    const hashes = table.isReplaced && Object.fromEntries(rows.map((row) => [keyOf(table, row), hashOf(row)]));
-    if (rows.length > 0)
-      found[table.table] = { rows: rows.length, ...(hashes ? { each: hashes } : { hash: hashOfRows(rows) }) };
+    if (rows.length === 0) continue;
+    // If rows can change, each row has its own hash, so that the others can still be verified.
+    const hasEach = table.isReplaced || table.isErasable;
+    found[table.table] = {
+      rows: rows.length,
+      ...(hasEach && { each: Object.fromEntries(rows.map((row) => [keyOf(table, row), hashOf(row)])) }),
+      ...(!table.isReplaced && { hash: hashOfRows(rows) }),
+    };
   }
   return found;
 }

@@ -87,6 +87,8 @@ const DRAFTS = `
   SELECT id, 'DRAFT', round_table_id, proposed_at, CASE WHEN removed_at IS NULL THEN title END FROM recommendation r
   WHERE ${HERE} AND ($3::uuid IS NULL OR submitted_by_id = $3) AND state IN ('DRAFT', 'PROPOSED', 'WITHDRAWN')
     AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = r.id)
+    AND NOT EXISTS (SELECT FROM drafting_group own JOIN drafting_group g USING (origin_id)
+                    JOIN ballot b ON b.recommendation_id IN (g.origin_id, g.copy_id) WHERE r.id IN (own.origin_id, own.copy_id))
     AND NOT EXISTS (SELECT FROM recommendation_origin WHERE recommendation_id = r.id)
     AND ${found(
       "id",

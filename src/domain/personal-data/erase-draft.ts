@@ -77,7 +77,7 @@ async function lockWithCopies(tx: Transaction, id: string): Promise<Recommendati
 }
 
 /**
- * The first entry of the audit trail has one hash for all imported rows of a table, which the erasure of one changes. Erases
+ * The first entry of an older audit trail has only one hash for all imported rows of a table, which the erasure of one changes. Erases
  * the draft in these copies of the rows, and returns the hashes that have changed. The verifier follows them.
  */
 function eraseIn(early: Map<string, AuditRow[]>, draftId: string): RenewedHashes {

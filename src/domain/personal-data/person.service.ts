@@ -9,6 +9,7 @@ import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { lockContacts } from "../mail/lock-contacts.js";
 import { storeContacts } from "../mail/store-contacts.js";
 import { refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
@@ -53,6 +54,7 @@ export class PersonService {
       if (await tx.existsBy(PersonalDataRecord, { subjectId: id, kind: PersonalDataRecordKind.PERSON_ANONYMISED }))
         return person;
 
+      await lockContacts(tx, person.conferenceId); // before the round tables, as in an enrolment
       await this.endFunctions(tx, viewer, person);
       await storeContacts(tx, this.codes, person.conferenceId, [{ participationId: id, address: null }]);
       await tx.update(Account, { id: person.accountId }, { suspendedAt: () => "clock_timestamp()" });

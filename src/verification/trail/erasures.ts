@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from "./canonical.js";
 import type { Chain } from "./chain.js";
 import type { Findings } from "./findings.js";
-import { type AuditedTable, IS_AFTER_CLOSING, type Query } from "./tables.js";
+import { type AuditedTable, ERASED_DRAFTS, IS_AFTER_CLOSING, type Query } from "./tables.js";
 
 /** Checks that a row with a recorded erasure has no other text instead. Returns the erased columns. */
 export function checkErased(
@@ -17,22 +17,33 @@ export function checkErased(
 }
 
 /**
- * The erasure of an imported draft changes the hash of the rows from before the first entry. Its record has the hash before and
- * after, and counts only if the one before is the expected one. So it excuses no earlier change.
+ * A first entry of an earlier release has one hash for all imported rows of a table, which the erasure of one changes. Its record
+ * has the hash before and after, and counts only if the one before is the expected one. So it excuses no earlier change.
  */
-export async function followRenewedHashes(query: Query, { name }: AuditedTable, chain: Chain): Promise<void> {
+export async function followRenewedHashes(
+  query: Query,
+  { name }: AuditedTable,
+  chain: Chain,
+  findings: Findings,
+): Promise<void> {
   const summary = chain.existed[name];
-  if (!isObject(summary)) return;
+  if (!isObject(summary) || summary["each"]) return;
   const rows = (await query(
-    `SELECT renewed_hashes #>> ARRAY[$2, 'before'] AS before, renewed_hashes #>> ARRAY[$2, 'after'] AS after
-     FROM personal_data_record WHERE conference_id = $1 AND kind = 'DRAFT_ERASED' AND renewed_hashes ? $2`,
+    `SELECT renewed_hashes #>> ARRAY[$2, 'before'] AS before, renewed_hashes #>> ARRAY[$2, 'after'] AS after,
+            ${IS_AFTER_CLOSING} AS "isLate"
+     FROM personal_data_record WHERE conference_id = $1 AND renewed_hashes ? $2 AND subject_id IN ${ERASED_DRAFTS}
+       AND subject_id IN (SELECT recommendation_id FROM recommendation_version)`,
     [chain.scope, name],
-  )) as { before: string; after: string }[];
+  )) as { before: string; after: string; isLate: boolean }[];
   const next = new Map<unknown, string>(rows.map(({ before, after }) => [before, after]));
   for (let hash = summary["hash"]; next.has(hash); hash = summary["hash"]) {
     summary["hash"] = next.get(hash)!;
     next.delete(hash);
   }
+  if (rows.some(({ isLate }) => isLate))
+    findings.note(
+      `${name}: an imported draft was erased after the closing entry, so the other rows from before the first entry are no longer proved.`,
+    );
 }
 
 export async function noteLateRecords(query: Query, chain: Chain, findings: Findings): Promise<void> {

@@ -45,7 +45,7 @@ export async function compareRows(query: Query, chain: Chain, findings: Findings
   for (const table of TABLES)
     try {
       await query("SAVEPOINT compared", []);
-      if (table.erasure) await followRenewedHashes(query, table, chain);
+      if (table.erasure) await followRenewedHashes(query, table, chain, findings);
       if (table.name === "personal_data_record") await noteLateRecords(query, chain, findings);
       await compareTable(query, table, chain, findings, lagSeconds);
     } catch (error) {
@@ -122,7 +122,7 @@ async function compareTable(
 }
 
 /**
- * Rows that no entry recorded. `remaining`: if rows of the table may be replaced, the hashes of the rows that existed
+ * Rows that no entry recorded. `remaining`: if rows of the table may be replaced or erased, the hashes of the rows that existed
  * before the first entry, by key, without those that were already compared.
  */
 interface UnrecordedRows {
@@ -132,9 +132,9 @@ interface UnrecordedRows {
 }
 
 function hashesOf({ name, onlyLatest, recordedAs }: AuditedTable, chain: Chain): Map<string, Value> | null {
-  if (!onlyLatest || recordedAs) return null;
   const before = chain.existed[name];
-  return new Map(Object.entries(isObject(before) && isObject(before["each"]) ? before["each"] : {}));
+  const each = isObject(before) && isObject(before["each"]) ? before["each"] : null;
+  return recordedAs || !(onlyLatest || each) ? null : new Map(Object.entries(each ?? {}));
 }
 
 /** Compares a row that no entry recorded with its hash in the first entry. */

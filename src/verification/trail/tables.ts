@@ -38,7 +38,7 @@ const ERASED = "[erased]";
 const recorded = (kind: string): string =>
   `SELECT subject_id FROM personal_data_record WHERE conference_id = $1 AND kind = '${kind}'`;
 /** No record excuses a change of a text that had a ballot. */
-const ERASED_DRAFTS = `(${recorded("DRAFT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = subject_id))`;
+export const ERASED_DRAFTS = `(${recorded("DRAFT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = subject_id))`;
 const IS_ERASED_COMMENT = `id IN (${recorded("COMMENT_ERASED")}) OR recommendation_id IN ${ERASED_DRAFTS}`;
 
 export const TABLES: readonly AuditedTable[] = [
