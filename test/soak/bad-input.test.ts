@@ -19,7 +19,7 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   startRehearsal: "REHEARSAL_UNAVAILABLE",
   stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
-/** Operations that need no id from a round table. nodes.test.ts tests `nodes`, which returns a list. */
+/** Operations that need no id from a round table. node-query.test.ts tests `nodes`, which returns a list. */
 const WITHOUT_ROUND_TABLE = [
   "signIn",
   "refreshSession",

@@ -105,7 +105,7 @@ const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("
 
 const rootsOf = (wanted: RootField["kind"]): RootField[] => rootFields().filter(({ kind }) => kind === wanted);
 const takesId = ({ field }: RootField): boolean => field.args.some((one) => String(one.type) === "ID!");
-/** nodes.test.ts shows that these return only what the other queries return. */
+/** node-query.test.ts shows that these return only what the other queries return. */
 const NODE_QUERIES = ["node", "nodes"];
 const queries = rootsOf("query").filter(({ name }) => !NODE_QUERIES.includes(name));
 /** `myNotices` takes no id that could be refused. notices.test.ts tests what it tells. */
