@@ -212,6 +212,72 @@ describe("a file with a list of delegates", () => {
     ]);
   });
 
+  it.each([
+    ["United States", "Name,Function,E-mail", "Kenya,,", "Ada,Head,a@x.org", "United States,,ncb@x.org"],
+    ["USA", "Name,Function,Language", "Kenya,,", "Ada,Head,English", "USA,,English"],
+    ["USA", "Name,Function,E-mail", "Kenya,,ncb@x.org", "Ada,Head,a@x.org", "USA,,ncb@y.org"],
+  ])("asks about the line of “%s” with other cells (%#)", (text, ...top) => {
+    const lines = [...top, "John,Delegate,"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    // Without candidates, any delegation can be chosen: the line may be a person.
+    expect(read(lines, answers).people!.unknownCountries.at(-1)).toMatchObject({ text, lines: [5], candidates: [] });
+    const countries = new Map(Object.entries({ Kenya: "KE", [text]: "US" }));
+    expect(peopleOn(lines, { ...answers, countries })).toEqual(["3 KE Ada HEAD", "5 US John DELEGATE"]);
+  });
+
+  it.each([null, "ADVISER" as const])("asks about a line with only a name (no function: %s)", (answer) => {
+    const lines = ["Country,Name,Function", "Kenya,Ada,Head", ",Untied States,", ",John,Delegate"];
+    const answers = { countryFromAbove: true, functions: new Map([["", answer]]) };
+    expect(peopleOn(lines, answers).at(-1)).toBe("4 ? John DELEGATE");
+    const countries = new Map([["Untied States", "US"]]);
+    expect(peopleOn(lines, { ...answers, countries })).toEqual(["2 KE Ada HEAD", "4 US John DELEGATE"]);
+  });
+
+  it("does not doubt names in a list that has nothing else", () => {
+    const { people } = read(["Country,Name", "ZM,Ada", ",Juma", ",Grace"], { countryFromAbove: true });
+    expect(people!.people.map((one) => one.country)).toEqual(["ZM", "ZM", "ZM"]);
+  });
+
+  const FIRST_TABLE = ["Country,Name,Function", "Kenya,Ada,Head", "Zambia,Bo,Head", "Late registrations"];
+  it.each(["Country,Name,Function,E-mail", "Pays,Nom,Fonction"])("can have a second table with %s", (headings) => {
+    expect(peopleOn([...FIRST_TABLE, headings, "France,Eva,Head"])).toEqual([
+      "2 KE Ada HEAD",
+      "3 ZM Bo HEAD",
+      "6 FR Eva HEAD",
+    ]);
+  });
+
+  it.each([
+    [[...FIRST_TABLE, "Name,Country,Function,E-mail", "Eva,France,Head,"], /^Lines 1 and 5 have different headings/],
+    [[...FIRST_TABLE, "Name,Country", "Eva,France"], /^Lines 1 and 5 have different headings/],
+    [["Kenya,Ada,Head", "Country,Name,Function", "France,Eva,Head"], /^Line 1 seems to name a person/],
+    [["Land,Person", "Kenya,Ada", "Country,Name,Function", "France,Eva,Head"], /^Line 2 seems to name a person/],
+  ])("is refused with the line if people would be lost or misread (%#)", (lines, reason) => {
+    expect(() => read(lines)).toThrow(reason);
+  });
+
+  it("takes neither a form above the table nor a person for headings", () => {
+    const form = ["Country:,Kenya", "Name:,Juma,E-mail:,j@x.org", "Kenya,1 delegate"];
+    expect(peopleOn([...form, "Country,Name,Function", "Kenya,Ada,Head"])).toEqual(["5 KE Ada HEAD"]);
+    const { columns } = read(["Land,Name,Task,Visa", "Kenya,Ada,Delegate,No", "Kenya,Bo,Head,Yes"]);
+    expect(columns[1]).toMatchObject({ heading: "Name", samples: ["Ada", "Bo"] });
+  });
+
+  it.each([
+    ["Notes", ["", '"', '"']],
+    ["Notes", ['"late', "", 'screen 15"']],
+    ["Notes,Phone", ['"late', "", 'screen 15"']],
+    ["Notes,Phone", ['"late,1', ",2", 'screen 15",3']],
+    ["Notes", ['"late\nneeds a visa, a hotel"', '"Room 4, Block B, Ring Road, Nairobi\nKenya"', ""]],
+  ])("loses nobody through quotes in the columns %s: %j", (headings, notes) => {
+    const lines = ["Ada", "Bo", "Cy"].map((name, index) => `Kenya,${name},Delegate,${notes[index]}`);
+    expect(peopleOn([`Country,Name,Function,${headings}`, ...lines])).toEqual([
+      "2 KE Ada DELEGATE",
+      "3 KE Bo DELEGATE",
+      "4 KE Cy DELEGATE",
+    ]);
+  });
+
   it("can have any number of empty lines and columns", () => {
     const empty = ",".repeat(300);
     const text = `${"\n".repeat(30_000)}Country,Name${empty}Function${empty}\nZM,Ada${empty}Head${empty}`;

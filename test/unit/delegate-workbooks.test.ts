@@ -74,6 +74,35 @@ describe("a workbook with a list of delegates", () => {
     ]);
   });
 
+  const NAMES = ["Name", "Function"];
+  it.each([[["Untied States"]], [[null, "Untied States"]], [["United States", null, "ncb@x.org"]]])(
+    "does not give the country of the sheet to the people below %j",
+    async (line) => {
+      const workbook = await workbookOf({ Kenya: [[...NAMES, "E-mail"], ["Ada", "Head"], line, ["John", "Delegate"]] });
+      const functions = new Map([["", null]]);
+      expect((await read(workbook, { functions })).lines).toEqual(["2 KE Ada HEAD", "4 ? John DELEGATE"]);
+      const countries = new Map([[line.find(Boolean)!, "US"]]);
+      expect((await read(workbook, { functions, countries })).lines).toEqual(["2 KE Ada HEAD", "4 US John DELEGATE"]);
+    },
+  );
+
+  it.each([
+    ["United States", ["Kenya / United States"]],
+    ["Annual meeting – Delegation of the USA", ["Kenya / USA"]],
+    ["Délégation de la Zambie", ["Kenya / Zambie"]],
+    ["Delegation of Kenya", []],
+    ["List of delegates, Lusaka, Zambia", []],
+  ])("compares the title “%s” with the sheet “Kenya”", async (title, questions) => {
+    const { people } = await read(await workbookOf({ Kenya: [[title], NAMES, ["John", "Head"]] }));
+    expect(people!.unknownCountries.map(({ text }) => text)).toEqual(questions);
+    expect(people!.people).toMatchObject([{ country: questions.length > 0 ? null : "KE" }]);
+  });
+
+  it("does not pass over a sheet with two different tables", async () => {
+    const workbook = await workbookOf({ Zambia: ADA, Kenya: [...BEN, NAMES, ["Eve", "Head"]] });
+    await expect(read(workbook)).rejects.toThrow("Sheet “Kenya”: Lines 1 and 3 have different headings.");
+  });
+
   it("does not take the sheet “Mar” for Morocco", async () => {
     const { people } = await read(
       await workbookOf({

@@ -1,7 +1,7 @@
 import { findCountries } from "../../conference/find-countries.rules.js";
 import { delegationFinder, type FoundDelegations, type Nameable } from "../find-delegations.rules.js";
 import { cellsWith, type ListColumn } from "./columns.rules.js";
-import { agreedMeaning, functionOf } from "./list-terms.rules.js";
+import { agreedMeaning, foldTerm, functionOf } from "./list-terms.rules.js";
 import { oneLine, type TableRow } from "./table.rules.js";
 
 /**
@@ -17,6 +17,33 @@ export function countryLineIn(
   if (text === undefined || others.some((cell) => !/^\(?\p{Nd}+ /u.test(cell))) return null;
   if (cellsWith("FUNCTION", columns, row).some((cell) => functionOf(cell) !== null)) return null;
   return search.isCountry(text) ? text : null;
+}
+
+/** Words around the country in a title, such as “Delegation of Kenya”. */
+const TITLE_WORDS = new Set(
+  `delegation delegates participants members list country délégués membres liste pays delegación delegados participantes
+   miembros lista país وفد قائمة أعضاء الدولة`
+    .split(/\s+/)
+    .map(foldTerm),
+);
+const LONGEST_TITLE = 400;
+
+/** Returns the countries whose list the titles say this is. The venue in “Annual meeting, Nairobi, Kenya” is none. */
+export function countriesInTitles(titles: readonly TableRow[], search: DelegationSearch<Nameable>): string[] {
+  const texts = titles.flatMap(wordsIn).filter((text) => text.length <= LONGEST_TITLE);
+  const named = texts.flatMap((text) =>
+    [text, ...text.split(/[,;/|()]|\s[-–—]\s/)].flatMap((part) => {
+      const words = part.split(/[\s:]+/);
+      if (!words.some((word) => TITLE_WORDS.has(foldTerm(word)))) return [];
+      const start = words.findIndex((word) => foldTerm(word) !== "" && !TITLE_WORDS.has(foldTerm(word)));
+      return words
+        .slice(start)
+        .filter((word) => !TITLE_WORDS.has(foldTerm(word)))
+        .join(" ")
+        .trim();
+    }),
+  );
+  return [...new Set([...texts, ...named])].filter((text) => search.isCountry(text));
 }
 
 /** Returns the cells of a line that have letters. */

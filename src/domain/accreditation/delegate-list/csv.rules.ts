@@ -27,24 +27,43 @@ function separatorOf(text: string): string {
 
 /**
  * Returns the first `most` lines with values. A quote opens a cell only if its partner ends the cell. So a stray quote
- * cannot swallow the people below it, and neither can ditto marks, which are followed by the separator.
+ * cannot swallow the people below it, and neither can ditto marks, which are followed by the separator. Two quotes with a
+ * line of the table between them are stray too.
  */
 function readRows(text: string, separator: string, most: number): TableRow[] {
   const mark = `\\u${separator.charCodeAt(0).toString(16).padStart(4, "0")}`;
   const quoted = ` *"(?!${mark}[^"]*[\\r\\n])([^"]*(?:""[^"]*)*)" *`;
-  const cell = new RegExp(`(?:${quoted}|([^${mark}\\r\\n]*))(${mark}|\\r\\n?|\\n|$)`, "y");
+  const [unquoted, ending] = [`([^${mark}\\r\\n]*)`, `(${mark}|\\r\\n?|\\n|$)`];
+  const cell = new RegExp(`(?:${quoted}|${unquoted})${ending}`, "y");
+  const plainCell = new RegExp(unquoted + ending, "y");
   const rows: TableRow[] = [];
   let cells: string[] = [];
+  let widest = 0;
   for (let number = 1; rows.length < most;) {
-    const [, inQuotes, plain, end] = cell.exec(text)!;
+    plainCell.lastIndex = cell.lastIndex;
+    let [, inQuotes, plain, end]: (string | undefined)[] = cell.exec(text)!;
+    // The separators in a line of the table. A line that ends here shows them itself.
+    const usual = end === separator ? Math.max(widest, cells.length + 1) : cells.length || widest;
+    if (inQuotes !== undefined && hasLineWith(usual, separator, inQuotes)) {
+      inQuotes = undefined;
+      [, plain, end] = plainCell.exec(text)!;
+      cell.lastIndex = plainCell.lastIndex;
+    }
     cells.push((inQuotes?.replaceAll('""', '"') ?? withoutStrayQuote(plain!)).trim());
     if (end === separator) continue;
     if (cells.some(Boolean)) rows.push({ number, cells });
     if (end === "") break;
+    widest = Math.max(widest, cells.length - 1);
     cells = [];
     number += 1;
   }
   return rows;
+}
+
+/** Whether a line of a cell, after its first, has at least `count` separators. */
+function hasLineWith(count: number, separator: string, cell: string): boolean {
+  const [, ...lines] = cell.split(/[\r\n]+/);
+  return count > 0 && lines.some((line) => line.split(separator, count + 1).length > count);
 }
 
 function withoutStrayQuote(cell: string): string {

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { Nameable } from "../find-delegations.rules.js";
-import { columnProblem, columnsOf, type ListColumn } from "./columns.rules.js";
+import { cellsWith, columnProblem, columnsOf, type ListColumn } from "./columns.rules.js";
 import { countryLineIn, DelegationSearch } from "./country-lines.rules.js";
 import { readCsv } from "./csv.rules.js";
 import type { ColumnContent } from "./list-terms.rules.js";
@@ -43,8 +43,9 @@ export function readDelegateList<Delegation extends Nameable>(
   const columns = [...new Set(columnsByTable.values())].flat();
   if (columns.some(({ content }) => content === null)) return { sheets, columns, people: null };
   const sections = tables.map((table) => sectionOf(table, columnsByTable.get(table)!, search));
-  for (const { sheet, columns: own, hasCountryLines } of sections) {
-    const problem = columnProblem(own, hasCountryLines || sheet !== null);
+  for (const { sheet, rows, columns: own, hasCountryLines } of sections) {
+    const startsWithCountry = cellsWith("NAME", own, rows[0]!).some((name) => search.isCountry(name));
+    const problem = columnProblem(own, hasCountryLines || startsWithCountry || sheet !== null);
     if (problem) return tables.length > 1 ? `Sheet “${sheet}”: ${problem}` : problem;
   }
   const people = readPeople(sections, answers, search);
@@ -84,5 +85,5 @@ function sectionOf(table: SheetTable, columns: readonly ListColumn[], search: De
   const isCountryLine = (row: SheetTable["rows"][number]): boolean => countryLineIn(row, columns, search) !== null;
   const needsTitle = !hasCountryColumn && !(sheet !== null && search.isCountry(sheet));
   const rows = [...(needsTitle ? titles.slice(-1).filter(isCountryLine) : []), ...table.rows];
-  return { sheet, rows, columns, hasCountryColumn, hasCountryLines: rows.some(isCountryLine) };
+  return { sheet, titles, rows, columns, hasCountryColumn, hasCountryLines: rows.some(isCountryLine) };
 }

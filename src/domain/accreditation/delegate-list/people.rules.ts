@@ -2,7 +2,7 @@ import type { Locale } from "../../../platform/graphql/locale.js";
 import type { Nameable } from "../find-delegations.rules.js";
 import { isPlaceholder } from "../person-names.rules.js";
 import { cellsWith, type ListColumn } from "./columns.rules.js";
-import { countryLineIn, type DelegationSearch, wordsIn } from "./country-lines.rules.js";
+import { countriesInTitles, countryLineIn, type DelegationSearch, wordsIn } from "./country-lines.rules.js";
 import { foldTerm, type FunctionName, functionOf, languageOf } from "./list-terms.rules.js";
 import { oneLine, type TableRow } from "./table.rules.js";
 
@@ -18,6 +18,7 @@ export interface TermAnswers {
 /** The lines of a CSV file or of one sheet, with known columns. */
 export interface Section {
   readonly sheet: string | null;
+  readonly titles: readonly TableRow[];
   readonly rows: readonly TableRow[];
   readonly columns: readonly ListColumn[];
   readonly hasCountryColumn: boolean;
@@ -51,7 +52,7 @@ export interface ListedPeople<Delegation> {
   readonly people: readonly ListedPerson[];
   /** People without a function have the text "". */
   readonly unknownFunctions: readonly UnknownTerm[];
-  /** `candidates`: the delegations that the text can mean. */
+  /** `candidates`: the delegations that the text can mean; none if it can be any. */
   readonly unknownCountries: readonly (UnknownTerm & { readonly candidates: readonly Delegation[] })[];
   /** Lines without a country, if the user must say what that means. */
   readonly linesWithoutCountry: readonly number[];
@@ -73,7 +74,9 @@ export function readPeople<Delegation extends Nameable>(
   return {
     people: reader.people,
     unknownFunctions: reader.functions.unknown(),
-    unknownCountries: reader.countries.unknown().map((term) => ({ ...term, candidates: search.find(term.text).found })),
+    unknownCountries: reader.countries
+      .unknown()
+      .map((term) => ({ ...term, candidates: reader.doubtful.has(term.text) ? [] : search.find(term.text).found })),
     linesWithoutCountry: reader.linesWithoutCountry,
     linesWithoutName: [...withoutName.values()].flat(),
     linesWithoutNameBySheet: withoutName,
@@ -89,6 +92,8 @@ interface CountryTexts {
 class PeopleReader {
   readonly people: ListedPerson[] = [];
   readonly linesWithoutCountry: number[] = [];
+  /** Texts that may be no country at all, so that any delegation can be the answer. */
+  readonly doubtful = new Set<string>();
   readonly functions: UnknownTerms<FunctionName | null>;
   readonly countries: UnknownTerms<string | null>;
 
@@ -104,7 +109,8 @@ class PeopleReader {
   read(section: Section, sheet: string | null): number[] {
     const { columns } = section;
     const linesWithoutName: number[] = [];
-    const ofSheet = this.countryOfSheet(section);
+    const hasOnlyNames = section.rows.every((row) => isOnlyName(row, columns));
+    let ofSheet = this.countryOfSheet(section);
     let above: CountryTexts | null = null;
     let hasLinesAmongNames = false;
     for (const row of section.rows) {
@@ -114,7 +120,9 @@ class PeopleReader {
       const countryLine = countryLineIn(row, columns, this.search);
       if (name === "" || countryLine !== null) {
         linesWithoutName.push(number);
-        above = countryLine === null ? (headingIn(row, cells) ?? above) : { texts: [countryLine] };
+        const heading = countryLine === null ? headingIn(row, cells) : { texts: [countryLine] };
+        above = heading ?? above;
+        ofSheet &&= heading ?? ofSheet;
         hasLinesAmongNames ||= countryLine !== null && cells.length === 0;
         continue;
       }
@@ -126,9 +134,16 @@ class PeopleReader {
       const own = cells.length > 0 ? { texts: cells } : ofSheet;
       const country = this.countryIn(own ?? (this.answers.countryFromAbove ? inherited : null), number, name);
       if (own) above = own;
-      // Where countries stand among the names, this line may be a country that is misspelt.
-      else if (hasLinesAmongNames && functionOf(text) === null && (wordsIn(row).length === 1 || place === null)) {
+      // A line without a country and a function may itself be a country: one that is misspelt, or one with an address.
+      const mayBeCountry =
+        cells.length === 0 &&
+        functionOf(text) === null &&
+        (this.search.isCountry(name) ||
+          (isOnlyName(row, columns) && (hasLinesAmongNames || !hasOnlyNames)) ||
+          (place === null && (hasLinesAmongNames || foldTerm(text) === "")));
+      if (mayBeCountry) {
         above = { texts: [name], isDoubtful: true };
+        ofSheet &&= above;
         if (this.countries.isAnsweredOtherwise(name, country)) {
           linesWithoutName.push(number);
           continue;
@@ -147,11 +162,14 @@ class PeopleReader {
     return linesWithoutName;
   }
 
-  /** The name of a sheet is the country of its people if nothing else in it names one. */
-  private countryOfSheet({ sheet, rows, columns, hasCountryLines }: Section): CountryTexts | null {
+  /** The name of a sheet is the country of its people if no line names one. A title with another country is a question. */
+  private countryOfSheet({ sheet, titles, rows, columns, hasCountryLines }: Section): CountryTexts | null {
     if (sheet === null || hasCountryLines) return null;
     if (rows.some((row) => cellsWith("DELEGATION", columns, row).length > 0)) return null;
-    return { texts: [sheet], isDoubtful: !this.search.isCountry(sheet) };
+    if (!this.search.isCountry(sheet)) return { texts: [sheet], isDoubtful: true };
+    const own = this.search.findClearly(sheet);
+    const others = countriesInTitles(titles, this.search).filter((text) => this.search.findClearly(text) !== own);
+    return { texts: [sheet, ...others] };
   }
 
   /** Returns "" without a country, undefined for an open question, and null if the user leaves these people out. */
@@ -159,7 +177,9 @@ class PeopleReader {
     if (country === null) return "";
     const [found, ...others] = new Set(country.texts.map(this.search.findClearly));
     if (found && others.length === 0 && !country.isDoubtful) return found.country ?? found.names[0]!;
-    return this.countries.answerFor(country.texts.join(" / "), line, name);
+    const text = country.texts.join(" / ");
+    if (country.isDoubtful) this.doubtful.add(text);
+    return this.countries.answerFor(text, line, name);
   }
 }
 
@@ -169,6 +189,11 @@ function headingIn(row: TableRow, countryCells: readonly string[]): CountryTexts
   const [text] = wordsIn(row);
   if (text === undefined || functionOf(text) || functionOf(text.replace(/s ?:?$/i, ""))) return null;
   return { texts: [text], isDoubtful: true };
+}
+
+/** Whether a line has no words but a name and a country. */
+function isOnlyName(row: TableRow, columns: readonly ListColumn[]): boolean {
+  return wordsIn(row).length - cellsWith("DELEGATION", columns, row).length <= 1;
 }
 
 /** A column called “Name” has the first name if there is a column for the family name, and the other way round. */

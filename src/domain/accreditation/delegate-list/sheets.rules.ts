@@ -1,7 +1,7 @@
 import type { Nameable } from "../find-delegations.rules.js";
 import type { DelegationSearch } from "./country-lines.rules.js";
 import { contentOf } from "./list-terms.rules.js";
-import { findTable, type Table, type TableRow, TOO_LARGE } from "./table.rules.js";
+import { EMPTY, findTable, NO_PEOPLE, type Table, type TableRow } from "./table.rules.js";
 
 /** A sheet of a workbook, with its lines that have values. */
 export interface Sheet {
@@ -42,7 +42,7 @@ export function chooseSheets(
   if (unknown !== undefined) return `The workbook has no sheet “${unknown.slice(0, 100)}” with values.`;
   const visible = all.filter(({ isHidden }) => !isHidden);
   const lists = visible.filter(({ name, table }) =>
-    typeof table === "string" ? table === TOO_LARGE : hasNames(table) || search.isCountry(name),
+    typeof table === "string" ? table !== EMPTY && table !== NO_PEOPLE : hasNames(table) || search.isCountry(name),
   );
   const read = chosen ? all.filter(({ name }) => chosen.includes(name)) : lists.length > 0 ? lists : visible;
   if (all.length === 0) return "The list is empty.";

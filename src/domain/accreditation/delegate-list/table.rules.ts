@@ -1,5 +1,5 @@
 import { normalizeText } from "../../../platform/kernel/text.js";
-import { contentOf } from "./list-terms.rules.js";
+import { contentOf, functionOf } from "./list-terms.rules.js";
 
 /** The heading is searched in this many lines. Titles and notes can stand above it. */
 export const LINES_ABOVE = 30;
@@ -7,6 +7,8 @@ export const LINES_ABOVE = 30;
 export const MOST_LINES = 10_000;
 const MOST_COLUMNS = 100;
 export const TOO_LARGE = `The list is too large. It can have ${MOST_LINES} lines and ${MOST_COLUMNS} columns with values.`;
+export const EMPTY = "The list is empty.";
+export const NO_PEOPLE = "The list has headings, but no people.";
 
 /** A line of a spreadsheet. */
 export interface TableRow {
@@ -24,8 +26,8 @@ export interface Table {
 }
 
 /**
- * Finds the headings and the people in the lines of a CSV file or a sheet. Returns a sentence if there are none. `isValue`
- * tells values from headings, in case no heading is known.
+ * Finds the headings and the people in the lines of a CSV file or a sheet. Returns a sentence if there are none, or if
+ * somebody would be lost. `isValue` tells values from headings, in case no heading is known.
  */
 export function findTable(lines: readonly TableRow[], isValue: (cell: string) => boolean): Table | string {
   if (lines.length > MOST_LINES || filledColumns(lines).length > MOST_COLUMNS) return TOO_LARGE;
@@ -36,20 +38,63 @@ export function findTable(lines: readonly TableRow[], isValue: (cell: string) =>
   // The function “Delegate” is also a known heading, so one known heading is not enough in a line with values.
   const known = top.map((cells) => {
     const count = cells.length > 1 ? cells.filter((cell) => contentOf(cell) !== null).length : 0;
-    return count >= 2 || !cells.some(isValue) ? count : 0;
+    return (count >= 2 && mainHeadings(cells, isValue).length > 0) || !cells.some(isValue) ? count : 0;
   });
   const most = Math.max(0, ...known);
   const firstWide = top.findIndex((cells) => cells.length > 1);
   const first = most > 0 ? known.indexOf(most) : Math.max(0, firstWide);
   const found = rows[first];
-  if (!found) return "The list is empty.";
+  if (!found) return EMPTY;
+  if (most === 0 && top[first]!.some(isValue))
+    return { titles: rows.slice(0, first), headings: null, rows: rows.slice(first) };
+  return tableWith(found, rows, isValue);
+}
+
+/** Lists repeat their headings on each page or for late registrations. That is one table if the columns stay in place. */
+function tableWith(found: TableRow, rows: readonly TableRow[], isValue: (cell: string) => boolean): Table | string {
+  const headingLines = rows.filter(
+    (row) => row.cells.join("\n") === found.cells.join("\n") || isHeadings(row, isValue),
+  );
+  const repeated = new Set(headingLines.filter((row) => hasColumnsOf(found, row)));
+  const first = rows.findIndex((row) => repeated.has(row));
+  // Headings can take two lines.
+  const own = rows.slice(Math.max(0, first - 1), first + 2);
+  const other = headingLines.find((row) => !repeated.has(row) && !own.includes(row));
+  if (other) {
+    const [one, two] = [other.number, found.number].sort((a, b) => a - b);
+    return `Lines ${one} and ${two} have different headings. Give both tables the same columns, or import them one by one.`;
+  }
   const titles = rows.slice(0, first);
-  if (most === 0 && top[first]!.some(isValue)) return { titles, headings: null, rows: rows.slice(first) };
-  // Lists for printing repeat the headings on each page.
-  const repeated = found.cells.join("\n");
-  const people = rows.slice(first + 1).filter((row) => row.cells.join("\n") !== repeated);
-  if (people.length === 0) return "The list has headings, but no people.";
-  return { titles, headings: found.cells.map(oneLine), rows: people };
+  const lost = titles.find((row) => isPerson(row, found, isValue));
+  if (lost)
+    return `Line ${lost.number} seems to name a person, but the headings are in line ${rows[first]!.number}. Move it below them, or remove it.`;
+  const people = rows.slice(first).filter((row) => !repeated.has(row));
+  return people.length === 0 ? NO_PEOPLE : { titles, headings: found.cells.map(oneLine), rows: people };
+}
+
+/** Returns the headings of columns that are read, without those that can be values, such as “Delegate”. */
+function mainHeadings(cells: readonly string[], isValue: (cell: string) => boolean): string[] {
+  return cells.filter((cell) => (contentOf(cell) ?? "OTHER") !== "OTHER" && !isValue(cell));
+}
+
+/** The labels of a form, such as “Name:”, are no headings. */
+function isHeadings({ cells }: TableRow, isValue: (cell: string) => boolean): boolean {
+  const texts = cells.filter((cell) => cell !== "" && !cell.endsWith(":"));
+  if (texts.some((cell) => isValue(cell) && contentOf(cell) === null)) return false;
+  return new Set(mainHeadings(texts, isValue)).size >= 2;
+}
+
+function hasColumnsOf(headings: TableRow, { cells }: TableRow): boolean {
+  const meaning = (heading: string): string => contentOf(heading) ?? heading;
+  return cells.every((cell, index) => cell === "" || meaning(cell) === meaning(headings.cells[index] ?? ""));
+}
+
+/** Whether a line has what may be a name, next to a function or to a country in the column of countries. */
+function isPerson({ cells }: TableRow, headings: TableRow, isValue: (cell: string) => boolean): boolean {
+  const isName = (cell: string): boolean => /^\p{L}[^\p{Nd}:]*$/u.test(cell) && !isValue(cell) && !contentOf(cell);
+  const isPlace = (cell: string, index: number): boolean =>
+    functionOf(cell) !== null || (contentOf(headings.cells[index] ?? "") === "DELEGATION" && isValue(cell));
+  return cells.some(isName) && cells.some(isPlace);
 }
 
 /** Returns the indexes of the columns that have values, in ascending order. */
