@@ -74,8 +74,8 @@ export class BreakoutRoundTable {
     const queries: string[] = [];
     const onRequest: Visit["onRequest"] = (request) => {
       const name = /"query":"query (\w+)/.exec(request.postData() ?? "")?.[1];
-      // Private drafts have no events, so the pages ask for them where they offer them.
-      if (name && name !== "PrivateDrafts") queries.push(name);
+      // Private drafts have no events, so the pages ask for them where they offer them. They also ask for the time now and then.
+      if (name && name !== "PrivateDrafts" && name !== "WebServerTime") queries.push(name);
     };
     const { page, frames } = await this.environment.visit(code, `/table/${this.demo.id}`, { ...visit, onRequest });
     this.pages.push(page);

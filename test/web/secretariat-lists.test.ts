@@ -75,7 +75,7 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await emperor.selectOption("Adviser");
     await page.getByRole("button", { name: "Continue" }).click();
     await page.getByText("This list would add 3, change 0, leave 0 as they are; lines with problems: 2.").waitFor();
-    await page.getByText("Lines without a name were left out: 6.").waitFor();
+    await page.getByText("Left out for lack of a name: line no. 6.").waitFor();
     expect(await namesOf("ZM")).not.toContain("Mulenga; Chanda");
     await page.getByLabel("Only problems").check();
     await expectCount(page.locator("tbody tr"), 2);
