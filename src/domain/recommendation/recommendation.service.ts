@@ -36,7 +36,7 @@ import type { Sponsorship } from "./sponsorship.entity.js";
 import { isSameWording } from "./writing/merge-edits.rules.js";
 import { requireChoices, requireMerged } from "./writing/require-merged.js";
 
-/** After this many versions, only adopted amendments can create new ones. All versions are stored for ever. */
+/** After this many versions, only adopted amendments can create new ones. All versions are kept. */
 const MAX_VERSIONS = 100;
 
 /** Lets the proposer of a recommendation revise or withdraw it, and the chair remove it. */

@@ -54,7 +54,7 @@ export class Comment {
   @Column({ type: "uuid" })
   authorId!: string;
 
-  /** The text as posted. It never changes: later wordings are rows of `CommentEdit`. Clients get the field resolver `body`. */
+  /** The text as posted, unless it was erased. Later wordings are rows of `CommentEdit`. Clients get the field resolver `body`. */
   @Column({ type: "text" })
   body!: string;
 
