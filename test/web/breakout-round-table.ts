@@ -3,6 +3,7 @@ import { createTopic, openBreakout, postIdea, readNode } from "../support/breako
 import { expectSuccess } from "../support/presentation.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import { expectAccessible, expectNoSidewaysScroll, type TestEnvironment, type Visit } from "./environment.js";
+import { operationOf } from "./requests.js";
 
 /** The African round table in session, with an agenda item of its own for each test. */
 export class BreakoutRoundTable {
@@ -73,9 +74,8 @@ export class BreakoutRoundTable {
   async visit(code: string, visit: Visit): Promise<{ page: Page; frames: string[]; queries: string[] }> {
     const queries: string[] = [];
     const onRequest: Visit["onRequest"] = (request) => {
-      const name = /"query":"query (\w+)/.exec(request.postData() ?? "")?.[1];
-      // Private drafts have no events, so the pages ask for them where they offer them. They also ask for the time now and then.
-      if (name && name !== "PrivateDrafts" && name !== "WebServerTime") queries.push(name);
+      const sent = operationOf(request);
+      if (sent && !sent.isMutation) queries.push(sent.name);
     };
     const { page, frames } = await this.environment.visit(code, `/table/${this.demo.id}`, { ...visit, onRequest });
     this.pages.push(page);

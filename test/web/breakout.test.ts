@@ -14,14 +14,15 @@ import {
   type Visit,
 } from "./environment.js";
 import { loadPlenary, openSitting } from "./hall-plenary.js";
+import { operationOf } from "./requests.js";
 
 const PHONE = { width: 360, height: 740 };
 const LAPTOP = { width: 1440, height: 900 };
 const HALL = { width: 1280, height: 720 };
 const ARABIC = messagesOf("breakout", "ar");
 const [OFFLINE, TRAINING, IN_ARABIC] = ["Our posts are offline", "We train in one class", "ينقطع الاتصال في معابرنا"];
-/** What a page requests more than once while it starts. It measures the clock five times, and again when it is connected. */
-const AT_START: Readonly<Record<string, number>> = { WebServerTime: 10, MyAdmission: 2 };
+/** What a page requests more than once while it starts. */
+const AT_START: Readonly<Record<string, number>> = { MyAdmission: 2 };
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole("button", { name, exact: true });
 const nextStep = (page: Page, name: string): Promise<void> => button(page.locator(".track [data-now]"), name).click();
@@ -36,11 +37,10 @@ class Requests {
 
   readonly record = (request: Request): void => {
     const { pathname } = new URL(request.url());
-    if (pathname.startsWith("/web/")) return;
-    const body = request.postDataJSON() as { query?: string; variables?: object } | null;
-    const [, kind, name] = /^(query|mutation) (\w+)/m.exec(body?.query ?? "") ?? [];
-    const load = name ? `${name} ${JSON.stringify(body?.variables)}` : pathname;
-    if (kind === "mutation") this.mutations.push(name!);
+    const sent = operationOf(request);
+    if (pathname.startsWith("/web/") || (pathname === "/graphql" && !sent)) return;
+    const load = sent ? `${sent.name} ${JSON.stringify(sent.variables)}` : pathname;
+    if (sent?.isMutation) this.mutations.push(sent.name);
     else this.loads.set(load, (this.loads.get(load) ?? 0) + 1);
   };
 }
@@ -190,9 +190,7 @@ describeInBrowser("a whole breakout", () => {
       "plenary's phone": [],
     });
     for (const [who, { loads }] of requests) {
-      // Private drafts have no events, so the chair's page asks for them where it offers them.
-      const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
-      const repeated = live.filter(([load, count]) => count > (AT_START[load.split(" ")[0]!] ?? 1));
+      const repeated = [...loads].filter(([load, count]) => count > (AT_START[load.split(" ")[0]!] ?? 1));
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);

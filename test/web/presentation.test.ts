@@ -13,6 +13,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { operationOf } from "./requests.js";
 
 describeInBrowser("a presentation", () => {
   let environment: TestEnvironment;
@@ -162,8 +163,8 @@ describeInBrowser("a presentation", () => {
     const pages = [phone!, chair!, hall!];
     for (const page of pages) await page.reload();
     for (const page of pages) await page.getByText("Is it clear?").first().waitFor();
-    const requests: string[] = [];
-    for (const page of pages) page.on("request", (request) => void requests.push(request.postData() ?? ""));
+    const requests: (string | undefined)[] = [];
+    for (const page of pages) page.on("request", (request) => void requests.push(operationOf(request)?.name));
     const people = await Promise.all(["gh", "ng", "ca", "fr", "jo"].map((country) => plenary.delegate(country)));
     const questionId = await ask(people[3]!, presentationId, "Who pays for it?", false);
     const aside = await ask(people[4]!, presentationId, "What is for lunch?");
@@ -183,7 +184,7 @@ describeInBrowser("a presentation", () => {
     await phone!.getByText("5 answers").waitFor();
     // A page would ask again within 2.3 seconds of an event.
     await phone!.waitForTimeout(2_500);
-    expect(requests.filter((text) => text !== "" && !text.includes("serverTime"))).toEqual([]);
+    expect(requests.filter(Boolean)).toEqual([]);
   });
 
   it("can be loaded again after a failure", async () => {

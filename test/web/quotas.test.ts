@@ -16,6 +16,7 @@ import {
 } from "./environment.js";
 import { FILLS } from "./quotas/fills.js";
 import { openScene, type Scene } from "./quotas/scene.js";
+import { isStream } from "./requests.js";
 
 const table = ({ plenary }: Scene): string => `/table/${plenary.id}`;
 const text = (scene: Scene): string => `${table(scene)}/text/${scene.ids["text"]}`;
@@ -64,7 +65,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     const [answered, failures] = [new Set<string>(), [] as string[]];
     let running = 0;
     const onRequest = async (request: Request) => {
-      if (!request.url().endsWith("/graphql")) return;
+      if (!request.url().endsWith("/graphql") || isStream(request)) return;
       running += 1;
       const body = await request
         .response()

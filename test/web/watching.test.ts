@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+import { operationOf } from "./requests.js";
 
 /** Longer than any delay with which a page repeats a query after an event. */
 const AFTER_ALL_DELAYS = 2_500;
@@ -32,8 +33,8 @@ describeInBrowser("pages that only watch", () => {
     const { page } = await environment.visit(accessCode, path, { width });
     const sent: string[] = [];
     page.on("request", (request) => {
-      const name = request.url().endsWith("/graphql") && request.postDataJSON().operationName;
-      if (name && name !== "WebServerTime") sent.push(name);
+      const operation = operationOf(request);
+      if (operation) sent.push(operation.name);
     });
     return { page, sent };
   }
