@@ -1,6 +1,13 @@
 import { setTimeout as nextTurn } from "node:timers/promises";
 import { describe, expect, it, jest } from "@jest/globals";
-import { Client, type ExecutionResult, gql, subscriptionExchange, type TypedDocumentNode } from "urql";
+import {
+  Client,
+  type ExecutionResult,
+  gql,
+  type OperationResult,
+  subscriptionExchange,
+  type TypedDocumentNode,
+} from "urql";
 import { createCache } from "../../clients/web/src/api/cache.js";
 import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
@@ -82,6 +89,7 @@ function createTestClient() {
   };
   const read = (document: TypedDocumentNode<any, any>, variables = {}) => client.readQuery(document, variables)?.data;
   return {
+    client,
     send,
     read,
     waiting,
@@ -174,6 +182,32 @@ describe("a late response", () => {
     receive(posted("c3"));
     await answer(page(ids));
     expect(comments()).toEqual(["c1", "c2", "c3"]);
+  });
+});
+
+describe("a query that the response to another query makes incomplete", () => {
+  const QUESTION = gql("query Question { item { id ballot { id question } } }");
+  const BALLOT = gql("query Ballot { sameItem { id ballot { id } } }");
+  const item = (ballot: object) => ({
+    __typename: "AgendaItem",
+    id: "i1",
+    ballot: { __typename: "Ballot", ...ballot },
+  });
+
+  it("does not count as running, and can be sent again", async () => {
+    const { client, load, waiting } = createTestClient();
+    const results: OperationResult[] = [];
+    client.query(QUESTION, {}).subscribe((result) => results.push(result));
+    await nextTurn();
+    waiting.pop()!.answer({ item: item({ id: "b1", question: "First?" }) });
+    await load(BALLOT, { sameItem: item({ id: "b2" }) });
+    await nextTurn();
+    expect(results.at(-1)).toMatchObject({ data: null, stale: false });
+    void client.query(QUESTION, {}, { requestPolicy: "network-only" }).toPromise();
+    await nextTurn();
+    expect(waiting.map(({ name }) => name)).toEqual(["RoundTableEvents", "Question"]);
+    waiting.pop()!.answer({ item: item({ id: "b2", question: "Second?" }) });
+    expect(results.at(-1)!.data.item.ballot.question).toBe("Second?");
   });
 });
 

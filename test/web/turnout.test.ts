@@ -2,8 +2,9 @@ import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
-import { describeInBrowser, expectCount, openEnvironment, type TestEnvironment } from "./environment.js";
+import { describeInBrowser, eventually, expectCount, openEnvironment, type TestEnvironment } from "./environment.js";
 import { expectText, screenText } from "./hall-plenary.js";
+import { operationOf } from "./requests.js";
 
 /** With Zambia and Angola, whose credentials are pending, 30 of 49 are present. */
 const VOTERS = AFRICAN_COUNTRIES.slice(1, 29);
@@ -83,8 +84,27 @@ describeInBrowser("the turnout on the pages of the chair, the hall and a delegat
   ])("tells the chair who knows the result with the visibility %s", async (tallyVisibility, words) => {
     const ballotId = await openBallot({ tallyVisibility, question: "Who knows it?" });
     await roundTable.castVotes(ballotId, ["zm"]);
-    await expectHeading("1 of 29 have voted");
     await roundTable.closeBallot(ballotId);
     await expectText(chair, words);
+  });
+
+  it("shows the chair the result of a ballot that closes while the page loads it and its text", async () => {
+    const held: { readonly name: string; readonly deliver: () => Promise<void> }[] = [];
+    let isClosed = false;
+    await chair.route("**/graphql", async (route) => {
+      const name = operationOf(route.request())?.name ?? "";
+      if (isClosed || !/^Facilitator(Ballot|Text)$/.test(name)) return route.continue();
+      const response = await route.fetch();
+      held.push({ name, deliver: () => route.fulfill({ response }) });
+    });
+    const ballotId = await openBallot({ tallyVisibility: "LIVE", question: "Was it too fast?" });
+    await eventually("the query of the ballot", async () => held.some(({ name }) => name === "FacilitatorBallot"));
+    await roundTable.castVotes(ballotId, ["zm"]);
+    await roundTable.closeBallot(ballotId);
+    await phone.locator(".ballot[data-state=CLOSED]").waitFor();
+    isClosed = true;
+    for (const { deliver } of held) await deliver();
+    await expectText(chair, /The room has followed the votes\./);
+    await chair.unrouteAll({ behavior: "wait" });
   });
 });

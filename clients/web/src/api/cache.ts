@@ -1,6 +1,7 @@
 import { cacheExchange, type Data, type UpdateResolver } from "@urql/exchange-graphcache";
 import type { Exchange } from "urql";
 import { addComment, applyEvent } from "../live/apply-event.js";
+import { endingDroppedQueries } from "../live/dropped-queries.js";
 import { keepingNewerResults, writeNewerResults } from "../live/late-responses.js";
 import type { RoundTableEvent } from "../live/event-subjects.js";
 import { KEYLESS, POSSIBLE_TYPES } from "./generated/types.js";
@@ -9,7 +10,7 @@ import { KEYLESS, POSSIBLE_TYPES } from "./generated/types.js";
  * Creates the cache of the web app. Graphcache stores the objects in an event by itself, and `applyEvent()` does the
  * rest.
  */
-export const createCache = (): Exchange => keepingNewerResults(createGraphcache());
+export const createCache = (): Exchange => endingDroppedQueries(keepingNewerResults(createGraphcache()));
 
 const createGraphcache = () =>
   cacheExchange({

@@ -1,0 +1,33 @@
+import { composeExchanges, type Exchange, mapExchange, type OperationResult } from "urql";
+import { makeSubject, merge } from "wonka";
+
+/**
+ * Wraps Graphcache so that every query ends. To prevent loops, Graphcache neither answers nor sends a query that the response
+ * to another query has made incomplete. urql would take it for running for ever, and refuse to repeat it. Such a query gets
+ * a result without data here, and is sent after the next event that concerns it.
+ */
+export const endingDroppedQueries =
+  (graphcache: Exchange): Exchange =>
+  (input) => {
+    const [unanswered, running] = [new Set<number>(), new Set<number>()];
+    const emptyResults = makeSubject<OperationResult>();
+    const before = mapExchange({
+      onOperation(operation) {
+        const { kind, key } = operation;
+        if (kind !== "query") return void unanswered.delete(key);
+        unanswered.add(key);
+        // Graphcache answers or sends a query at once.
+        queueMicrotask(() => {
+          if (unanswered.delete(key) && !running.has(key))
+            emptyResults.next({ operation, data: null, stale: false, hasNext: false });
+        });
+      },
+      onResult: ({ operation }) => void unanswered.delete(operation.key),
+    });
+    const after = mapExchange({
+      onOperation: ({ kind, key }) => void (kind === "query" ? running.add(key) : running.delete(key)),
+      onResult: ({ operation }) => void running.delete(operation.key),
+    });
+    const exchange = composeExchanges([before, graphcache, after])(input);
+    return (operations) => merge([emptyResults.source, exchange(operations)]);
+  };
