@@ -233,6 +233,28 @@ describe("a file with a list of delegates", () => {
     expect(peopleOn(lines, { ...answers, countries })).toEqual(["2 KE Ada HEAD", "4 US John DELEGATE"]);
   });
 
+  it("asks about a misspelt country above its people that has a further cell", () => {
+    const lines = ["Name,Function,E-mail", "Kenya,,", "Ada,Head,", "Untied States,,us@x.org", "John,Delegate,"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    expect(peopleOn(lines, answers).at(-1)).toBe("5 ? John DELEGATE");
+    const countries = new Map([["Untied States", "US"]]);
+    expect(peopleOn(lines, { ...answers, countries }).slice(-2)).toEqual(["3 KE Ada HEAD", "5 US John DELEGATE"]);
+  });
+
+  it("asks about a country among the names if the countries have a column, because it can be a person", () => {
+    const lines = ["Country,Name,Function", "Kenya,Ada,Head", ",France,", ",John,Delegate"];
+    const answers = { countryFromAbove: true, functions: new Map([["", "ADVISER" as const]]) };
+    const withAnswer = (code: string) => peopleOn(lines, { ...answers, countries: new Map([["France", code]]) });
+    expect(peopleOn(lines, answers).at(-1)).toBe("4 ? John DELEGATE");
+    expect(withAnswer("KE")).toEqual(["2 KE Ada HEAD", "3 KE France ADVISER", "4 KE John DELEGATE"]);
+    expect(withAnswer("FR")).toEqual(["2 KE Ada HEAD", "4 FR John DELEGATE"]);
+  });
+
+  it("takes countries among the names for headings if the people below them have their own", () => {
+    const lines = ["Name,Country,Function", "KENYA,,", "Ada,Kenya,Head", "FRANCE,,", "Eva,France,Head"];
+    expect(peopleOn(lines)).toEqual(["3 KE Ada HEAD", "5 FR Eva HEAD"]);
+  });
+
   it("does not doubt names in a list that has nothing else", () => {
     const { people } = read(["Country,Name", "ZM,Ada", ",Juma", ",Grace"], { countryFromAbove: true });
     expect(people!.people.map((one) => one.country)).toEqual(["ZM", "ZM", "ZM"]);

@@ -107,17 +107,22 @@ class PeopleReader {
 
   /** Adds the people of a section, and returns the numbers of its lines that name nobody. */
   read(section: Section, sheet: string | null): number[] {
-    const { columns } = section;
+    const { columns, rows } = section;
     const linesWithoutName: number[] = [];
-    const hasOnlyNames = section.rows.every((row) => isOnlyName(row, columns));
+    const hasOnlyNames = rows.every((row) => isOnlyName(row, columns));
+    const hasFunctions = rows.some((row) => cellsWith("FUNCTION", columns, row).length > 0);
+    const hasCountry = (row: TableRow): boolean => cellsWith("DELEGATION", columns, row).length > 0;
+    const hasCountries = rows.some(hasCountry);
     let ofSheet = this.countryOfSheet(section);
     let above: CountryTexts | null = null;
     let hasLinesAmongNames = false;
-    for (const row of section.rows) {
+    for (const [index, row] of rows.entries()) {
       const { number } = row;
       const name = nameIn(row, columns);
       const cells = cellsWith("DELEGATION", columns, row).map(oneLine);
-      const countryLine = countryLineIn(row, columns, this.search);
+      // Within a merged cell of the column of countries, “Jordan” can be a person.
+      const mayBePerson = name !== "" && hasCountries && !rows.slice(index, index + 2).some(hasCountry);
+      const countryLine = mayBePerson ? null : countryLineIn(row, columns, this.search);
       if (name === "" || countryLine !== null) {
         linesWithoutName.push(number);
         const heading = countryLine === null ? headingIn(row, cells) : { texts: [countryLine] };
@@ -140,6 +145,7 @@ class PeopleReader {
         functionOf(text) === null &&
         (this.search.isCountry(name) ||
           (isOnlyName(row, columns) && (hasLinesAmongNames || !hasOnlyNames)) ||
+          (hasLinesAmongNames && hasFunctions && foldTerm(text) === "") ||
           (place === null && (hasLinesAmongNames || foldTerm(text) === "")));
       if (mayBeCountry) {
         above = { texts: [name], isDoubtful: true };
