@@ -243,6 +243,20 @@ describe("the verifier", () => {
     expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: the row .* was changed/)]);
   });
 
+  it("reports an imported text that was moved into an erased draft", async () => {
+    await begin();
+    const sql =
+      "SELECT r.id FROM recommendation r JOIN round_table t ON t.id = round_table_id WHERE conference_id = $1";
+    const [erased, hidden] = (await server.sql(sql, [conference.id])).map(({ id }) => id);
+    await waitForCompleteTrail(server, conference.id);
+    await erase(erased);
+    await tamper(`UPDATE recommendation_text SET text = '[erased]'
+        WHERE version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id = '${hidden}');
+      UPDATE recommendation_version SET recommendation_id = '${erased}', number = 99, title = '[erased]'
+        WHERE recommendation_id = '${hidden}'`);
+    expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: .* more than an erasure/)]);
+  });
+
   it("notes an erasure after the close of the audit trail", async () => {
     await begin();
     const [early, late] = [await comment("Early"), await comment("Late")];

@@ -22,8 +22,8 @@ interface AuditTrailTable extends AuditedTable {
   readonly condition: string;
   /** Whether a later mutation may replace a row. */
   readonly isReplaced?: boolean;
-  /** Whether an erasure may change a row. The verifiers of earlier releases still need one hash for all rows. */
-  readonly isErasable?: boolean;
+  /** The column that an erasure may change. The verifiers of earlier releases still need one hash for all rows. */
+  readonly erasable?: string;
 }
 
 const OF_BALLOT =
@@ -40,7 +40,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   { ...AGREEMENT_ROWS, key: ["ballot_id"], condition: `ballot_id ${OF_BALLOT}` },
   { ...ENTERED_TEXT_ROWS, key: ["id"], condition: `${AT_ROUND_TABLE} AND entered_for_id IS NOT NULL` },
   // The hash in the first entry covers the titles, as in all releases.
-  { ...VERSION_ROWS, hidden: [], isErasable: true, key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
+  { ...VERSION_ROWS, hidden: [], erasable: "title", key: ["id"], condition: `recommendation_id ${OF_TEXT}` },
   {
     ...TEXT_ROWS,
     key: ["version_id", "locale"],
@@ -49,7 +49,7 @@ export const AUDITED_TABLES: readonly AuditTrailTable[] = [
   },
   {
     ...AMENDMENT_ROWS,
-    isErasable: true,
+    erasable: "text_hash",
     key: ["id"],
     condition: "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)",
   },
@@ -96,11 +96,15 @@ export async function existingRows(tx: EntityManager, conferenceId: string): Pro
     const rows = (await rowsWithoutEvents(tx, table, conferenceId)).map((row) => toAuditRow(row));
     if (rows.length === 0) continue;
     // If rows can change, each row has its own hash, so that the others can still be verified.
-    const hasEach = table.isReplaced || table.isErasable;
+    const { isReplaced, erasable } = table;
     found[table.table] = {
       rows: rows.length,
-      ...(hasEach && { each: Object.fromEntries(rows.map((row) => [keyOf(table, row), hashOf(row)])) }),
-      ...(!table.isReplaced && { hash: hashOfRows(rows) }),
+      ...((isReplaced || erasable) && {
+        each: Object.fromEntries(rows.map((row) => [keyOf(table, row), hashOf(row)])),
+      }),
+      ...(!isReplaced && { hash: hashOfRows(rows) }),
+      // It proves the other columns of erased rows.
+      ...(erasable && { keptHash: hashOfRows(rows.map((row) => ({ ...row, [erasable]: null }))) }),
     };
   }
   return found;

@@ -1,4 +1,5 @@
-import { isObject, type JsonObject } from "./canonical.js";
+import { createHash } from "node:crypto";
+import { canonical, isObject, type JsonObject } from "./canonical.js";
 import type { Chain } from "./chain.js";
 import type { Findings } from "./findings.js";
 import { type AuditedTable, ERASED_DRAFTS, IS_AFTER_CLOSING, type Query } from "./tables.js";
@@ -14,6 +15,28 @@ export function checkErased(
     if (row[column] !== null && row[column] !== value)
       findings.add(`${name}: the erasure of the row ${key} is recorded, but its column ${column} has a text.`);
   return Object.keys(erasure!.values);
+}
+
+/** An erased row from before the first entry has lost its own hash. One hash of all such rows proves its other columns. */
+export class KeptColumns {
+  private readonly hash = createHash("sha256");
+  private hasErasedRow = false;
+
+  constructor(private readonly table: AuditedTable) {}
+
+  add(row: JsonObject, isErased: boolean): void {
+    if (!this.table.erasure) return;
+    const erasable = Object.keys(this.table.erasure.values).map((column): [string, null] => [column, null]);
+    this.hash.update(`${canonical({ ...row, ...Object.fromEntries(erasable) })}\n`);
+    this.hasErasedRow ||= isErased;
+  }
+
+  compare(chain: Chain, findings: Findings): void {
+    const summary = chain.existed[this.table.name];
+    const expected = isObject(summary) ? summary["keptHash"] : undefined;
+    if (this.hasErasedRow && expected !== undefined && expected !== this.hash.digest("hex"))
+      findings.add(`${this.table.name}: rows from before the first entry were changed by more than an erasure.`);
+  }
 }
 
 /**

@@ -1,7 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { canonical, isObject, isSame, type JsonObject, type Value } from "./canonical.js";
 import type { Chain } from "./chain.js";
-import { checkErased, followRenewedHashes, noteLateRecords } from "./erasures.js";
+import { checkErased, followRenewedHashes, KeptColumns, noteLateRecords } from "./erasures.js";
 import type { Findings } from "./findings.js";
 import { type AuditedTable, type Query, TABLES } from "./tables.js";
 
@@ -94,6 +94,7 @@ async function compareTable(
     lagSeconds,
   ]);
   const unrecorded: UnrecordedRows = { rows: 0, hash: createHash("sha256"), remaining: hashesOf(table, chain) };
+  const kept = new KeptColumns(table);
   let next = await recordedRows.next();
   for await (const { key, row, isErased } of stream<Row>(query, "audit_rows", rowsSql(table), [chain.scope])) {
     while (!next.done && next.value.key < key) {
@@ -110,6 +111,7 @@ async function compareTable(
       unrecorded.rows += 1;
       const visible = Object.fromEntries(Object.entries(found).filter(([name]) => !table.hidden?.includes(name)));
       unrecorded.hash.update(`${canonical(visible)}\n`);
+      kept.add(visible, isErased);
       if (!isErased || !unrecorded.remaining?.delete(key))
         compareUnrecordedRow(table, key, visible, unrecorded, findings);
     } else unrecorded.remaining?.delete(key);
@@ -117,6 +119,7 @@ async function compareTable(
   for (; !next.done; next = await recordedRows.next()) reportMissing(table, next.value, findings);
   for (const key of unrecorded.remaining?.keys() ?? [])
     findings.add(`${table.name}: the row ${key} existed before the first entry and is missing now.`);
+  kept.compare(chain, findings);
   if (!unrecorded.remaining)
     compareUnrecordedRows(table, chain, unrecorded.rows, unrecorded.hash.digest("hex"), findings);
 }
