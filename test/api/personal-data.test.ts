@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import { openBreakout, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { delegationIdOf } from "../support/drafting.js";
 import { download } from "../support/files.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { ask, expectSuccess, openPresentation } from "../support/presentation.js";
@@ -87,6 +88,20 @@ describe("erasing texts", () => {
     expect(await erasable('text: "okapi"', africa.chair)).toBeNull();
   });
 
+  it("does not list a delegation's draft as a text of the chair who typed it or sent it to a drafting group", async () => {
+    const { chair, agendaItemId } = africa;
+    const delegationIds = [await delegationIdOf(zambia!), await delegationIdOf(kenya!)];
+    const { id: recommendationId } = await proposeText(zambia!, agendaItemId, "Of Zambia");
+    await expectSuccess(chair.mutate("formDraftingGroup", { recommendationId, delegationIds }));
+    await expectSuccess(chair.mutate("returnFromDraftingGroup", { recommendationId }));
+    const texts = { "For Kenya": { onBehalfOfId: delegationIds[1] }, "Of the chair": { isChairsText: true } };
+    for (const [title, origin] of Object.entries(texts))
+      await expectSuccess(
+        chair.mutate("proposeRecommendation", { agendaItemId, title, text: "Urges all.", ...origin }),
+      );
+    expect(await erasable(`authorId: "${await idOf(chair)}"`)).toEqual([{ kind: "DRAFT", excerpt: "Of the chair" }]);
+  });
+
   it("is only for the secretariat of the conference, and tells others nothing about the text", async () => {
     const textId = await comment(zambia!, "Stays");
     for (const id of [textId, conference.id])
@@ -126,6 +141,43 @@ describe("people", () => {
   it("refuses that the secretariat anonymises itself", async () => {
     const result = await secretariat!.mutate("anonymisePerson", { participationId: await idOf(secretariat!) });
     expect(result).toMatchObject({ code: "NOT_ENTITLED" });
+  });
+
+  it("keeps an anonymised speaker when the presentation is changed, but gives the person no office", async () => {
+    const participationId = await idOf(await conference.as("rapporteur-africa"));
+    const save = async (speakers: object[]) => {
+      const [{ version }] = await server.sql("SELECT version FROM presentation WHERE id = $1", [presentationId]);
+      const input = { agendaItemId: africa.agendaItemId, form: "PANEL", speakers, expectedVersion: version };
+      return africa.chair.mutate("setPresentation", input);
+    };
+    await expectSuccess(save([{ participationId, office: "Director" }]));
+    await expectSuccess(secretariat!.mutate("anonymisePerson", { participationId }));
+    await expectSuccess(save([{ participationId }]));
+    expect(await save([{ participationId, office: "Director" }])).toMatchObject({ reason: "PERSON_ANONYMISED" });
+    await expectSuccess(save([]));
+    expect(await save([{ participationId }])).toMatchObject({ reason: "PERSON_ANONYMISED" });
+  });
+
+  it("changes only the names in the summary record of a closed round table", async () => {
+    const other = await buildConference(server, { africanDelegations: 2 });
+    const [{ id: roundTableId, chair, heads }, desk] = [await openRoundTable(other), await other.as("secretariat")];
+    const viceChair = heads.get("head-zm")!;
+    const participationId = await idOf(viceChair);
+    await expectSuccess(desk.mutate("appoint", { roundTableId, participationId, role: "VICE_CHAIR" }));
+    await expectSuccess(viceChair.mutate("takeChair", { roundTableId }));
+    const screen = await expectSuccess(viceChair.mutate("openHallScreen", { roundTableId }, "accessCode"));
+    await expectSuccess(chair.mutate("closeRoundTable", { roundTableId }));
+    const record = async (): Promise<string> =>
+      JSON.stringify(
+        await desk.send(`{ roundTable(id: "${roundTableId}") { summaryRecord { sections { sentences { text } } } } }`),
+      );
+    const name = (await viceChair.send("{ viewer { displayName } }")).data.viewer.displayName;
+    const before = await record();
+    expect(before).toContain(name);
+    await expectSuccess(desk.mutate("anonymisePerson", { participationId }));
+    expect(await record()).toBe(before.replaceAll(name, "[anonymised]"));
+    expect((await download(viceChair, "/personal-data.json")).status).toBe(401);
+    await expect(server.signIn(screen.accessCode)).rejects.toThrow();
   });
 
   it("anonymises a voter and the chair: their access ends, and the vote stays and can be proved", async () => {

@@ -83,9 +83,13 @@ const IDEAS = `
   FROM idea i WHERE ${HERE} AND ($3::uuid IS NULL OR id IN (SELECT idea_id FROM idea_wording WHERE author_id = $3))
     AND ${found("id", "SELECT idea_id FROM idea_wording WHERE search_vector(body, locale) @@ $2")}`;
 
+/** Staff who type a text for a delegation, or copy it for a drafting group, are not its authors. */
+const IS_AUTHOR =
+  "submitted_by_id = $3 AND entered_for_id IS NULL AND NOT EXISTS (SELECT FROM drafting_group WHERE copy_id = r.id)";
+
 const DRAFTS = `
   SELECT id, 'DRAFT', round_table_id, proposed_at, CASE WHEN removed_at IS NULL THEN title END FROM recommendation r
-  WHERE ${HERE} AND ($3::uuid IS NULL OR submitted_by_id = $3) AND state IN ('DRAFT', 'PROPOSED', 'WITHDRAWN')
+  WHERE ${HERE} AND ($3::uuid IS NULL OR ${IS_AUTHOR}) AND state IN ('DRAFT', 'PROPOSED', 'WITHDRAWN')
     AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = r.id)
     AND NOT EXISTS (SELECT FROM drafting_group own JOIN drafting_group g USING (origin_id)
                     JOIN ballot b ON b.recommendation_id IN (g.origin_id, g.copy_id) WHERE r.id IN (own.origin_id, own.copy_id))

@@ -16,6 +16,8 @@ import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js"
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment, withdrawDelegate } from "../round-table/appointment.service.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
+import { revokeHallScreens } from "../round-table/hall-screen.service.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
@@ -76,7 +78,10 @@ export class PersonService {
       await acquireRoundTableLock(tx, roundTableId, "write");
     for (const { id, roundTableId } of appointments) {
       const access = await lockRoundTable(tx, viewer, roundTableId, "write");
-      await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
+      // The appointments of a closed round table are the officers in its summary record.
+      if (access.roundTable.state === RoundTableState.CLOSED)
+        await revokeHallScreens(tx, this.codes, access.roundTable, participationId);
+      else await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));
     }
     if (delegate) await withdrawDelegate(tx, viewer, delegate);
   }

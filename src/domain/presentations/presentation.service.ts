@@ -44,7 +44,7 @@ export class PresentationService {
       requireNotOver(roundTable);
       const version = current?.version ?? 0;
       if (version !== expectedVersion) refuse(new StaleVersion(version), [{ id }]);
-      await requireParticipants(tx, roundTable, speakers);
+      await requireParticipants(tx, roundTable, id, speakers);
 
       const row = { ...content, version: version + 1 };
       if (current) await tx.update(Presentation, { id }, row);
@@ -115,10 +115,13 @@ function requireSpeakers(speakers: readonly PresentationSpeakerInput[]): Speaker
 async function requireParticipants(
   tx: Transaction,
   { conferenceId }: RoundTable,
+  presentationId: string,
   speakers: readonly Speaker[],
 ): Promise<void> {
-  for (const { participationId: id } of speakers) {
+  for (const { participationId: id, office } of speakers) {
     if (id === null) continue;
+    // An anonymised speaker can stay, without an office.
+    if (office === null && (await tx.existsBy(PresentationSpeaker, { presentationId, participationId: id }))) continue;
     if (!(await tx.existsBy(Participation, { id, conferenceId }))) refuse(new NotFound());
     await requirePerson(tx, id);
   }

@@ -11,7 +11,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
-import { presidingOfficerOf, reassignChair } from "./chair.service.js";
+import { isChairOf, presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "./access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
@@ -112,7 +112,8 @@ export async function endAppointment(
   const presiding = await presidingOfficerOf(tx, roundTable);
   await tx.query("UPDATE appointment SET ended_at = clock_timestamp() WHERE id = $1", [appointment.id]);
   await reassignChair(tx, roundTable, presiding, admission);
-  await revokeHallScreens(tx, codes, roundTable, appointment.participationId);
+  if (!(await isChairOf(tx, roundTable.id, appointment.participationId)))
+    await revokeHallScreens(tx, codes, roundTable, appointment.participationId);
   await publishAdmissionEnd(tx, [appointment.roundTableId], appointment.participationId);
 }
 

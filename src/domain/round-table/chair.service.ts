@@ -88,7 +88,7 @@ export async function reassignChair(
     await setPresidingOfficer(tx, roundTable, { participationId: nextId, previousId }, by, ChairHandedOverEvent);
 }
 
-async function isChairOf(tx: EntityManager, roundTableId: string, participationId: string): Promise<boolean> {
+export async function isChairOf(tx: EntityManager, roundTableId: string, participationId: string): Promise<boolean> {
   const rows: unknown[] = await tx.query(
     "SELECT FROM appointment WHERE round_table_id = $1 AND participation_id = $2 AND ended_at IS NULL AND role IN ('FACILITATOR', 'VICE_CHAIR')",
     [roundTableId, participationId],

@@ -77,16 +77,13 @@ export async function requirePerson(tx: EntityManager, participationId: string):
     );
 }
 
-// Active codes for the screens of round table $1 that participation $2 created, if that person is no longer facilitator or
-// vice-chair there. Codes created by the secretariat stay valid.
+// Active codes for the screens of round table $1 that participation $2 created. Codes created by the secretariat stay valid.
 const CODES_OF_FORMER_CHAIR = `
   SELECT c.id, c.account_id FROM hall_screen h
   JOIN participation s ON s.id = h.participation_id
   JOIN participation g ON g.id = $2 AND NOT g.is_secretariat
   JOIN access_code c ON c.account_id = s.account_id AND c.created_by = g.account_id
   WHERE h.round_table_id = $1 AND c.revoked_at IS NULL AND c.expires_at > now()
-    AND NOT EXISTS (SELECT FROM appointment a WHERE a.round_table_id = $1 AND a.participation_id = $2 AND a.ended_at IS NULL
-                    AND a.role IN ('FACILITATOR', 'VICE_CHAIR'))
   ORDER BY c.id`;
 
 /**
