@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { enumLabel, errorMessage, outcomeOf } from "../../clients/web/src/parts/action.js";
 import { languageOfPath, pathIn, takeCode } from "../../clients/web/src/routes.js";
-import { ConferenceTimes, day, list, minutes, number } from "../../clients/web/src/messages/formats.js";
+import { ConferenceTimes, day, days, list, minutes, number } from "../../clients/web/src/messages/formats.js";
 import {
   isKey,
   loadMessages,
@@ -65,6 +65,8 @@ describe("the language", () => {
     expect(paris.clock(at)).toContain("15:03:20");
     expect(paris.moment(at)).toMatch(/27.*15:03/);
     expect(day("2026-11-27")).toMatch(/27/);
+    expect(days("2026-11-27", "2026-11-27")).toBe(day("2026-11-27"));
+    expect(days("2026-11-27", "2026-11-29")).toMatch(/27.* – .*29/);
   });
 
   it("finds the next moment at which the clocks of the conference show a time", () => {

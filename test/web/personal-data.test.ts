@@ -56,9 +56,9 @@ describeInBrowser("personal data", () => {
     const steps = page.getByRole("region", { name: "What was done" }).getByRole("listitem");
     await steps.nth(2).waitFor();
     expect((await steps.allInnerTexts()).map((one) => one.split("\n")[0])).toEqual([
-      "A person was anonymised.",
-      "A comment was erased.",
-      "A name was corrected.",
+      expect.stringMatching(/^A person was anonymised\. [\da-f-]{36}$/),
+      expect.stringMatching(/^A comment was erased\. [\da-f-]{36}$/),
+      expect.stringMatching(/^A name was corrected\. [\da-f-]{36}$/),
     ]);
 
     const { page: arabic } = await environment.visit("demo-secretariat", path, { language: "ar", width: 360 });

@@ -133,7 +133,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
     await chair.getByRole("button", { name: "Remove this text" }).click();
     await chair.getByRole("button", { name: "Remove for everybody" }).click();
     for (const page of [chair, delegate]) await expectCount(page.getByText("Unwanted"), 0);
-    await expectText(delegate.locator(".room-side"), "The chair has removed this text.");
+    await expectText(delegate.locator(".room-side"), "This text was removed.");
     await delegate.waitForTimeout(1_500); // a page that reloads does so within a second
     expect(sent.filter((body) => body.includes("DelegateRoundTable"))).toEqual([]);
 

@@ -93,6 +93,11 @@ export function day(date: string): string {
   );
 }
 
+/** Formats the days of a conference. A single day is named once. */
+export function days(first: string, last: string): string {
+  return first === last ? day(first) : `${day(first)} – ${day(last)}`;
+}
+
 /** Formats a date with its weekday, such as Tuesday 9 April. */
 export function weekday(date: string): string {
   const options = { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" } as const;

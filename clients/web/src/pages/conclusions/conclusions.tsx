@@ -2,7 +2,7 @@ import "./conclusions.css";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
-import { day } from "../../messages/formats.js";
+import { days } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
@@ -66,7 +66,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
         </p>
         <h1>{t("conclusionsDocument.title")}</h1>
         <p className="quiet">
-          <bdi>{city}</bdi> · {day(startsOn)} – {day(endsOn)}
+          <bdi>{city}</bdi> · {days(startsOn, endsOn)}
         </p>
       </header>
       {document.preamble && (

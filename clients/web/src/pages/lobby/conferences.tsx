@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { AdministeredConferencesDocument } from "../../api/generated/set-up.js";
 import type { AdministeredConferencesQuery } from "../../api/generated/types.js";
-import { day } from "../../messages/formats.js";
+import { days } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Loading } from "../../parts/loading.js";
@@ -52,7 +52,7 @@ function Row({ conference }: { readonly conference: Summary }) {
           <bdi>{title}</bdi>
         </strong>
         <p className="quiet">
-          <bdi>{`${seriesCode}/${number}`}</bdi> · <bdi>{city}</bdi> · {day(startsOn)} – {day(endsOn)} ·{" "}
+          <bdi>{`${seriesCode}/${number}`}</bdi> · <bdi>{city}</bdi> · {days(startsOn, endsOn)} ·{" "}
           {enumLabel("conferenceState", state)}
         </p>
         <Problem message={enter.problem} />

@@ -2,7 +2,7 @@ import "./lobby.css";
 import { Suspense, useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
-import { day } from "../../messages/formats.js";
+import { days } from "../../messages/formats.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -99,7 +99,7 @@ function Headline({ participation }: { readonly participation: Participation }) 
           <bdi>{conference.title}</bdi>
         </p>
         <p className="quiet">
-          <bdi>{conference.city}</bdi> · {day(conference.startsOn)} – {day(conference.endsOn)}
+          <bdi>{conference.city}</bdi> · {days(conference.startsOn, conference.endsOn)}
           {delegation && (
             <>
               {" · "}

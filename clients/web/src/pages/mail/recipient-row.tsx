@@ -54,10 +54,12 @@ export function RecipientRow({ conferenceId, recipient, hasMail, defaultLanguage
             {name}
           </button>
         )}
-        <button type="button" className="button is-small" onClick={edit}>
-          {t(address ? "mail.change" : "mail.add")}
-          {name}
-        </button>
+        {(address || status !== "LEFT") && (
+          <button type="button" className="button is-small" onClick={edit}>
+            {t(address ? "mail.change" : "mail.add")}
+            {name}
+          </button>
+        )}
       </div>
     </li>
   );

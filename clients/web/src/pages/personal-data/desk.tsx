@@ -43,7 +43,9 @@ function RecordList({ records: { nodes, totalCount } }: { readonly records: Reco
       <ul>
         {nodes.map(({ kind, subjectId, recordedAt, recordedBy }) => (
           <li key={`${subjectId} ${recordedAt}`}>
-            <span>{t(`privacy.${kind}`)}</span>
+            <span>
+              {t(`privacy.${kind}`)} <bdi className="small quiet">{subjectId}</bdi>
+            </span>
             <span className="small quiet">
               <bdi>{recordedBy.displayName}</bdi> · {times.moment(recordedAt)}
             </span>

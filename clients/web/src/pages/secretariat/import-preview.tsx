@@ -1,5 +1,5 @@
 import { enumLabel } from "../../parts/action.js";
-import { day, list } from "../../messages/formats.js";
+import { days, list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import type { Preview } from "./use-conference-import.js";
 
@@ -18,7 +18,7 @@ export function ImportPreview({ preview }: { readonly preview: Preview }) {
         <strong dir="auto">{preview.title}</strong>
       </p>
       <p>
-        <bdi>{preview.city}</bdi> · {day(preview.startsOn)} – {day(preview.endsOn)} ·{" "}
+        <bdi>{preview.city}</bdi> · {days(preview.startsOn, preview.endsOn)} ·{" "}
         {list(preview.workingLanguages.map((one) => enumLabel("language", one)))}
       </p>
       <p>{t("file.counts", counts)}</p>

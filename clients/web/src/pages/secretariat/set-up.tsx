@@ -2,7 +2,7 @@ import { SecretariatSetUpDocument } from "../../api/generated/secretariat.js";
 import type { SecretariatSetUpQuery } from "../../api/generated/types.js";
 import { useTimes } from "../../parts/app-context.js";
 import { enumLabel } from "../../parts/action.js";
-import { day, list, number } from "../../messages/formats.js";
+import { days, list, number } from "../../messages/formats.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { majorityLabel } from "../../parts/ballot/majority-label.js";
 import { locale, t } from "../../messages/messages.js";
@@ -33,7 +33,7 @@ export function SetUp({ conference }: { readonly conference: Conference }) {
           <bdi>{full.seriesTitle}</bdi> · <span className="number">{number(full.number)}</span>
         </p>
         <p>
-          <bdi>{full.city}</bdi> · {day(full.startsOn)} – {day(full.endsOn)}
+          <bdi>{full.city}</bdi> · {days(full.startsOn, full.endsOn)}
         </p>
         <p>
           {t("setUp.languages", { languages: list(full.workingLanguages.map((one) => enumLabel("language", one))) })}
