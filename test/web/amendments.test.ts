@@ -97,10 +97,7 @@ describeInBrowser("amendments to one paragraph on the facilitator page", () => {
     await page.getByRole("button", { name: "Announce the result" }).click();
     await page.locator(".resolution").getByText(merged).first().waitFor();
     // The agenda keeps the amendment that was voted on. The sponsors accepted the other one without a vote.
-    expect((await page.locator(".questions li").allInnerTexts()).map((one) => one.split("\n"))).toEqual([
-      ["Amendment A.2", "adopted"],
-      ["The text"],
-    ]);
+    await expectTexts(page.locator(".questions li"), ["Amendment A.2\nadopted", "The text"]);
     expect(await paragraphTextsOf(roundTable.chair, id)).toEqual([merged]);
     const ballotId = await roundTable.openBallot(id);
     await roundTable.castVotes(ballotId, PRESENT.slice(0, 3));
