@@ -57,7 +57,7 @@ const page = (ids: readonly string[], hasNextPage = false) => ({
 
 /** A client with the cache of the web app. The test decides when each request is answered. */
 function createTestClient() {
-  const waiting: { name: string; answer: (data: object) => void }[] = [];
+  const waiting: { name: string; answer: (data: object, errors?: object[]) => void }[] = [];
   const client = new Client({
     url: "http://127.0.0.1/",
     exchanges: [
@@ -66,7 +66,10 @@ function createTestClient() {
         enableAllOperations: true,
         forwardSubscription: ({ operationName }) => ({
           subscribe(sink) {
-            waiting.push({ name: operationName!, answer: (data) => sink.next({ data } as ExecutionResult) });
+            waiting.push({
+              name: operationName!,
+              answer: (data, errors) => sink.next({ data, errors } as ExecutionResult),
+            });
             return { unsubscribe: () => undefined };
           },
         }),
@@ -202,12 +205,24 @@ describe("a query that the response to another query makes incomplete", () => {
     waiting.pop()!.answer({ item: item({ id: "b1", question: "First?" }) });
     await load(BALLOT, { sameItem: item({ id: "b2" }) });
     await nextTurn();
-    expect(results.at(-1)).toMatchObject({ data: null, stale: false });
+    expect(results.at(-1)).toMatchObject({ data: { item: { ballot: { question: "First?" } } }, stale: false });
     void client.query(QUESTION, {}, { requestPolicy: "network-only" }).toPromise();
     await nextTurn();
     expect(waiting.map(({ name }) => name)).toEqual(["RoundTableEvents", "Question"]);
     waiting.pop()!.answer({ item: item({ id: "b2", question: "Second?" }) });
     expect(results.at(-1)!.data.item.ballot.question).toBe("Second?");
+  });
+
+  it("keeps its error", async () => {
+    const { client, load, waiting } = createTestClient();
+    const results: OperationResult[] = [];
+    client.query(QUESTION, {}).subscribe((result) => results.push(result));
+    await nextTurn();
+    const errors = [{ message: "Too many rows.", path: ["item", "ballot"] }];
+    waiting.pop()!.answer({ item: { ...item({}), ballot: null } }, errors);
+    await load(BALLOT, { sameItem: item({ id: "b2" }) });
+    await nextTurn();
+    expect(results.at(-1)).toMatchObject({ stale: false, error: { graphQLErrors: errors } });
   });
 });
 

@@ -4,30 +4,36 @@ import { makeSubject, merge } from "wonka";
 /**
  * Wraps Graphcache so that every query ends. To prevent loops, Graphcache neither answers nor sends a query that the response
  * to another query has made incomplete. urql would take it for running for ever, and refuse to repeat it. Such a query gets
- * a result without data here, and is sent after the next event that concerns it.
+ * its last result again, and is sent after the next event that concerns it.
  */
 export const endingDroppedQueries =
   (graphcache: Exchange): Exchange =>
   (input) => {
     const [unanswered, running] = [new Set<number>(), new Set<number>()];
-    const emptyResults = makeSubject<OperationResult>();
+    const lastResults = new Map<number, OperationResult>();
+    const endings = makeSubject<OperationResult>();
     const before = mapExchange({
       onOperation(operation) {
         const { kind, key } = operation;
+        if (kind === "teardown") lastResults.delete(key);
         if (kind !== "query") return void unanswered.delete(key);
         unanswered.add(key);
         // Graphcache answers or sends a query at once.
         queueMicrotask(() => {
           if (unanswered.delete(key) && !running.has(key))
-            emptyResults.next({ operation, data: null, stale: false, hasNext: false });
+            endings.next({ data: null, ...lastResults.get(key), operation, stale: false, hasNext: false });
         });
       },
-      onResult: ({ operation }) => void unanswered.delete(operation.key),
+      onResult(result) {
+        const { kind, key } = result.operation;
+        unanswered.delete(key);
+        if (kind === "query") lastResults.set(key, result);
+      },
     });
     const after = mapExchange({
       onOperation: ({ kind, key }) => void (kind === "query" ? running.add(key) : running.delete(key)),
       onResult: ({ operation }) => void running.delete(operation.key),
     });
     const exchange = composeExchanges([before, graphcache, after])(input);
-    return (operations) => merge([emptyResults.source, exchange(operations)]);
+    return (operations) => merge([endings.source, exchange(operations)]);
   };
