@@ -75,7 +75,8 @@ export class BreakoutRoundTable {
     const queries: string[] = [];
     const onRequest: Visit["onRequest"] = (request) => {
       const sent = operationOf(request);
-      if (sent && !sent.isMutation) queries.push(sent.name);
+      // Private drafts have no events, so the pages ask for them where they offer them.
+      if (sent && !sent.isMutation && sent.name !== "PrivateDrafts") queries.push(sent.name);
     };
     const { page, frames } = await this.environment.visit(code, `/table/${this.demo.id}`, { ...visit, onRequest });
     this.pages.push(page);

@@ -190,7 +190,9 @@ describeInBrowser("a whole breakout", () => {
       "plenary's phone": [],
     });
     for (const [who, { loads }] of requests) {
-      const repeated = [...loads].filter(([load, count]) => count > (AT_START[load.split(" ")[0]!] ?? 1));
+      // Private drafts have no events, so the chair's page asks for them where it offers them.
+      const live = [...loads].filter(([load]) => !load.startsWith("PrivateDrafts "));
+      const repeated = live.filter(([load, count]) => count > (AT_START[load.split(" ")[0]!] ?? 1));
       expect([who, repeated]).toEqual([who, []]);
     }
     expect(environment.errors).toEqual([]);

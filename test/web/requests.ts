@@ -7,16 +7,13 @@ export interface SentOperation {
   readonly variables: unknown;
 }
 
-/** Pages ask for these from time to time, whatever happens: the time, and private drafts, which have no events. */
-const TIMED = ["WebServerTime", "PrivateDrafts"];
-
 /** Whether a request stands in for a WebSocket. Any page sends these when a busy machine delays its WebSocket. */
 export const isStream = (request: Request): boolean => request.headers()["accept"] === "text/event-stream";
 
-/** Returns the operation of a request if the user or an event has caused it, and null for every other request. */
+/** Returns the query or mutation of a request; null for streams, and for the time, which pages ask for now and then. */
 export function operationOf(request: Request): SentOperation | null {
   if (!request.url().endsWith("/graphql") || isStream(request)) return null;
   const { query, variables } = request.postDataJSON() as { query: string; variables?: unknown };
   const [, kind, name = query] = /^(query|mutation) (\w+)/m.exec(query) ?? [];
-  return TIMED.includes(name) ? null : { name, isMutation: kind === "mutation", variables };
+  return name === "WebServerTime" ? null : { name, isMutation: kind === "mutation", variables };
 }
