@@ -42,7 +42,8 @@ export class ConferencePersonalDataResolver {
     text: string | null,
     @Arg("authorId", () => ID, {
       nullable: true,
-      description: "Only those that this participant has written, without questions that have no name.",
+      description:
+        "Only those that this participant has written, without questions that have no name and drafts typed for a delegation.",
     })
     authorId: string | null,
     @Ctx() context: Context,

@@ -64,7 +64,7 @@ export class PersonalDataMutations {
 
   @mutation(
     AnonymisePerson,
-    "Erases the name, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts and the votes of the delegation stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
+    "Erases the name, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
   )
   async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
     return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });

@@ -17,7 +17,10 @@ export function checkErased(
   return Object.keys(erasure!.values);
 }
 
-/** An erased row from before the first entry has lost its own hash. One hash of all such rows proves its other columns. */
+/**
+ * After an erasure, a row no longer matches its hash in the first entry. That entry also has `keptHash`, a hash of all its rows
+ * without the erasable columns, which proves the other columns.
+ */
 export class KeptColumns {
   private readonly hash = createHash("sha256");
   private hasErasedRow = false;

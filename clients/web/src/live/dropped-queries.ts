@@ -4,7 +4,7 @@ import { makeSubject, merge } from "wonka";
 /**
  * Wraps Graphcache so that every query ends. To prevent loops, Graphcache neither answers nor sends a query that the response
  * to another query has made incomplete. urql would take it for running for ever, and refuse to repeat it. Such a query gets
- * its last result again, and is sent after the next event that concerns it.
+ * its last result again here, so that `useRoundTableQuery` can repeat it after the next event that concerns it.
  */
 export const endingDroppedQueries =
   (graphcache: Exchange): Exchange =>
