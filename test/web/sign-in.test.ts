@@ -8,6 +8,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
+import { isStream } from "./requests.js";
 import { participationOf } from "../support/delegations.js";
 
 describeInBrowser("the sign-in page and the lobby", () => {
@@ -65,6 +66,37 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByLabel("Access code").waitFor();
     await page.reload();
     await page.getByLabel("Access code").waitFor();
+    await context.close();
+  });
+
+  it("signs out without an error while the connection is being opened", async () => {
+    const { page, context } = await environment.visit("demo-nobody", "");
+    await page.getByRole("alert").filter({ hasText: /\S/ }).first().waitFor();
+    let refuse: (() => Promise<void>) | undefined;
+    await page.routeWebSocket(/graphql/, (socket) => void (refuse = () => socket.close({ code: 4403 })));
+    await page.route("**/graphql", (route) => (isStream(route.request()) ? route.abort() : route.continue()));
+    await page.goto(`${environment.origin}/en#code=demo-delegate-zm`);
+    await eventually("the page connects", async () => refuse !== undefined);
+    await page.locator(".strip .menu summary").click();
+    await page.getByRole("button", { name: "Sign out" }).click();
+    await page.getByLabel("Access code").fill("demo-delegate-zm");
+    await refuse!();
+    await page.keyboard.press("Enter");
+    await page.getByText("Regional round table: Africa").waitFor();
+    expect(environment.errors).toEqual([]);
+    await context.close();
+  });
+
+  it("says so if the rest of the web app cannot be downloaded, and tries again", async () => {
+    const { page, context } = await environment.visit("demo-nobody", "");
+    await page.getByRole("alert").filter({ hasText: /\S/ }).first().waitFor();
+    await page.route("**/assets/signed-in-*.js", (route) => route.abort());
+    await page.goto(`${environment.origin}/en#code=demo-delegate-zm`);
+    const again = page.getByRole("button", { name: "Show it again" });
+    await again.waitFor();
+    await page.unrouteAll();
+    await again.click();
+    await page.getByText("Regional round table: Africa").waitFor();
     await context.close();
   });
 

@@ -1,10 +1,12 @@
-import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react";
+import { Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { Redirect, Router, useLocation } from "wouter";
 import type { Session } from "./api/session.js";
 import { languageOfPath } from "./routes.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
 import { isDemo, useVisit } from "./pages/demo/visit.js";
+import { ErrorBoundary } from "./parts/error-boundary.js";
+import { lazy } from "./parts/lazy.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { StripMenu, VisitorStrip } from "./parts/strip.js";
 import { language, setLanguage, withMessages } from "./messages/messages.js";
@@ -45,13 +47,16 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
   if (path === "/") return <Redirect to={`/${chosen}`} replace />;
   return (
     <Router base={`/${loaded}`} key={loaded}>
-      {invitation === null ? (
-        <Content {...props} typed={typed} onType={setTyped} />
-      ) : (
-        <Suspense fallback={<VisitorStrip />}>
-          <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
-        </Suspense>
-      )}
+      <ErrorBoundary>
+        {" "}
+        {invitation === null ? (
+          <Content {...props} typed={typed} onType={setTyped} />
+        ) : (
+          <Suspense fallback={<VisitorStrip />}>
+            <Invitation session={props.session} token={invitation} onDone={() => setInvitation(null)} />
+          </Suspense>
+        )}
+      </ErrorBoundary>
     </Router>
   );
 }
@@ -63,7 +68,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   const switchCount = useSyncExternalStore(subscribe, () => session.switchCount);
   const [path] = useLocation();
   // Loads the rest of the web app while the user signs in.
-  useEffect(() => void loadSignedIn(), []);
+  useEffect(() => void loadSignedIn().catch(() => undefined), []);
   const visit = useVisit(session);
   const form = { session, code, typed, onType };
   // A screen has no home of its own, so the logo and the browser's Back button lead its visitor to the start page.

@@ -36,7 +36,8 @@ export function openApi(session: Session): Api {
     dispose: () => {
       removeEventListener("online", reconnect);
       stopWakeUpTimer();
-      void sockets.dispose();
+      // Rejects if a connection that is just being opened fails.
+      Promise.resolve(sockets.dispose()).catch(() => undefined);
     },
   };
 }
