@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect } from "@jest/globals";
@@ -7,6 +7,7 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
 import { volume } from "../support/quick.mjs";
 import { type OpenServer, openServer } from "../support/server.js";
+import { findViolations } from "./axe.js";
 import { openNetwork, type Network } from "./network.js";
 
 declare const requireOnce: NodeJS.Require; // see test-environment.mjs
@@ -152,7 +153,7 @@ async function open(
   });
   const page = await context.newPage();
   const frames: string[] = [];
-  page.on("pageerror", (error) => errors.push(`${code} ${path}: ${error.stack ?? error.message}`));
+  page.on("pageerror", (error) => errors.push(`${code} ${path}: ${error.stack || error.message}`));
   page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => void frames.push(String(payload))));
   page.on("request", (request) => {
     const url = new URL(request.url());
@@ -222,25 +223,9 @@ export async function takePicture(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(packageRoot(), PICTURES, `${name}.png`) });
 }
 
-const AXE = readFileSync(new URL("../../node_modules/axe-core/axe.min.js", import.meta.url), "utf8");
-const AXE_OPTIONS = {
-  runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"],
-  resultTypes: ["violations"], // describing all elements that pass takes long
-};
-
 /** Expects that axe finds no violation of WCAG 2.2 AA. */
 export async function expectAccessible(page: Page, where: string): Promise<void> {
-  // The Content-Security-Policy allows no other scripts, so axe runs through the debugging protocol.
-  const session = await page.context().newCDPSession(page);
-  if (!(await page.evaluate("'axe' in window"))) await session.send("Runtime.evaluate", { expression: AXE });
-  const { result, exceptionDetails } = await session.send("Runtime.evaluate", {
-    expression: `axe.run(document, ${JSON.stringify(AXE_OPTIONS)}).then(({ violations }) => JSON.stringify(violations.map(({ id, nodes }) => [id, nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 200) + " | " + failureSummary)])))`,
-    awaitPromise: true,
-    returnByValue: true,
-  });
-  await session.detach();
-  if (exceptionDetails) throw new Error(exceptionDetails.exception?.description ?? exceptionDetails.text);
-  expect([where, JSON.parse(result.value as string)]).toEqual([where, []]);
+  expect([where, await findViolations(page)]).toEqual([where, []]);
 }
 
 /** Expects that the page does not scroll sideways (WCAG 1.4.10). */
