@@ -53,4 +53,15 @@ describeInBrowser("the hall screen with a bad connection", () => {
     await expectText(page, /Adopted[^]*Yes/);
     expect(environment.errors).toEqual([]);
   });
+
+  it("downloads its languages again by itself after a failure", async () => {
+    const { page } = hall;
+    await page.route("**/assets/messages.hall.fr-*", (route) => route.abort(), { times: 1 });
+    await Promise.all([
+      page.waitForEvent("requestfailed", (request) => request.url().includes("hall.fr")),
+      page.reload(),
+    ]);
+    await expectText(page, /Adopted[^]*Yes/);
+    expect(environment.errors).toEqual([]);
+  });
 });

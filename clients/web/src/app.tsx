@@ -48,7 +48,6 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
   return (
     <Router base={`/${loaded}`} key={loaded}>
       <ErrorBoundary>
-        {" "}
         {invitation === null ? (
           <Content {...props} typed={typed} onType={setTyped} />
         ) : (
