@@ -24,7 +24,7 @@ const FIND_VIOLATIONS = `(async () => {
   for (const { id, nodes } of (await axe.run(document, ${JSON.stringify(OPTIONS)})).violations) {
     const examples = [];
     for (const { element, html, failureSummary } of nodes)
-      if (examples.length < 3 && (id !== "target-size" || !element.isConnected || (await isTooSmall(element))))
+      if (examples.length < 3 && (id !== "target-size" || (element.isConnected && (await isTooSmall(element)))))
         examples.push(html.slice(0, 200) + " | " + failureSummary);
     if (examples.length > 0) found.push([id, examples]);
   }

@@ -163,6 +163,7 @@ describeInBrowser("a presentation", () => {
     const pages = [phone!, chair!, hall!];
     for (const page of pages) await page.reload();
     for (const page of pages) await page.getByText("Is it clear?").first().waitFor();
+    await phone!.waitForTimeout(2_500); // parts that are loaded later send their first queries
     const requests: (string | undefined)[] = [];
     for (const page of pages) page.on("request", (request) => void requests.push(operationOf(request)?.name));
     const people = await Promise.all(["gh", "ng", "ca", "fr", "jo"].map((country) => plenary.delegate(country)));

@@ -29,6 +29,8 @@ describeInBrowser("the programme on the secretariat page", () => {
   afterAll(() => environment?.close());
   beforeEach(async () => {
     const discard = page.getByRole("button", { name: "Discard" });
+    // The button is disabled while the page waits for the answer to the last test's change, and then disappears.
+    await expectCount(page.getByRole("button", { name: "Discard", disabled: true }), 0);
     if (!(await discard.isVisible())) return;
     await discard.click();
     await discard.click(); // the button of the confirmation

@@ -178,6 +178,7 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByText("New access codes").waitFor();
     await page.reload();
     await page.getByText("New access codes").waitFor();
+    await page.locator("main button:focus").waitFor();
     await page.keyboard.press("Enter");
     await page.getByText("Regional round table: Africa").waitFor();
     await page.reload();

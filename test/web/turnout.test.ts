@@ -89,21 +89,23 @@ describeInBrowser("the turnout on the pages of the chair, the hall and a delegat
   });
 
   it("shows the chair the result of a ballot that closes while the page loads it and its text", async () => {
-    const held: { readonly name: string; readonly deliver: () => Promise<void> }[] = [];
-    let isClosed = false;
+    const held: string[] = [];
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
     await chair.route("**/graphql", async (route) => {
       const name = operationOf(route.request())?.name ?? "";
-      if (isClosed || !/^Facilitator(Ballot|Text)$/.test(name)) return route.continue();
+      if (!/^Facilitator(Ballot|Text)$/.test(name)) return route.continue();
       const response = await route.fetch();
-      held.push({ name, deliver: () => route.fulfill({ response }) });
+      held.push(name);
+      await released;
+      await route.fulfill({ response });
     });
     const ballotId = await openBallot({ tallyVisibility: "LIVE", question: "Was it too fast?" });
-    await eventually("the query of the ballot", async () => held.some(({ name }) => name === "FacilitatorBallot"));
+    await eventually("the query of the ballot", async () => held.includes("FacilitatorBallot"));
     await roundTable.castVotes(ballotId, ["zm"]);
     await roundTable.closeBallot(ballotId);
     await phone.locator(".ballot[data-state=CLOSED]").waitFor();
-    isClosed = true;
-    for (const { deliver } of held) await deliver();
+    release();
     await expectText(chair, /The room has followed the votes\./);
     await chair.unrouteAll({ behavior: "wait" });
   });
