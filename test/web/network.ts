@@ -1,5 +1,6 @@
 import { createServer, connect, type Socket } from "node:net";
 import type { AddressInfo } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /** A TCP proxy between browsers and a server, which simulates the Wi-Fi of a conference hall. */
 export interface Network {
@@ -22,6 +23,8 @@ export interface Network {
 }
 
 const UPGRADE = /^upgrade: websocket\r\n/im;
+/** The longest random delay, in milliseconds. It reveals tests that do not wait for what they need. */
+const MAX_DELAY = Number(process.env["NETWORK_DELAY"] ?? 0);
 
 export async function openNetwork(serverPort: number): Promise<Network> {
   let port = serverPort;
@@ -42,14 +45,17 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       pairs.delete(pair);
       for (const socket of pair) socket.destroy();
     };
-    for (const socket of pair) socket.setNoDelay(true).on("error", end).on("close", end);
+    const [toFar, toNear] = [withDelays(), withDelays()];
+    for (const socket of pair) socket.setNoDelay(true).on("error", end);
+    near.on("close", () => toFar(end));
+    far.on("close", () => toNear(end));
     near.on("data", (chunk) => {
       if (holdsStreams && chunk.includes("subscription")) far.pause();
-      if (!blocking || !UPGRADE.test(chunk.toString())) far.write(chunk);
+      if (!blocking || !UPGRADE.test(chunk.toString())) toFar(() => far.write(chunk));
       else if (blocking === "strip") far.write(chunk.toString().replace(UPGRADE, ""));
       else if (blocking === "refuse") end();
     });
-    far.on("data", (chunk) => near.write(chunk));
+    far.on("data", (chunk) => toNear(() => near.write(chunk)));
     if (isStalled) for (const socket of pair) socket.pause();
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -78,5 +84,15 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       cut();
       await new Promise((resolve) => server.close(resolve));
     },
+  };
+}
+
+/** Returns a function that runs steps in their order, and with `NETWORK_DELAY` one in twenty late. */
+function withDelays(): (step: () => unknown) => void {
+  let last: Promise<unknown> = Promise.resolve();
+  return (step) => {
+    if (MAX_DELAY === 0) return void step();
+    const delay = Math.random() < 0.05 ? sleep(Math.random() * MAX_DELAY) : undefined;
+    last = Promise.all([last, delay]).then(step);
   };
 }
