@@ -56,6 +56,11 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
     environment.network.restore();
   };
 
+  /** Waits for the error, because a page whose scripts are interrupted does not try to renew its tokens. */
+  const reload = async (page: Page): Promise<void> => {
+    await page.reload();
+    await page.getByRole("button", { name: "Try again" }).waitFor();
+  };
   const tryAgainIfAsked = async (page: Page): Promise<void> => {
     const tryAgain = page.getByRole("button", { name: "Try again" });
     await tryAgain.or(page.locator(".choice")).first().waitFor();
@@ -75,7 +80,7 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
 
   it("stays signed in after reloading the page", async () => {
     const { page, context } = await visit();
-    await interrupt(context, () => page.reload());
+    await interrupt(context, () => reload(page));
     // The page may try again by itself when the network is back.
     await tryAgainIfAsked(page);
     await choose(page, "ABSTAIN");
@@ -88,7 +93,7 @@ describeInBrowser("a delegate whose access token expires during a ballot, while 
     const { page, context } = await visit();
     const [second] = await Promise.all([context.waitForEvent("page"), page.evaluate("void open(location.href)")]);
     await second.locator(".choice").first().waitFor();
-    await interrupt(context, () => Promise.all([page.reload(), second.reload()]));
+    await interrupt(context, () => Promise.all([page, second].map(reload)));
     // A tab sends its new tokens to the other one, which may continue with them before anybody presses the button.
     for (const tab of [page, second]) await tryAgainIfAsked(tab);
     for (const tab of [page, second]) await tab.locator(".choice").first().waitFor();

@@ -25,6 +25,7 @@ describeInBrowser("personal data", () => {
     await expectSuccess(zambia.mutate("postComment", { recommendationId, body: "Call me on 555 0142" }));
 
     const { page: phone } = await environment.visit("demo-delegate-zm", `/table/${roundTable.id}`, { width: 390 });
+    await phone.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
     await phone.locator(".strip .menu summary").last().click();
     await phone.getByRole("link", { name: "My data" }).click();
     const download = phone.waitForEvent("download");
