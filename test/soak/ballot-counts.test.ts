@@ -1,4 +1,4 @@
-import { expect, it } from "@jest/globals";
+import { beforeAll, expect, it } from "@jest/globals";
 import { DataSource } from "typeorm";
 import { countBallot } from "../../src/domain/ballot/ballot-counts.js";
 import { KEEP_PLANS } from "../../src/platform/database/prepared-statements.js";
@@ -9,6 +9,12 @@ import { useServer } from "../support/server.js";
 const DELEGATIONS = 40;
 /** Its database is new, so PostgreSQL has no statistics about the tables. */
 const server = useServer({});
+
+// Autovacuum would add statistics at a random moment.
+beforeAll(async () => {
+  for (const { name } of await server.sql("SELECT relid::regclass::text AS name FROM pg_stat_user_tables"))
+    await server.sql(`ALTER TABLE ${name} SET (autovacuum_enabled = false)`);
+});
 
 it.each([
   ["for a query", "1"],
