@@ -148,7 +148,7 @@ function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | 
         <p className="quiet">{t(item && !textId ? "delegate.now.nothingYet" : "delegate.now.nothingWords")}</p>
       )}
       {textId && (
-        <button type="button" className="button is-main is-wide" onClick={() => read(textId)}>
+        <button type="button" className="button is-main is-wide to-text" onClick={() => read(textId)}>
           {t("delegate.ballot.read")}
         </button>
       )}
