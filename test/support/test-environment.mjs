@@ -14,7 +14,14 @@ export default class extends TestEnvironment {
   async setup() {
     await super.setup();
     this.global.requireOnce = createRequire(import.meta.url);
+    this.global.failureListeners = new Set();
     // Jest's global object is a proxy, which makes each use of `Math` or `Object` slow. Constants are found before it.
     runInContext(`const { ${BUILT_INS} } = globalThis;`, this.getVmContext());
+  }
+
+  /** Calls the `failureListeners` before `afterEach` and `afterAll` clean up. */
+  async handleTestEvent({ name }) {
+    if (name !== "test_fn_failure" && name !== "hook_failure") return;
+    for (const listener of this.global.failureListeners) await listener();
   }
 }

@@ -174,6 +174,4 @@ describeInBrowser("the page on which the chair changes the agenda", () => {
     await other.getByText("You are not entitled to do this.").waitFor();
     await context.close();
   });
-
-  it("causes no errors", () => expect(environment.errors).toEqual([]));
 });

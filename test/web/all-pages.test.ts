@@ -144,10 +144,8 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
     hallScreen = await browsers.visit(code, `/hall/${roundTableId}`, { width: 1920, height: 1080 });
     delegate = await browsers.visit("demo-delegate-zm", `/table/${roundTableId}`, { width: 360, height: 640 });
   });
-  afterAll(async () => {
-    await browsers?.close();
-    await setup?.close();
-  });
+  afterAll(() => browsers?.close());
+  afterAll(() => setup?.close());
 
   it("show the same figures after interruptions and a restart of the server, and do not reveal a hidden tally", async () => {
     await step("a vote on the phone appears on the facilitator page and on the hall screen", async () => {
@@ -255,8 +253,4 @@ describeInBrowser("the facilitator page, the delegate page and the hall screen t
       },
     );
   }, 240_000);
-
-  it("cause no errors and no requests to other hosts", () => {
-    expect(browsers.errors).toEqual([]);
-  });
 });

@@ -141,10 +141,6 @@ describeInBrowser("the delegate page: voting when the connection fails", () => {
     expect((await roundTable.ballot(id)).turnout.voted).toBe(0);
     ballotId = null;
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });
 
 describeInBrowser("the delegate page: interrupted and stalled connections during a ballot", () => {
@@ -165,18 +161,13 @@ describeInBrowser("the delegate page: interrupted and stalled connections during
       }),
     );
     const others = ["gh", "za", "tz", "et", "sn", "ml", "bf", "ci", "cm", "ug", "rw", "bj"];
-    const end = Date.now() + 20_000;
-    let pressed = false;
-    for (let turn = 0; Date.now() < end; turn += 1) {
+    for (let turn = 0; turn < 16; turn += 1) {
       if (turn % 3 === 0) environment.network.cut();
       else if (turn % 3 === 1) environment.network.stall();
       else environment.network.restore();
       const country = others[turn];
       if (country) await roundTable.castVote(country, id, turn % 2 === 0 ? "FOR" : "AGAINST");
-      if (turn === 5 && !pressed) {
-        pressed = true;
-        for (const page of phones) await choose(page, "FOR").then(() => send(page));
-      }
+      if (turn === 5) for (const page of phones) await choose(page, "FOR").then(() => send(page));
       await new Promise((resolve) => setTimeout(resolve, 1_200));
     }
     environment.network.restore();

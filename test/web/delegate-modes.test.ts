@@ -174,8 +174,4 @@ describeInBrowser("the delegate page: secret ballots, consensus and roll-call vo
     expect(data.ballot.objections).toEqual([{ reason: "Paragraph 2 goes too far." }]);
     ballotId = null;
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

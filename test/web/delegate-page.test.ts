@@ -243,8 +243,4 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await eventually("the focus is on the recorded vote", async () => (await active()) === "recorded-word");
     await context.close();
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

@@ -166,8 +166,4 @@ describeInBrowser("the delegate page: voting", () => {
     await expectCount(adviser.page.locator(".choice"), 0);
     await adviser.context.close();
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

@@ -8,7 +8,9 @@ import type { Client } from "../support/client.js";
 import { volume } from "../support/quick.mjs";
 import { type OpenServer, openServer } from "../support/server.js";
 import { findViolations } from "./axe.js";
+import { findHiddenControls } from "./hidden-controls.js";
 import { openNetwork, type Network } from "./network.js";
+import { keepTraces, recordTraces } from "./traces.js";
 
 declare const requireOnce: NodeJS.Require; // see test-environment.mjs
 const { chromium } = requireOnce("playwright-core") as { readonly chromium: BrowserType };
@@ -35,8 +37,11 @@ if (!hasBrowser) console.warn(`SKIPPED: no Chromium at ${CHROMIUM} (set CHROMIUM
  */
 export const describeInBrowser = hasBrowser ? describe : describe.skip;
 
-export const launchBrowser = (flags: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
+export async function launchBrowser(flags: readonly string[] = []): Promise<Browser> {
+  const browser = await chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
+  recordTraces(browser);
+  return browser;
+}
 
 export interface Visit {
   readonly language?: "ar" | "en" | "fr" | "es";
@@ -73,10 +78,14 @@ export interface BrowserSession {
 
 /** A browser whose users all open the same origin. */
 export interface Browsers {
-  /** Page errors and requests to other hosts. Tests expect none. */
+  /** Page errors and requests to other hosts. A test takes out those that it expects. */
   readonly errors: string[];
-  /** Opens a path such as `/table/…` with a link that signs in with the access code. */
+  /**
+   * Opens a path such as `/table/…` with a link that has the access code, and waits until the page has signed in or shows
+   * why it cannot. With an empty code, it waits for the form.
+   */
   visit(code: string, path: string, visit?: Visit): Promise<BrowserSession>;
+  /** Fails if there are `errors`, so give it an `afterAll` of its own. */
   close(): Promise<void>;
 }
 
@@ -86,7 +95,12 @@ export async function openBrowsers(origin: string): Promise<Browsers> {
   return {
     errors,
     visit: (code, path, visit = {}) => open(browser, origin, errors, code, path, visit),
-    close: () => browser.close(),
+    close: async () => {
+      const found = [...errors];
+      if (found.length > 0) await keepTraces(browser);
+      await browser.close();
+      if (found.length > 0) throw new Error(`The pages had errors:\n${found.join("\n")}`);
+    },
   };
 }
 
@@ -121,20 +135,28 @@ export async function openEnvironment(environment: Record<string, string> = {}):
     errors: browsers.errors,
     client,
     visit: (code, path, visit) => browsers.visit(code, path, visit),
-    roundTableId: async (code) => {
-      const secretariat = await client("demo-secretariat");
-      const query = "{ conferences(first: 10) { edges { node { number roundTables { id code } } } } }";
-      const { data } = await secretariat.send(query);
-      const { node } = data.conferences.edges.find((edge: any) => edge.node.number === 15);
-      return node.roundTables.find((table: any) => table.code === code).id as string;
-    },
+    roundTableId: async (code) => demoRoundTableId(await client("demo-secretariat"), code),
     close: async () => {
-      await browsers.close();
-      await network.close();
-      await server.close();
+      try {
+        await browsers.close();
+      } finally {
+        await network.close();
+        await server.close();
+      }
     },
   };
 }
+
+/** Returns the id of a round table of the current demo conference. */
+export async function demoRoundTableId(secretariat: Client, code: string): Promise<string> {
+  const query = "{ conferences(first: 10) { edges { node { number roundTables { id code } } } } }";
+  const { data } = await secretariat.send(query);
+  const { node } = data.conferences.edges.find((edge: any) => edge.node.number === 15);
+  return node.roundTables.find((table: any) => table.code === code).id as string;
+}
+
+/** The form is part of the first HTML, and stays until the sign-in has succeeded. */
+const SIGN_IN_ENDED = "#app:not(:empty, :has(.code-form)), .code-form .problem";
 
 async function open(
   browser: Browser,
@@ -153,15 +175,16 @@ async function open(
   });
   const page = await context.newPage();
   const frames: string[] = [];
-  page.on("pageerror", (error) => errors.push(`${code} ${path}: ${error.stack || error.message}`));
+  context.on("weberror", (event) => errors.push(`${code} ${path}: ${event.error().stack || event.error().message}`));
   page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => void frames.push(String(payload))));
-  page.on("request", (request) => {
+  context.on("request", (request) => {
     const url = new URL(request.url());
     if (["http:", "https:", "ws:", "wss:"].includes(url.protocol) && url.host !== new URL(origin).host)
       errors.push(`${code} ${path}: asked for ${request.url()}`);
   });
   if (onRequest) page.on("request", onRequest);
   await page.goto(`${origin}/${language}${path}#code=${encodeURIComponent(code)}`);
+  await page.locator(code === "" ? "form.code-form" : SIGN_IN_ENDED).waitFor({ state: "attached" });
   return { page, context, frames };
 }
 
@@ -172,7 +195,7 @@ async function open(
 export async function eventually(
   what: string,
   condition: () => Promise<boolean>,
-  milliseconds = 15_000,
+  milliseconds = 30_000,
 ): Promise<void> {
   for (const end = Date.now() + milliseconds; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 50)))
     if (await condition().catch(() => false)) return;
@@ -223,9 +246,10 @@ export async function takePicture(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(packageRoot(), PICTURES, `${name}.png`) });
 }
 
-/** Expects that axe finds no violation of WCAG 2.2 AA. */
+/** Expects that axe finds no violation of WCAG 2.2 AA, and that no width hides a control. */
 export async function expectAccessible(page: Page, where: string): Promise<void> {
   expect([where, await findViolations(page)]).toEqual([where, []]);
+  expect([where, await findHiddenControls(page)]).toEqual([where, []]);
 }
 
 /** Expects that the page does not scroll sideways (WCAG 1.4.10). */

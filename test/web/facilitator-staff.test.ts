@@ -253,8 +253,4 @@ describeInBrowser("the facilitator page for rapporteurs and on phones", () => {
     expect(last.y + last.height).toBeLessThanOrEqual(1080);
     await context.close();
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

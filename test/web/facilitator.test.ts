@@ -182,7 +182,6 @@ describeInBrowser("the facilitator page", () => {
   it("opens a ballot with a deadline, measured by the server's clock", async () => {
     const textId = await roundTable.propose(await item(), "ke", "A deadline");
     const { page, context } = await environment.visit("demo-facilitator-africa", `${path}/text/${textId}`);
-    await page.locator(".facilitator-main").waitFor(); // a reload before the sign-in is complete would lose the code
     // The clock of the device is 10 minutes behind, so a countdown based on it would be wrong.
     await page.clock.install({ time: Date.now() - 600_000 });
     await page.reload();
@@ -347,9 +346,5 @@ describeInBrowser("the facilitator page", () => {
     await expectAccessible(page, "facilitator, result");
     await roundTable.declareDecision(ballotId);
     await context.close();
-  });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
   });
 });

@@ -34,8 +34,8 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     );
     await page.goto(`${origin}/en`);
   });
+  afterAll(() => browsers?.close());
   afterAll(async () => {
-    await browsers?.close();
     await server?.close();
     await smtp.stop();
   });

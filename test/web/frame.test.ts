@@ -150,8 +150,4 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
       await expectCount(card.getByText("Vote open"), 0);
     });
   }, 120_000);
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

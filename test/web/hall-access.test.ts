@@ -36,9 +36,10 @@ describeInBrowser("access to the hall screen", () => {
 
   it("shows and queries nothing for users who may see more than an observer", async () => {
     for (const code of ["demo-facilitator-plenary", "demo-delegate-zm", "demo-secretariat"]) {
-      const { page, context, frames } = await environment.visit(code, `/hall/${plenary.id}`);
       const asked: string[] = [];
-      page.on("request", (request) => void asked.push(request.postData() ?? ""));
+      const { page, context, frames } = await environment.visit(code, `/hall/${plenary.id}`, {
+        onRequest: (request) => asked.push(request.postData() ?? ""),
+      });
       await page.getByRole("heading", { name: "This screen signs in with its own code" }).waitFor();
       await page.reload();
       await page.getByRole("heading", { name: "This screen signs in with its own code" }).waitFor();

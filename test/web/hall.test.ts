@@ -203,8 +203,4 @@ describeInBrowser("the hall screen", () => {
     expect(await page.evaluate(`getComputedStyle(document.querySelector(".hall")).cursor`)).toBe("none");
     await expectCount(page.locator("main :is(a, button, input, [tabindex])"), 0);
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

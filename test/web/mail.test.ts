@@ -16,10 +16,8 @@ describeInBrowser("invitations by e-mail", () => {
   let environment: TestEnvironment;
   const smtp = new TestSmtpServer();
   beforeAll(async () => void (environment = await openEnvironment((await smtp.start()).environment())));
-  afterAll(async () => {
-    await environment?.close();
-    await smtp.stop();
-  });
+  afterAll(() => environment?.close());
+  afterAll(() => smtp.stop());
 
   it("lets the secretariat invite and remind, and a delegate sign in with a button", async () => {
     const desk = await MailDesk.open(environment.server);

@@ -108,7 +108,6 @@ describeInBrowser("motions", () => {
     await step("the hall turns the pages of long paragraphs", async () => {
       const { ballotId } = await openMotion(roundTable, id, [paragraphIds[0]!]);
       const hall = await visit("observer-africa", `/hall/${roundTable.id}`, 1920);
-      await hall.locator(".hall-page").waitFor(); // a reload would interrupt signing in
       await hall.clock.install();
       await hall.reload();
       await hall.getByText("Page 1 of 3").waitFor();

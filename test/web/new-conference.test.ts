@@ -25,10 +25,8 @@ describeInBrowser("a new conference", () => {
     browsers = await openBrowsers(new URL(server.url).origin);
     administrator = (await browsers.visit(server.adminCode, "/")).page;
   });
-  afterAll(async () => {
-    await browsers?.close();
-    await server?.close();
-  });
+  afterAll(() => browsers?.close());
+  afterAll(() => server?.close());
 
   const proceed = (to: string): Promise<void> =>
     administrator.getByRole("button", { name: `Continue to ${to}` }).click();
@@ -163,9 +161,5 @@ describeInBrowser("a new conference", () => {
     const warning = page.getByRole("listitem").filter({ hasText: "“Meeting on Borders” is called “Border Council”" });
     await warning.getByRole("button", { name: "Go to: Conference" }).click();
     await expectValue(() => page.evaluate("document.activeElement.dataset.path"), "/series/title");
-  });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(browsers.errors).toEqual([]);
   });
 });

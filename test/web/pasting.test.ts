@@ -211,8 +211,4 @@ describeInBrowser("pasting a text", () => {
     const { rows } = await propose();
     expect([rows.length, rows.at(-1)]).toEqual([1_000, `O (أ) ${texts.at(-1)}`]);
   });
-
-  it("causes no errors but that of the large request", () => {
-    expect(environment.errors.filter((error) => !error.includes("413"))).toEqual([]);
-  });
 });

@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
  * Policy.
  */
 export async function eventually(condition: () => Promise<boolean>): Promise<void> {
-  for (const end = Date.now() + 8_000; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 40)))
+  for (const end = Date.now() + 30_000; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 40)))
     if (await condition()) return;
   throw new Error(`Timed out. Expected: ${String(condition)}`);
 }

@@ -13,7 +13,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
-import { operationOf } from "./requests.js";
+import { RequestLog } from "./requests.js";
 
 describeInBrowser("a presentation", () => {
   let environment: TestEnvironment;
@@ -161,11 +161,13 @@ describeInBrowser("a presentation", () => {
 
   it("shows others' questions, support and answers without a request of a phone, the chair or the hall", async () => {
     const pages = [phone!, chair!, hall!];
-    for (const page of pages) await page.reload();
-    for (const page of pages) await page.getByText("Is it clear?").first().waitFor();
-    await phone!.waitForTimeout(2_500); // parts that are loaded later send their first queries
-    const requests: (string | undefined)[] = [];
-    for (const page of pages) page.on("request", (request) => void requests.push(operationOf(request)?.name));
+    const log = new RequestLog();
+    for (const page of pages) {
+      await page.reload({ waitUntil: "commit" });
+      page.on("request", log.record);
+      await page.getByText("Is it clear?").first().waitFor();
+    }
+    await log.take(); // parts that are loaded later send their first queries
     const people = await Promise.all(["gh", "ng", "ca", "fr", "jo"].map((country) => plenary.delegate(country)));
     const questionId = await ask(people[3]!, presentationId, "Who pays for it?", false);
     const aside = await ask(people[4]!, presentationId, "What is for lunch?");
@@ -183,9 +185,7 @@ describeInBrowser("a presentation", () => {
     for (const step of ["closePoll", "showPollResults"]) await expectSuccess(plenary.chair.mutate(step, { pollId }));
     await phone!.getByRole("row", { name: "No 5" }).waitFor();
     await phone!.getByText("5 answers").waitFor();
-    // A page would ask again within 2.3 seconds of an event.
-    await phone!.waitForTimeout(2_500);
-    expect(requests.filter(Boolean)).toEqual([]);
+    expect(await log.take()).toEqual([]);
   });
 
   it("can be loaded again after a failure", async () => {

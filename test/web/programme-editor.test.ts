@@ -149,6 +149,4 @@ describeInBrowser("the programme on the secretariat page", () => {
     await expectNoSidewaysScroll(phone.page, "the form on a phone");
     await phone.context.close();
   });
-
-  it("causes no errors", () => expect(environment.errors).toEqual([]));
 });

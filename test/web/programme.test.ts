@@ -171,6 +171,4 @@ describeInBrowser("the programme page", () => {
       await context.close();
     }
   });
-
-  it("causes no errors", () => expect(environment.errors).toEqual([]));
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";
 import { describeInBrowser, expectValue, launchBrowser } from "./environment.js";
@@ -15,14 +15,17 @@ const NEW_ARRAY_METHODS = ["toSorted", "toReversed", "toSpliced", "with"];
 
 describeInBrowser("a browser that lacks something", () => {
   const server = useServer({ DEMO: "on" });
+  const errors: string[] = [];
   let browser: Browser;
   beforeAll(async () => {
     browser = await launchBrowser(["--host-resolver-rules=MAP rotunda.test 127.0.0.1"]);
   });
+  afterEach(() => expect(errors.splice(0)).toEqual([]));
   afterAll(() => browser?.close());
 
   async function open(path: string, script = "", hostname = "127.0.0.1"): Promise<Page> {
     const page = await browser.newPage();
+    page.on("pageerror", (error) => errors.push(error.stack ?? error.message));
     await page.addInitScript(script);
     await page.goto(Object.assign(new URL(path, server.url), { hostname }).href);
     return page;

@@ -271,8 +271,4 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await page.getByText(/has conference number \d+ already/).waitFor();
     await context.close();
   });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

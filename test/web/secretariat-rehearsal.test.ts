@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { afterAll, beforeAll, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { describeInBrowser, eventually, openEnvironment, type TestEnvironment } from "./environment.js";
 
@@ -50,9 +50,5 @@ describeInBrowser("the secretariat page: simulated conference", () => {
     await page.getByText("Stopped", { exact: true }).waitFor({ timeout: 20_000 });
     await page.getByRole("button", { name: /^Start/ }).waitFor();
     await context.close();
-  });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
   });
 });

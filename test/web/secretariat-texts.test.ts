@@ -282,8 +282,4 @@ describeInBrowser("texts on the secretariat page", () => {
     await page.getByText(theirs).waitFor();
     await expectCount(page.getByText(mine), 0);
   });
-
-  it("cause no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { afterAll, beforeAll, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import {
   describeInBrowser,
@@ -175,9 +175,5 @@ describeInBrowser("the secretariat page", () => {
       .click();
     await eventually("the former head is gone", async () => (await dialog.locator(".members > li").count()) === 1);
     await context.close();
-  });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
   });
 });

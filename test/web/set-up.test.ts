@@ -26,10 +26,8 @@ describeInBrowser("the set-up of a conference", () => {
     server = await openServer();
     browsers = await openBrowsers(new URL(server.url).origin);
   });
-  afterAll(async () => {
-    await browsers?.close();
-    await server?.close();
-  });
+  afterAll(() => browsers?.close());
+  afterAll(() => server?.close());
 
   const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole("button", { name }).click();
 
@@ -169,10 +167,6 @@ describeInBrowser("the set-up of a conference", () => {
       .getByRole("button", { name: /^Chair, vice-chairs/ })
       .first()
       .waitFor();
-  });
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(browsers.errors).toEqual([]);
   });
 });
 

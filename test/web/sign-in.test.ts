@@ -185,8 +185,4 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByText("Regional round table: Africa").waitFor();
     await context.close();
   }, 60_000);
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

@@ -30,8 +30,8 @@ describeInBrowser("single sign-on", () => {
     network.setTarget(Number(new URL(server.url).port));
     browsers = await openBrowsers(network.origin);
   });
+  afterAll(() => browsers?.close());
   afterAll(async () => {
-    await browsers?.close();
     await network?.close();
     await server?.close();
     provider?.close();
@@ -94,7 +94,7 @@ describeInBrowser("single sign-on", () => {
       await desk.getByLabel("Email address: Head of ZM").waitFor();
       await phone.getByRole("button", { name: "Staff account" }).waitFor();
     });
-    expect(browsers.errors.filter((error) => !error.includes(`asked for ${issuer}/`))).toEqual([]);
+    expect(browsers.errors.splice(0).filter((error) => !error.includes(`asked for ${issuer}/`))).toEqual([]);
   });
 });
 

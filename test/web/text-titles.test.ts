@@ -47,8 +47,4 @@ describeInBrowser("titles of texts in the web app", () => {
     const query = "query T($id: ID!) { recommendation(id: $id) { title(locale: FR) currentVersion { number } } }";
     return (await roundTable.chair.send(query, { id: textId })).data.recommendation;
   };
-
-  it("causes no errors and no requests to other hosts", () => {
-    expect(environment.errors).toEqual([]);
-  });
 });

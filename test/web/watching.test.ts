@@ -3,20 +3,16 @@ import type { Page } from "playwright-core";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { type DelegateRoundTable, openDelegateRoundTable, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
-import { operationOf } from "./requests.js";
-
-/** Longer than any delay with which a page repeats a query after an event. */
-const AFTER_ALL_DELAYS = 2_500;
+import { RequestLog } from "./requests.js";
 
 interface WatchingPage {
   readonly page: Page;
-  readonly sent: string[];
+  readonly log: RequestLog;
 }
 
 /** Returns what each page has sent since the last call. */
-async function requestsOf(...pages: readonly WatchingPage[]): Promise<string[][]> {
-  await pages[0]!.page.waitForTimeout(AFTER_ALL_DELAYS);
-  return pages.map(({ sent }) => sent.splice(0));
+function requestsOf(...pages: readonly WatchingPage[]): Promise<string[][]> {
+  return Promise.all(pages.map(({ log }) => log.take()));
 }
 
 describeInBrowser("pages that only watch", () => {
@@ -30,13 +26,9 @@ describeInBrowser("pages that only watch", () => {
 
   /** Opens a page, and collects the names of the operations that it sends. */
   async function watch(accessCode: string, width: number, path = roundTable.path): Promise<WatchingPage> {
-    const { page } = await environment.visit(accessCode, path, { width });
-    const sent: string[] = [];
-    page.on("request", (request) => {
-      const operation = operationOf(request);
-      if (operation) sent.push(operation.name);
-    });
-    return { page, sent };
+    const log = new RequestLog();
+    const { page } = await environment.visit(accessCode, path, { width, onRequest: log.record });
+    return { page, log };
   }
   const shows = (page: Page, text: string | RegExp): Promise<void> => expectText(page.locator("main").first(), text);
 

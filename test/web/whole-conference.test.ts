@@ -37,10 +37,8 @@ describeInBrowser("a whole conference", () => {
     server = await openServer();
     browsers = await openBrowsers(new URL(server.url).origin);
   });
-  afterAll(async () => {
-    await browsers?.close();
-    await server?.close();
-  });
+  afterAll(() => browsers?.close());
+  afterAll(() => server?.close());
 
   /** Signs in with the code on a badge. */
   const enter = async (name: string, size = { width: 1280, height: 800 }): Promise<Page> =>
