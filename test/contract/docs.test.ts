@@ -22,7 +22,7 @@ function filesBelow(folder: string): string[] {
 const FILES = filesBelow("");
 const DOCS = FILES.filter((path) => /^([A-Z]+\.md|docs\/.*\.md|data\/demo\/README\.md)$/.test(path));
 /** Created at run time, or examples of files that do not exist here. */
-const NOT_IN_THE_TREE = /^(dist|\.data|node_modules)\b|^(watch\.mjs|\.env)$/;
+const NOT_IN_THE_TREE = /^(dist|\.data|node_modules|traces)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
 const SHELL_VARIABLES = ["TOKEN", "VITE_ROTUNDA_URL"];
 

@@ -1,0 +1,92 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { afterAll, describe, expect, it } from "@jest/globals";
+import { changedPaths } from "../../scripts/changed-tests/changed-paths.js";
+import { filesNamed, readTestFiles, selectTests, suiteOf } from "../../scripts/changed-tests/select-tests.js";
+import { TESTS_OF_PATHS } from "../../scripts/changed-tests/table.js";
+import { packageRoot } from "../../src/platform/package-root.js";
+
+const root = packageRoot();
+const testFiles = readTestFiles(root);
+const select = (...paths: string[]) => selectTests(paths, testFiles);
+
+describe("the tests of changed paths", () => {
+  it("are those of every row that applies", () => {
+    expect(select("src/domain/search/new.ts").files).toEqual([
+      "test/cluster/search.test.ts",
+      "test/web/search.test.ts",
+    ]);
+    expect(select("src/domain/ballot/secret/new.ts").files).toEqual(
+      expect.arrayContaining(["test/soak/secrecy/sizes.test.ts", "test/verification/recount.test.ts"]),
+    );
+  });
+
+  it("include a changed long file, but no deleted one and none of npm test", () => {
+    const changed = ["test/web/hall.test.ts", "test/web/gone.test.ts", "test/api/example.test.ts", "LICENSE"];
+    expect(select(...changed).files).toEqual(["test/web/hall.test.ts"]);
+  });
+
+  it("include the users of a helper, also through other helpers, unless most files use it", () => {
+    expect(select("test/web/quotas/breakout-fills.ts").files).toContain("test/web/quotas.test.ts");
+    expect(select("test/web/network.ts")).toEqual({ files: [], sharedPaths: ["test/web/network.ts"] });
+  });
+});
+
+describe("scripts/changed-tests/table.ts", () => {
+  const starts = Object.keys(TESTS_OF_PATHS);
+
+  it("names only paths and tests that exist", () => {
+    const exists = (path: string) =>
+      path.endsWith("/")
+        ? existsSync(path)
+        : readdirSync(dirname(path)).some((name) => name.startsWith(basename(path)));
+    expect(starts.filter((start) => !exists(join(root, start)))).toEqual([]);
+    const names = Object.values(TESTS_OF_PATHS).flatMap((row) => row.split(" "));
+    expect(names.filter((name) => filesNamed(name, testFiles).length === 0)).toEqual([]);
+  });
+
+  it("has a row for each module, client and page", () => {
+    const folders = ["src", "src/domain", "src/platform", "clients", "clients/web/src/pages"].flatMap((parent) =>
+      readdirSync(join(root, parent), { withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map(({ name }) => `${parent}/${name}/`),
+    );
+    expect(folders.filter((folder) => !starts.some((start) => start.startsWith(folder)))).toEqual([]);
+  });
+
+  it("has each long file in some row", () => {
+    const { files } = select(...starts);
+    expect([...testFiles.keys()].filter((file) => suiteOf(file) && !files.includes(file))).toEqual([]);
+  });
+});
+
+it(".ci/long-files lists only long files that exist", () => {
+  const listed = readFileSync(join(root, ".ci/long-files"), "utf8").match(/^[^#\n].*/gm)!;
+  expect(listed.filter((file) => !testFiles.has(file) || !suiteOf(file))).toEqual([]);
+});
+
+describe("the changed paths", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "rotunda-changed-"));
+  afterAll(() => rmSync(cwd, { recursive: true }));
+  const git = (...args: string[]) =>
+    execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...args], { cwd, stdio: "pipe" });
+  const commit = (...names: string[]) => {
+    for (const name of names) writeFileSync(join(cwd, name), name);
+    git("add", ".");
+    git("commit", "--no-gpg-sign", "--no-verify", "--message", "test");
+  };
+
+  it("are the committed, moved, edited and new ones, without later changes of the base", () => {
+    git("init", "--initial-branch", "main");
+    commit("kept", "moved", "edited");
+    commit("only on main");
+    git("switch", "--create", "work", "HEAD~");
+    git("mv", "moved", "déplacé");
+    commit("committed");
+    for (const name of ["edited", "new file"]) writeFileSync(join(cwd, name), "");
+    expect(changedPaths(cwd, "main")!.sort()).toEqual(["committed", "déplacé", "edited", "moved", "new file"]);
+    expect(changedPaths(cwd, "mian")).toBeNull();
+  });
+});
