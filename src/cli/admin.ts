@@ -14,12 +14,20 @@ import type { EventClass } from "../event-log/declared-event.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Infrastructure } from "../server/infrastructure.js";
 import { commandLine, packageVersion } from "../platform/package-root.js";
-import { participantListsOf } from "../domain/conference-import/participant-list.js";
+import { participantsOf } from "../domain/conference-import/participant-list.js";
 import { KEY_FILES, loadKeys, makeKeys } from "../platform/auth/keys.js";
 import { makeMaster } from "../platform/sealing/key-store.js";
 import { uuidv7 } from "../platform/kernel/ids.js";
 import { normalizeText, textProblem } from "../platform/kernel/text.js";
-import { CommandRefused, conferenceNamed, say, tableOf, UsageError, withInfrastructure } from "./command.js";
+import {
+  CommandRefused,
+  conferenceNamed,
+  findConferences,
+  say,
+  tableOf,
+  UsageError,
+  withInfrastructure,
+} from "./command.js";
 import { readDatabase } from "./read-database.js";
 
 const DAY = 86_400_000;
@@ -115,32 +123,35 @@ export async function revokeCodes(options: OwnerOptions): Promise<void> {
   say(`${count === 1 ? "1 code" : `${count} codes`} of ${account.name} (account ${account.id}) revoked.`);
 }
 
-export async function listParticipations({ conference: number }: { conference: number }): Promise<void> {
-  const found = await readDatabase(readConfig(process.env), (tx) => participantListsOf(tx, number));
-  if (found.length === 0) throw new CommandRefused(`There is no conference number ${number}.`);
-  const lists = found.map(({ series, title, participants }) => {
-    const rows = participants.map(({ participationId, name, role }) => [participationId, name, role]);
-    return `${series} ${number}, ${title}\n\n${tableOf(["PARTICIPATION", "NAME", "ROLE"], rows)}`;
+export async function listParticipations({ conference }: { conference: string | number }): Promise<void> {
+  const lists: string[] = [];
+  await readDatabase(readConfig(process.env), async (tx) => {
+    for (const { id, series, number, title } of await findConferences(tx, conference)) {
+      const rows = (await participantsOf(tx, id)).map(({ participationId, name, role }) => [
+        participationId,
+        name,
+        role,
+      ]);
+      lists.push(`${series} ${number}, ${title}\n\n${tableOf(["PARTICIPATION", "NAME", "ROLE"], rows)}`);
+    }
   });
   process.stdout.write(lists.join("\n"));
 }
 
-/** Several series can have a conference with this number. The setting applies to all of them. */
-export async function keepEvents({ conference: number, days }: { conference: number; days: number }): Promise<void> {
-  const kept = await withInfrastructure(readConfig(process.env), ({ transactions, journal }) =>
+export async function keepEvents({ conference, days }: { conference: string | number; days: number }): Promise<void> {
+  await withInfrastructure(readConfig(process.env), ({ transactions, journal }) =>
     transactions.run(null, async (tx) => {
-      const found: { id: string }[] = await tx.query("SELECT id FROM conference WHERE number = $1", [number]);
-      for (const { id } of found) await journal.setRetention(tx, id, days);
-      tx.publish(
-        EventsKeptEvent,
-        found.map(({ id }) => id),
-        { days },
-      );
-      return found.length;
+      const found = await findConferences(tx, conference);
+      if (found.length > 1)
+        throw new CommandRefused(
+          `Several conferences have the number ${conference}: ${found.map(({ name }) => name).join(", ")}. Nothing was changed. Give one of these names to --conference.`,
+        );
+      const { id } = found[0]!;
+      await journal.setRetention(tx, id, days);
+      tx.publish(EventsKeptEvent, id, { days });
     }),
   );
-  if (kept === 0) throw new CommandRefused(`There is no conference number ${number}.`);
-  say(`Events of conference ${number} are now kept for ${days} days. Votes, decisions and texts are kept forever.`);
+  say(`Events of conference ${conference} are now kept for ${days} days. Votes, decisions and texts are kept forever.`);
 }
 
 /** Writes the last entry of an audit trail. Later events are not recorded, and the verification reports them. */

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CommanderError } from "commander";
 import type { Client } from "pg";
+import type { EntityManager } from "typeorm";
 import { type Config, DATABASE_DIRECTORY, requireDatabaseServer } from "../config.js";
 import { startEmbeddedServer } from "../embedded-postgres/embedded-server.js";
 import { runningServerUrl } from "../embedded-postgres/running-server.js";
@@ -115,15 +116,35 @@ export async function withConnection<T>(url: string, work: (client: Client) => P
 
 /** Returns the id of the conference with a name such as HNCB/15. Throws `CommandRefused` if there is none. */
 export async function conferenceNamed(reader: Reader, name: string): Promise<string> {
-  const all: { id: string; name: string }[] = await reader.read((tx) =>
-    tx.query(
-      "SELECT c.id, s.code || '/' || c.number AS name FROM conference c JOIN series s ON s.id = c.series_id ORDER BY c.id",
-    ),
+  const [found] = await reader.read((tx) => findConferences(tx, name));
+  return found!.id;
+}
+
+interface NamedConference {
+  readonly id: string;
+  readonly name: string;
+  readonly series: string;
+  readonly number: number;
+  readonly title: string;
+}
+
+/**
+ * Returns the conference with a name such as HNCB/15, or those of all series with a number. Throws `CommandRefused` if
+ * there is none.
+ */
+export async function findConferences(
+  tx: Pick<EntityManager, "query">,
+  which: string | number,
+): Promise<NamedConference[]> {
+  const all: NamedConference[] = await tx.query(
+    `SELECT c.id, s.code || '/' || c.number AS name, s.code AS series, c.number, c.title
+     FROM conference c JOIN series s ON s.id = c.series_id ORDER BY s.code, c.number`,
   );
-  const found = all.find((one) => one.name === name);
-  if (found) return found.id;
+  const found = all.filter(({ name, number }) => name === which || number === which);
+  if (found.length > 0) return found;
+  if (typeof which === "number") throw new CommandRefused(`There is no conference number ${which}.`);
   throw new CommandRefused(
-    `There is no conference ${name}. This server has ${all.map((one) => one.name).join(", ") || "none"}.`,
+    `There is no conference ${which}. This server has ${all.map((one) => one.name).join(", ") || "none"}.`,
   );
 }
 

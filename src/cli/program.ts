@@ -102,12 +102,12 @@ withOwner(admin.command("revoke-codes"))
 admin
   .command("list")
   .description("lists the participations of a conference with id, name and role")
-  .requiredOption("--conference <number>", "the number of the conference, such as 15", wholeNumber(9_999))
+  .requiredOption("--conference <name>", "SERIES/NUMBER such as HNCB/15, or a number for all series", nameOrNumber)
   .action(lazy(loadAdmin, "listParticipations"));
 admin
   .command("keep-events")
   .description("sets how long the events of a conference are kept")
-  .requiredOption("--conference <number>", "the number of the conference, such as 15", wholeNumber(9_999))
+  .requiredOption("--conference <name>", "SERIES/NUMBER such as HNCB/15, or a number that only one has", nameOrNumber)
   .requiredOption("--days <days>", "from 1 to 36500", wholeNumber(36_500))
   .action(lazy(loadAdmin, "keepEvents"));
 admin
@@ -233,6 +233,10 @@ function conference(otherwise = "default: all conferences"): Argument {
 function conferenceName(text: string): string {
   if (!CONFERENCE_NAME.test(text)) throw new InvalidArgumentError("It must be SERIES/NUMBER, such as HNCB/15.");
   return text;
+}
+
+function nameOrNumber(text: string): string | number {
+  return /^\d+$/.test(text) ? wholeNumber(9_999)(text) : conferenceName(text);
 }
 
 function id(text: string): string {

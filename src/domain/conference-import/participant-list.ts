@@ -9,12 +9,6 @@ export interface ListedParticipant {
   readonly role: string;
 }
 
-export interface ParticipantList {
-  readonly series: string;
-  readonly title: string;
-  readonly participants: readonly ListedParticipant[];
-}
-
 interface Row {
   id: string;
   display_name: string;
@@ -36,20 +30,12 @@ const PARTICIPANTS = `
   LEFT JOIN delegation o ON o.id = d.delegation_id
   WHERE p.conference_id = $1 AND p.api_token_id IS NULL ORDER BY p.id`;
 
-/** Returns the participants of the conferences with this number, with one list per series. */
-export async function participantListsOf(tx: Pick<EntityManager, "query">, number: number): Promise<ParticipantList[]> {
-  const editions: { id: string; title: string; series: string }[] = await tx.query(
-    `SELECT c.id, c.title, s.code AS series FROM conference c JOIN series s ON s.id = c.series_id
-       WHERE c.number = $1 ORDER BY s.code`,
-    [number],
-  );
-  const lists: ParticipantList[] = [];
-  for (const { id, title, series } of editions) {
-    const rows: Row[] = await tx.query(PARTICIPANTS, [id]);
-    const participants = rows.map((row) => ({ participationId: row.id, name: row.display_name, role: roleOf(row) }));
-    lists.push({ series, title, participants });
-  }
-  return lists;
+export async function participantsOf(
+  tx: Pick<EntityManager, "query">,
+  conferenceId: string,
+): Promise<ListedParticipant[]> {
+  const rows: Row[] = await tx.query(PARTICIPANTS, [conferenceId]);
+  return rows.map((row) => ({ participationId: row.id, name: row.display_name, role: roleOf(row) }));
 }
 
 function roleOf(row: Row): string {
