@@ -9,6 +9,7 @@ export interface Problem {
    * - `BEHIND`: more than `maxPending` events were waiting
    * - `NO_CURSOR`: a message had no `extensions.live`
    * - `SIGNED_OUT`: `token` returned null
+   * - `NOT_SENT`: the subscription cannot be sent, for example because its variables are not JSON
    * - `ERROR`: anything else
    */
   readonly code: string;

@@ -1,4 +1,4 @@
-import type { Client, ClientOptions } from "graphql-ws";
+import type { Client, ClientOptions, SubscribePayload } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
 import { problemOf } from "./error-handling.js";
 import { socketWithFallback } from "./fallback-socket.js";
@@ -49,13 +49,36 @@ export function createLiveClient(
   client.on("message", clearTimer);
   client.on("closed", clearTimer);
   connectionOf(client);
+  checkBeforeSending(client);
   return client;
+}
+
+/** If graphql-ws itself fails to encode a payload, it never releases the connection, and leaves a rejection unhandled. */
+function checkBeforeSending(client: Client): void {
+  const unchecked = { ...client };
+  client.subscribe = (payload, sink) => {
+    try {
+      requireSendable(payload);
+    } catch (error) {
+      queueMicrotask(() => sink.error(new NotSent(error)));
+      return () => undefined;
+    }
+    return unchecked.subscribe(payload, sink);
+  };
+}
+
+function requireSendable(payload: SubscribePayload): void {
+  if (typeof payload.query !== "string")
+    throw new TypeError("The query must be a string. Use print() for a parsed document.");
+  if (typeof (payload.operationName ?? "") !== "string") throw new TypeError("The operationName must be a string.");
+  JSON.stringify(payload);
 }
 
 /** Returns only the settings of `createLiveClient`, so that you can change some of them. */
 export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
   const { url, token, webSocketImpl, transport, backoff, ping } = settings;
   let rejected = false;
+  let isConnected = false;
   let id = 0;
   return {
     url,
@@ -66,9 +89,16 @@ export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
       return { authorization: `Bearer ${accessToken}` };
     },
     on: {
-      connected: () => void (rejected = false),
-      // Stays true until a connection succeeds, so that the old token is not used again if its renewal fails.
-      closed: (event) => void (rejected ||= problemOf(event).code === "CLOSE_4401"),
+      connected: () => {
+        isConnected = true;
+        rejected = false;
+      },
+      error: () => void (isConnected = false),
+      closed: (event) => {
+        isConnected = false;
+        // Stays true until a connection succeeds, so that the old token is not used again if its renewal fails.
+        rejected ||= problemOf(event).code === "CLOSE_4401";
+      },
     },
     lazy: true,
     // Keeps the connection open for a short time between two subscriptions.
@@ -77,7 +107,11 @@ export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
     connectionAckWaitTimeout: 10_000,
     // By default graphql-ws stops after 5 attempts, and at once if the first connection fails.
     retryAttempts: Infinity,
-    shouldRetry: (error) => !(error instanceof SignedOut),
+    shouldRetry: (error) => {
+      // On an open connection the error comes from sending. graphql-ws would repeat that at once, and block the event loop.
+      if (isConnected) throw new NotSent(error);
+      return !(error instanceof SignedOut);
+    },
     retryWait: (retries) =>
       new Promise((resolve) => setTimeout(resolve, jitter(backoff ?? { from: 500, to: 10_000 }, retries + 1))),
     // If all clients use the same ids, the server can send the same bytes to all of them.
@@ -133,6 +167,14 @@ function connectionOf(client: Client): Connection {
     for (const sink of affected) sink.lost(event);
   });
   return connection;
+}
+
+class NotSent extends Error {
+  readonly code = "NOT_SENT";
+
+  constructor(cause: unknown) {
+    super(`The subscription cannot be sent: ${problemOf(cause).message}`, { cause });
+  }
 }
 
 /** `token` returned null. */

@@ -3,12 +3,14 @@ import { type Client, createClient } from "graphql-ws";
 import { isObject } from "./error-handling.js";
 import { createLiveClient, type LiveClientSettings, overGraphqlWs } from "./graphql-ws.js";
 import {
+  type After,
   type GraphQLErrorLike,
   type Live,
   resume,
   resumeConference,
   type ResumeOptions,
   type Subscribe,
+  type TypedDocument,
 } from "./live.js";
 import { isRepeatable, type RetrySettings, sendWithRetries } from "./retries.js";
 import { SessionTokens, type Tokens, type TokenStorage } from "./session-tokens.js";
@@ -33,6 +35,23 @@ export interface SignInOptions extends RetrySettings, Omit<LiveClientSettings, "
 
 /** The text of an operation, or a parsed document. A `TypedDocumentNode` of a code generator gives the types. */
 export type Operation<Data, Variables> = string | (DocumentNode & { __apiType?: (variables: Variables) => Data });
+
+/** An `Operation`, or the `String` object that a code generator makes with `documentMode: "string"`. */
+export type AnyOperation<Data = unknown, Variables = never> =
+  Operation<Data, Variables> | (InstanceType<StringConstructor> & TypedDocument<Data, Variables>);
+
+/** The options of `resume` without the transport. A generated document gives the types of the events and the variables. */
+export interface SessionResumeOptions<Data, Variables, Cursor extends After = string> extends Omit<
+  ResumeOptions<Data, string, Cursor>,
+  "subscribe" | "query" | "variables"
+> {
+  // The second type fits if a call gives only `Data` as a type argument, so that `Variables` is not inferred.
+  readonly query: AnyOperation<Data, Variables> | AnyOperation<Data>;
+  /** All variables except `after`. */
+  readonly variables?: [Variables] extends [never] ? AnyVariables : Omit<Variables, "after">;
+}
+
+type AnyVariables = Readonly<Record<string, unknown>>;
 
 const SIGN_IN = `mutation SignIn($input: SignInInput!) {
   signIn(input: $input) {
@@ -67,7 +86,7 @@ export class Session {
   /** The graphql-ws client for all subscriptions. It connects at the first one, over a WebSocket or server-sent events. */
   readonly sockets: Client;
   /** The transport for `followState` and `iterate`. */
-  readonly subscribe: Subscribe<string>;
+  readonly subscribe: Subscribe<AnyOperation>;
   private readonly requests = new Set<AbortController>();
   private isClosed = false;
 
@@ -77,7 +96,8 @@ export class Session {
     private readonly options: SignInOptions,
   ) {
     this.sockets = createLiveClient(createClient, { ...options, url: url.replace(/^http/, "ws"), token: this.token });
-    this.subscribe = overGraphqlWs(this.sockets);
+    const subscribe = overGraphqlWs(this.sockets);
+    this.subscribe = (payload, sink) => subscribe({ ...payload, query: textOf(payload.query) }, sink);
   }
 
   /** Null after the session has ended. They change with each renewal. */
@@ -110,21 +130,23 @@ export class Session {
   };
 
   /** Sends a query or mutation and returns its data, which includes domain errors. Throws a `RequestError` for other errors. */
-  async request<Data, Variables = object>(operation: Operation<Data, Variables>, variables?: Variables): Promise<Data> {
-    const query = typeof operation === "string" ? operation : print(operation);
-    return dataOf(this.url, this.fetch(this.url, post(query, variables)));
+  async request<Data, Variables = object>(
+    operation: AnyOperation<Data, Variables>,
+    variables?: Variables,
+  ): Promise<Data> {
+    return dataOf(this.url, this.fetch(this.url, post(textOf(operation), variables)));
   }
 
   /** `resume` over the connection of this session. */
-  resume<Data>(options: Omit<ResumeOptions<Data, string>, "subscribe">): Live {
-    return resume({ ...options, subscribe: this.subscribe });
+  resume<Data, Variables = AnyVariables>(options: SessionResumeOptions<Data, Variables>): Live {
+    return resume<Data, AnyOperation>({ ...options, subscribe: this.subscribe });
   }
 
   /** `resumeConference` over the connection of this session. */
-  resumeConference<Data>(
-    options: Omit<ResumeOptions<Data, string, readonly string[]>, "subscribe">,
+  resumeConference<Data, Variables = AnyVariables>(
+    options: SessionResumeOptions<Data, Variables, readonly string[]>,
   ): Live<readonly string[]> {
-    return resumeConference({ ...options, subscribe: this.subscribe });
+    return resumeConference<Data, AnyOperation>({ ...options, subscribe: this.subscribe });
   }
 
   /** Forgets the tokens and closes the session. If the server can be reached, it ends the session there too. */
@@ -164,6 +186,10 @@ export class RequestError extends Error {
   ) {
     super(message, options);
   }
+}
+
+function textOf(operation: AnyOperation): string {
+  return typeof operation === "string" || operation instanceof String ? operation.toString() : print(operation);
 }
 
 function addressOf(url: string): string {

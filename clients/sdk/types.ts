@@ -51,11 +51,19 @@ export interface LiveEvent<Data> {
   readonly cursor: string;
 }
 
+/** How a code generator attaches types to a document. The property does not exist at run time. */
+export interface TypedDocument<Data, Variables> {
+  readonly __apiType?: ((variables: Variables) => Data) | undefined;
+}
+
 export interface FollowStateOptions<Data, Query> {
   /** The transport: `overGraphqlWs(…)`, `overApollo(…)`, `overUrql(…)` or your own function. */
   readonly subscribe: Subscribe<Query>;
-  /** The subscription document: a string for graphql-ws, a parsed document for Apollo Client and urql. */
-  readonly query: Query;
+  /**
+   * The subscription document: a string for graphql-ws, a parsed document for Apollo Client and urql, and either for
+   * `session.subscribe`. A generated document gives the type of the events.
+   */
+  readonly query: Query | (Query & TypedDocument<Data, never>);
   /** Required only if the document contains several operations. */
   readonly operationName?: string;
   /** All variables except `after`. */

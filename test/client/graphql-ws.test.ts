@@ -53,6 +53,18 @@ describe("liveClientOptions", () => {
     expect(options.shouldRetry!(signedOut)).toBe(false);
   });
 
+  it("does not retry an error while the connection is open", () => {
+    const options = settings(() => "token");
+    const error = new Error("The socket cannot send.");
+    options.on!.connected!(null, undefined, false);
+    expect(() => options.shouldRetry!(error)).toThrow(expect.objectContaining({ code: "NOT_SENT", cause: error }));
+    for (const end of [options.on!.error!, options.on!.closed!]) {
+      options.on!.connected!(null, undefined, false);
+      end(error);
+      expect(options.shouldRetry!(error)).toBe(true);
+    }
+  });
+
   it("waits between half a second and a limit that grows to ten seconds", async () => {
     jest.useFakeTimers();
     const waits = jest.spyOn(globalThis, "setTimeout");

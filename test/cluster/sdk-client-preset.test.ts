@@ -24,6 +24,45 @@ const OPERATIONS = `
     }
   }`;
 
+const EVENTS = `subscription Events($id: ID!, $after: String) { event: roundTableEvents(roundTableId: $id, after: $after) { seq } }`;
+
+const SUBSCRIPTIONS = `
+import { type DocumentNode, parse, print } from "graphql";
+import { iterate } from "../../clients/sdk/iterate";
+import { followState, type LiveEvent, resume, type ResumeOptions, type Subscribe } from "../../clients/sdk/live";
+import type { Operation, Session } from "../../clients/sdk/session";
+import type { EventsSubscription } from "./gql/graphql";
+declare const session: Session;
+/** Accepts neither \`unknown\` nor \`any\`. */
+declare function typed<T extends EventsSubscription | null>(data: T, ...ifAny: 0 extends 1 & T ? [never] : []): void;
+const query = graphql(${JSON.stringify(EVENTS)});
+const { subscribe } = session;
+const variables = { id: "1" };
+const load = async () => "cursor";
+session.resume({ query, variables, load, onEvent: ({ data }) => typed(data) });
+session.resumeConference({ query, variables, load: async () => [], onEvent: ({ data }) => typed(data) });
+followState({ subscribe, query, variables, onEvent: ({ data }) => typed(data) });
+for await (const { data } of iterate({ subscribe, query, variables, load })) typed(data);
+const result = await session.request(query, variables);
+typed(result);
+// @ts-expect-error There is no such variable.
+session.resume({ query, variables: { di: "1" }, load, onEvent: () => undefined });
+session.resume<EventsSubscription>({ query, variables, load, onEvent: ({ data }) => typed(data) });
+session.resume<EventsSubscription>({ query: parse(""), variables, load, onEvent: ({ data }) => typed(data) });
+
+// What compiles with the SDK of 0.3.0.
+session.resume<EventsSubscription>({ query: "", variables: { id: 1, after: null }, load, onEvent: ({ data }) => typed(data) });
+session.resume({ query: "", variables, load, onEvent: ({ data }: LiveEvent<EventsSubscription>) => typed(data) });
+session.resumeConference<EventsSubscription>({ query: "", load: async () => [], onEvent: ({ data }) => typed(data) });
+followState<EventsSubscription>({ subscribe, query: "", onEvent: ({ data }) => typed(data) });
+iterate<EventsSubscription, string>({ subscribe, query: "", load });
+export const transport: Subscribe<string> = subscribe;
+export const textOf = (one: Operation<object, object>): string => (typeof one === "string" ? one : print(one));
+export const pass = <Data>(options: Omit<ResumeOptions<Data, string>, "subscribe">) => session.resume(options);
+export const over = <Query>(subscribe: Subscribe<Query>, query: Query) => resume({ subscribe, query, load, onEvent() {} });
+export const queryOf = (options: ResumeOptions<object, DocumentNode>): DocumentNode => options.query;
+`;
+
 /** What a client developer writes. The line that must not compile shows that the types are not `any`. */
 const APP = `
 import { graphql } from "./gql/index";
@@ -39,34 +78,42 @@ export const time = (data: AgendaQuery): number | null | undefined => data.round
 export const wrong = (data: AgendaQuery) => data.roundTable?.titel;
 `;
 
-it("the client preset of GraphQL Code Generator makes a typed client from the published schema with the settings of the guide", async () => {
-  const schema = readFileSync(join(packageRoot(), "schema/schema.graphql"), "utf8");
-  const files = await preset.buildGeneratesSection({
-    baseOutputDir: `${directory}/gql/`,
-    schema: parse(schema),
-    schemaAst: buildSchema(schema),
-    documents: [{ location: "operations.graphql", document: parse(OPERATIONS), rawSDL: OPERATIONS }],
-    config: settings.generates["src/gql/"].config,
-    presetConfig: {},
-    plugins: [],
-    pluginMap: {},
-  });
-  for (const file of files) {
-    mkdirSync(dirname(file.filename), { recursive: true });
-    writeFileSync(file.filename, await codegen(file));
-  }
-  writeFileSync(join(directory, "app.ts"), APP);
-  const program = ts.createProgram([join(directory, "app.ts")], {
-    strict: true,
-    noEmit: true,
-    skipLibCheck: true,
-    module: ts.ModuleKind.ESNext,
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    target: ts.ScriptTarget.ES2023,
-    types: [],
-  });
-  const problems = ts
-    .getPreEmitDiagnostics(program)
-    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, " "));
-  expect(problems).toEqual([]);
-}, 120_000);
+it.each(["documentNode", "string"])(
+  "the client preset of GraphQL Code Generator makes a typed client from the published schema with the settings of the guide (%s)",
+  async (documentMode) => {
+    const schema = readFileSync(join(packageRoot(), "schema/schema.graphql"), "utf8");
+    const files = await preset.buildGeneratesSection({
+      baseOutputDir: `${directory}/gql/`,
+      schema: parse(schema),
+      schemaAst: buildSchema(schema),
+      documents: [OPERATIONS, EVENTS].map((text, index) => ({
+        location: `${index}.graphql`,
+        document: parse(text),
+        rawSDL: text,
+      })),
+      config: { ...settings.generates["src/gql/"].config, ...(documentMode === "string" && { documentMode }) },
+      presetConfig: {},
+      plugins: [],
+      pluginMap: {},
+    });
+    for (const file of files) {
+      mkdirSync(dirname(file.filename), { recursive: true });
+      writeFileSync(file.filename, await codegen(file));
+    }
+    writeFileSync(join(directory, "app.ts"), APP + SUBSCRIPTIONS);
+    const program = ts.createProgram([join(directory, "app.ts")], {
+      strict: true,
+      noEmit: true,
+      skipLibCheck: true,
+      module: ts.ModuleKind.ESNext,
+      moduleResolution: ts.ModuleResolutionKind.Bundler,
+      target: ts.ScriptTarget.ES2023,
+      types: [],
+    });
+    const problems = ts
+      .getPreEmitDiagnostics(program)
+      .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, " "));
+    expect(problems).toEqual([]);
+  },
+  120_000,
+);
