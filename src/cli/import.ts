@@ -6,7 +6,7 @@ import {
   type Problem,
   readConferenceFile,
 } from "../domain/conference-import/conference-file.rules.js";
-import { accessCodeExpiry } from "../domain/conference-import/import-warnings.rules.js";
+import { accessCodeExpiry, credentialsWarnings } from "../domain/conference-import/import-warnings.rules.js";
 import type { ConferenceLoader, LoadedConference } from "../domain/conference-import/conference-loader.service.js";
 import { pointerTo } from "../domain/conference-import/problem.rules.js";
 import { DataRejected } from "../platform/database/batch-insert.js";
@@ -27,6 +27,7 @@ export async function importFile(path: string, { dryRun }: { dryRun?: true }): P
       await withLoader(infrastructure, path, (loader) => loader.tryLoad(file, options));
       return isEmpty;
     });
+    showWarnings(file);
     const where = isEmpty ? " It was tried in an empty database, because the server has not prepared its own yet." : "";
     return void process.stdout.write(`${path} is valid: ${edition}.${where} Nothing was loaded.\n`);
   }
@@ -35,6 +36,11 @@ export async function importFile(path: string, { dryRun }: { dryRun?: true }): P
   );
   for (const { code } of loaded.access) process.stdout.write(`${code}\n`);
   process.stderr.write(summaryOf(edition, file, loaded));
+  showWarnings(file);
+}
+
+function showWarnings(file: ConferenceFile): void {
+  for (const { message } of credentialsWarnings(file)) process.stderr.write(`Warning: ${message}\n`);
 }
 
 /** Runs `work` with a loader. Data that only the database rejects is reported like all other problems of the file. */

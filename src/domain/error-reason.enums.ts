@@ -69,6 +69,8 @@ export const REASONS = {
   EARLIER_SPEAKERS_WAIT: "Other speakers come first.",
   FLOOR_TAKEN: "Another delegation has the floor.",
   LANGUAGE_GATE_CLOSED: "The text must first be conformed in all working languages.",
+  NO_ELIGIBLE_DELEGATION:
+    "No delegation may vote at this round table. The objects are the delegations whose credentials are pending.",
   POINT_OF_ORDER_PENDING: "A point of order waits for the ruling of the chair.",
   POINTS_OF_ORDER_ONLY: "While a ballot is open, only points of order about the vote are possible.",
   QUORUM_NOT_MET: "Too few delegations are present.",
@@ -86,6 +88,7 @@ export const REASONS = {
   ANNULMENT_PROPOSED: "The annulment of this ballot is already proposed.",
   BALLOT_CLOSED: "The ballot accepts no more votes.",
   BALLOT_CLOSES_EARLIER: "The ballot closes before the countdown would end.",
+  BALLOT_LIST_EMPTY: "The ballot has no eligible delegation. It must be cancelled or, after its close, annulled.",
   BALLOT_SEAL_FAULTY: "The secret ballot cannot accept votes on this server or cannot be counted.",
   COUNTDOWN_RUNNING: "The countdown is already running.",
   INTENTION_RECORDED: "The delegation has already recorded its intention.",

@@ -94,6 +94,7 @@ describe("conference files through the API", () => {
         expect.stringContaining("UP has no FACILITATOR"),
         expect.stringContaining("DOWN has no FACILITATOR"),
         "DOWN has no agenda item.",
+        expect.stringMatching(/credentials are pending: rs\. .*acceptCredentials/),
       ],
     });
     expect(await editions(code)).toEqual([]);

@@ -131,6 +131,11 @@ describe("a conference without credentials", () => {
     expect(await holdVote(conference)).toBe(5);
   });
 
+  it("gets no warning about pending credentials", async () => {
+    const file = commission((one) => (one.conference.requiresCredentials = false));
+    expect((await preview(file)).preview.warningDetails).toMatchObject([{ kind: "NO_FACILITATOR" }]);
+  });
+
   it("is refused if its file rejects a delegation", async () => {
     const file = commission((one) => (one.conference.requiresCredentials = false));
     file.delegations[1].credentials = "REJECTED";
@@ -158,6 +163,7 @@ describe("the title of a series", () => {
     const titles = "seriesTitle series { title }";
     expect((await preview(commission(edition(3, "Danube Commission")))).preview.warningDetails).toEqual([
       { kind: "NO_FACILITATOR", path: "/roundTables/0", subjects: ["Plenary"] },
+      { kind: "CREDENTIALS_PENDING", path: "/delegations", subjects: ["at", "de", "hu", "sk", "rs"] },
       { kind: "SERIES_RENAMED", path: "/series/title", subjects: ["River Commission", "Danube Commission"] },
     ]);
     expect((await second.read(titles)).series.title).toBe("River Commission");

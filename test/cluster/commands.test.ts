@@ -25,6 +25,7 @@ import { programFile } from "../support/quick.mjs";
 const EXAMPLE = join(packageRoot(), "data/example-conference.json");
 const NOWHERE = "postgres://rotunda:very-secret-word@127.0.0.1:1/rotunda";
 const CODE = /\b[0-9A-Z]{5}(?:-[0-9A-Z]{5}){2}\b/g;
+const PENDING = /^Warning: .* credentials are pending: rs\. .*acceptCredentials/m;
 const UNKNOWN = "019aa000-0000-7000-8000-000000000000";
 
 const scratch = mkdtempSync(join(tmpdir(), "rotunda-commands-"));
@@ -90,7 +91,7 @@ describe("npm run import", () => {
       "SELECT (SELECT count(*) FROM series) AS series, (SELECT count(*) FROM live_event) AS events",
     );
     const { code, out, err } = await run("import", [EXAMPLE, "--dry-run"]);
-    expect({ code, err }).toEqual({ code: 0, err: "" });
+    expect({ code, err }).toEqual({ code: 0, err: expect.stringMatching(PENDING) });
     expect(out).toContain("RIVERS 3, Third Annual Meeting of River Authorities. Nothing was loaded.");
     expect(
       await rows("SELECT (SELECT count(*) FROM series) AS series, (SELECT count(*) FROM live_event) AS events"),
@@ -109,7 +110,7 @@ describe("npm run import", () => {
     ];
     for (const environment of environments) {
       const { code, out, err } = await run("import", [EXAMPLE, "--dry-run"], environment);
-      expect({ code, err }).toEqual({ code: 0, err: "" });
+      expect({ code, err }).toEqual({ code: 0, err: expect.stringMatching(PENDING) });
       expect(out).toContain("It was tried in an empty database");
     }
     expect(existsSync(unused)).toBe(false);
@@ -191,6 +192,7 @@ describe("npm run import", () => {
     writeFileSync(future, readFileSync(EXAMPLE, "utf8").replaceAll("2027-", "2127-"));
     const { code, out, err } = await run("import", [future]);
     expect(code).toBe(0);
+    expect(err).toMatch(PENDING);
     expect(out.match(CODE)).toEqual([out.trim()]);
     const { viewer } = await infrastructure.signIns.signIn(out, "test");
     expect(viewer.displayName).toBe("Secretariat");

@@ -1,5 +1,5 @@
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
@@ -22,9 +22,10 @@ import {
   withLockedBallotAsChair,
 } from "./lock-ballot.js";
 import { closeBallot } from "./close-ballot.js";
+import { Decision } from "./decision.entity.js";
 import { declareDecision } from "./declare-decision.js";
 import type { SealingService } from "./secret/sealing.service.js";
-import { releaseSubject } from "./ballot-subject.js";
+import { isSettled, releaseSubject } from "./ballot-subject.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
 
 /** Allowed length of a countdown. */
@@ -32,6 +33,9 @@ const COUNTDOWN_SECONDS = { minimum: 3, maximum: 600 };
 
 /** The maximum number of seconds that one request can add to a ballot. */
 const MOST_SECONDS_ADDED = 3_600;
+
+const NOBODY_ELIGIBLE = "No delegation is eligible in this ballot, so it cannot decide anything.";
+const VOTE_AGAIN = "Accept pending credentials with acceptCredentials, then open a new ballot.";
 
 /** Ends ballots: schedules the close, closes and counts, cancels, and declares decisions. */
 export class BallotClosingService {
@@ -131,6 +135,8 @@ export class BallotClosingService {
         "Closing a ballot",
         async (tx, { ballot, admission }) => {
           requireAcceptingVotes(ballot);
+          if (await hasEmptyList(tx, ballot))
+            refuseState("BALLOT_LIST_EMPTY", ballot, `${NOBODY_ELIGIBLE} End it with cancelBallot. ${VOTE_AGAIN}`);
           await closeBallot(tx, ballot, admission.participationId, this.secrecy);
         },
       );
@@ -153,13 +159,7 @@ export class BallotClosingService {
         // A secret ballot that cannot be counted can only be cancelled, so this is allowed even after its scheduled
         // close.
         if (!(await this.secrecy.isFaulty(tx, ballot.id))) await requireBeforeClose(tx, ballot);
-        await tx.query(
-          "UPDATE ballot SET state = 'CANCELLED', closed_at = clock_timestamp(), closed_by_id = $2, cancel_reason = $3 WHERE id = $1",
-          [ballot.id, admission.participationId, why],
-        );
-        if (ballot.mode === BallotMode.SECRET) await this.secrecy.emptyBox(tx, ballot);
-        await releaseSubject(tx, ballot);
-        publishBallotEvent(tx, BallotCancelledEvent, ballot, { ballotId: ballot.id, reason: why });
+        await this.endWithoutCount(tx, ballot, admission.participationId, why);
       },
     );
   }
@@ -177,6 +177,13 @@ export class BallotClosingService {
             "BALLOT_STATE",
             ballot,
             `The ballot is ${ballot.state}. Only the decision of a CLOSED ballot can be declared.`,
+          );
+        const { eligible, outcome } = await tx.findOneByOrFail(Decision, { ballotId: ballot.id });
+        if (eligible === 0 && isSettled(ballot, outcome))
+          refuseState(
+            "BALLOT_LIST_EMPTY",
+            ballot,
+            `${NOBODY_ELIGIBLE} Annul it with proposeAnnulment and confirmAnnulment. ${VOTE_AGAIN}`,
           );
         await declareDecision(tx, ballot);
       },
@@ -203,7 +210,8 @@ export class BallotClosingService {
         const ballot = await lockBallot(tx, id);
         // The ballot may have been extended while this transaction waited for the lock.
         if (!ballot || ballot.closedAt || !(await isPastClose(tx, ballot))) return;
-        await closeBallot(tx, ballot, null, this.secrecy);
+        if (await hasEmptyList(tx, ballot)) await this.endWithoutCount(tx, ballot, null, NOBODY_ELIGIBLE);
+        else await closeBallot(tx, ballot, null, this.secrecy);
         closed += 1;
       });
       // A ballot that cannot be closed must not keep the others open.
@@ -214,4 +222,26 @@ export class BallotClosingService {
     if (failures.length > 0) throw new AggregateError(failures, `${failures.length} ballots could not be closed`);
     return closed;
   }
+
+  /** Cancels a locked ballot. `participationId` is null if the server does it. */
+  private async endWithoutCount(
+    tx: Transaction,
+    ballot: Ballot,
+    participationId: string | null,
+    reason: string,
+  ): Promise<void> {
+    await tx.query(
+      "UPDATE ballot SET state = 'CANCELLED', closed_at = clock_timestamp(), closed_by_id = $2, cancel_reason = $3 WHERE id = $1",
+      [ballot.id, participationId, reason],
+    );
+    if (ballot.mode === BallotMode.SECRET) await this.secrecy.emptyBox(tx, ballot);
+    await releaseSubject(tx, ballot);
+    publishBallotEvent(tx, BallotCancelledEvent, ballot, { ballotId: ballot.id, reason });
+  }
+}
+
+/** Only releases up to 0.3.0 open a ballot without an eligible delegation. */
+async function hasEmptyList(tx: Transaction, { id }: Ballot): Promise<boolean> {
+  const listed: unknown[] = await tx.query("SELECT FROM ballot_eligibility WHERE ballot_id = $1 LIMIT 1", [id]);
+  return listed.length === 0;
 }

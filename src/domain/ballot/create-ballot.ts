@@ -23,6 +23,7 @@ import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { BALLOT_ROWS } from "./ballot.audit.js";
 import type { OpenBallotInput } from "./ballot.mutations.js";
+import { requireEntitledDelegations } from "./entitled-delegations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { amendmentAsSubject, textAsSubject } from "./ballot-subject.js";
@@ -83,6 +84,7 @@ export async function createBallot(
     : amendmentId === null
       ? await textAsSubject(tx, recommendation, requiredLanguages, minimum)
       : await amendmentAsSubject(tx, recommendation, amendmentId, isAnotherRound);
+  const entitled = await requireEntitledDelegations(tx, roundTable);
   const counts = await countMembers(tx, roundTable.id, ruleSet);
   const { warnings: subjectWarnings, ...subjectColumns } = subject;
   await tx.insert(Ballot, {
@@ -106,7 +108,7 @@ export async function createBallot(
     openedById: admission.participationId,
   });
   const ballot = await tx.findOneByOrFail(Ballot, { id });
-  const eligible = await freezeEligibleDelegations(tx, ballot, input.firstCalledId);
+  const eligible = await freezeEligibleDelegations(tx, ballot, entitled, input.firstCalledId);
   const sealed = ballot.mode === BallotMode.SECRET ? await secrecy!.createSeal(tx, ballot) : [];
   const warnings = [...subjectWarnings, ...sealed];
   if (warnings.length > 0) await tx.update(Ballot, { id }, { warnings });

@@ -1,16 +1,10 @@
 import { randomInt } from "node:crypto";
 import type { EntityManager } from "typeorm";
-import { ENTITLED_DELEGATION } from "../conference/delegations/delegation.policy.js";
 import { refuseInput } from "../refusals.js";
-import { PRESENT_SEAT } from "../round-table/quorum-status.js";
 import type { Ballot } from "./ballot.entity.js";
 import { BallotMode } from "./ballot.enums.js";
 import { callingOrder } from "./calling-order.rules.js";
-
-interface SeatedDelegation {
-  id: string;
-  present: boolean;
-}
+import type { SeatedMember } from "./entitled-delegations.js";
 
 /**
  * Writes the list of eligible delegations of a ballot, with the calling order if it is a roll-call vote. Returns their
@@ -19,17 +13,13 @@ interface SeatedDelegation {
 export async function freezeEligibleDelegations(
   tx: EntityManager,
   ballot: Ballot,
+  entitled: readonly SeatedMember[],
   first: string | null,
 ): Promise<number> {
-  const entitled: SeatedDelegation[] = await tx.query(
-    `SELECT d.id, ${PRESENT_SEAT} AS present FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND ${ENTITLED_DELEGATION} ORDER BY d.position`,
-    [ballot.roundTableId],
-  );
   if (first !== null && !entitled.some(({ id }) => id === first))
     refuseInput("VALUE_UNKNOWN", "firstCalledId", "This delegation is not entitled to vote at this round table.");
   const ids = entitled.map(({ id }) => id);
-  const drawn = first ?? (ids.length > 0 ? ids[randomInt(ids.length)]! : null);
+  const drawn = first ?? ids[randomInt(ids.length)]!;
   const callingIds = ballot.mode === BallotMode.ROLL_CALL ? callingOrder(ids, drawn) : null;
   await tx.query(
     `INSERT INTO ballot_eligibility (ballot_id, delegation_id, present_at_open, call_order)

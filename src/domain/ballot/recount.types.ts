@@ -34,7 +34,10 @@ export class BallotRecount {
   isConsistent!: boolean;
   @Field(() => [RecountFinding], { description: "The differences; empty if there are none." })
   findings!: RecountFinding[];
-  @Field(() => [String], { description: "What the recount could not check, and why (English)." })
+  @Field(() => [String], {
+    description:
+      "What the recount could not check and why, and whether the ballot had no eligible delegation (English).",
+  })
   notes!: string[];
 }
 

@@ -9,6 +9,7 @@ export enum ImportWarningKind {
   NO_DELEGATES = "NO_DELEGATES",
   TEXT_UNCLEAR = "TEXT_UNCLEAR",
   SERIES_RENAMED = "SERIES_RENAMED",
+  CREDENTIALS_PENDING = "CREDENTIALS_PENDING",
 }
 registerEnumType(ImportWarningKind, {
   name: "ImportWarningKind",
@@ -22,5 +23,6 @@ registerEnumType(ImportWarningKind, {
     NO_DELEGATES: { description: "Some delegations have no delegates." },
     TEXT_UNCLEAR: { description: "The paragraphs of a text need a check." },
     SERIES_RENAMED: { description: "The import gives the series another title." },
+    CREDENTIALS_PENDING: { description: "Some members cannot vote until acceptCredentials accepts their credentials." },
   },
 });

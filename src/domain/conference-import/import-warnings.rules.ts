@@ -52,12 +52,24 @@ export function importWarnings(file: ConferenceFile, formerTitle: string | null)
     const message = `These delegations cannot speak or vote, because they have no delegates: ${named(empty)}.`;
     warn("NO_DELEGATES", "/delegations", message, empty);
   }
+  warnings.push(...credentialsWarnings(file));
   if (formerTitle !== null) {
     const { code, title } = file.series;
     const message = `The series ${code} changes its title from “${formerTitle}” to “${title}”. Earlier editions keep theirs.`;
     warn("SERIES_RENAMED", "/series/title", message, [formerTitle, title]);
   }
   return warnings;
+}
+
+/** Returns a warning if members cannot vote because their credentials are pending, which is the default of a file. */
+export function credentialsWarnings({ conference, delegations, state }: ConferenceFile): Warning[] {
+  if (!conference.requiresCredentials || state === "CLOSED") return [];
+  const subjects = delegations
+    .filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING")
+    .map(({ ref }) => ref);
+  if (subjects.length === 0) return [];
+  const message = `These delegations cannot vote, because their credentials are pending: ${named(subjects)}. After the import, the secretariat can accept them with acceptCredentials, or with “Accept credentials” in the web app.`;
+  return [{ kind: ImportWarningKind.CREDENTIALS_PENDING, path: "/delegations", subjects, message }];
 }
 
 function textWarnings(recommendation: Item["recommendations"][number]): string[] {

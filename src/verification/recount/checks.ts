@@ -30,6 +30,8 @@ export function checkBallot(ballot: BallotRow, seats: readonly SeatRow[], compar
   if (ballot.mode === "SECRET") checkSecret(sheet, ballot);
   else checkVotes(sheet, ballot, comparesTimes);
   if (!ballot.decision) return sheet;
+  if (ballot.roll.length === 0)
+    sheet.note("No delegation was eligible in this ballot, so nobody could vote or object.");
   sheet.compare("ROLL", `${ballot.roll.length} on the roll`, `${ballot.decision.eligible} on the roll`);
   if (ballot.mode !== "SECRET") checkTally(sheet, ballot, ballot.decision);
   checkPresence(sheet, ballot, ballot.decision, seats, comparesTimes);

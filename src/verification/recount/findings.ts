@@ -31,7 +31,7 @@ export interface Finding {
   readonly found: string;
 }
 
-/** Something that the recount could not check, and why. */
+/** Something that the recount could not check, or that a reader of the decision should know. */
 export interface Note {
   readonly ballotId: string;
   readonly text: string;

@@ -165,10 +165,12 @@ async function requireEndorsed(tx: EntityManager, plenaryId: string, ids: readon
       );
 }
 
+/** A decision without an eligible delegation cannot be declared, and after the close of the plenary not annulled either. */
 async function requireDeclared(tx: EntityManager, plenary: RoundTable): Promise<void> {
   const undeclared: { id: string }[] = await tx.query(
     `SELECT b.id FROM ballot b JOIN decision d ON d.ballot_id = b.id JOIN recommendation r ON r.id = b.recommendation_id
-     WHERE b.round_table_id = $1 AND b.state = 'CLOSED' AND b.amendment_id IS NULL AND b.motion_id IS NULL AND d.outcome = 'ADOPTED' AND r.state = 'UNDER_CONSIDERATION'`,
+     WHERE b.round_table_id = $1 AND b.state = 'CLOSED' AND b.amendment_id IS NULL AND b.motion_id IS NULL AND d.outcome = 'ADOPTED' AND r.state = 'UNDER_CONSIDERATION'
+       AND d.eligible > 0`,
     [plenary.id],
   );
   if (undeclared.length > 0)

@@ -15,6 +15,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
 import { Shifts } from "./references.js";
+import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
 import { useRoundTable } from "./round-table-context.js";
 import { changesText } from "./text-query.js";
 import type { TextDetails } from "./types.js";
@@ -34,6 +35,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
   const { mode, majority, tallyVisibility } = terms;
   // The same key opens the same motion again only if the same values were chosen.
   const [keys] = useState(() => new Map<string, string>());
+  if (useNobodyMayVote()) return <NobodyMayVoteDialog onClose={onClose} />;
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const closesAt = hasDeadline(mode) ? deadline.closesAt() : null;

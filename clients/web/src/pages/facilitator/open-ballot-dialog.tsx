@@ -6,6 +6,7 @@ import { Dialog } from "../../parts/dialog.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { References } from "./lazy-references.js";
+import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
 import { useRoundTable } from "./round-table-context.js";
 import { ballotToRepeat, numberOf } from "./text-query.js";
 import type { Amendment, TextDetails } from "./types.js";
@@ -49,6 +50,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const deadline = useDeadline();
   const [question, setQuestion] = useState("");
   const [key, setKey] = useState(idempotencyKey);
+  if (useNobodyMayVote()) return <NobodyMayVoteDialog onClose={onClose} />;
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const closesAt = hasDeadline(mode) ? deadline.closesAt() : null;

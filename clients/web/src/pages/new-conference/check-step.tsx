@@ -76,7 +76,7 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
   );
 }
 
-/** Each warning leads to its field. The form has none for delegates: the page after the import leads to their list. */
+/** Each warning leads to its field. The form has none for delegates and their credentials: the page after the import leads to them. */
 function Warnings({ warnings, onOpen }: Pick<CheckStepProps, "onOpen"> & { readonly warnings: readonly Warning[] }) {
   const { draft } = useForm();
   const wayOut = (warning: Warning) => {
@@ -88,6 +88,6 @@ function Warnings({ warnings, onOpen }: Pick<CheckStepProps, "onOpen"> & { reado
       </button>
     );
   };
-  const shown = warnings.filter(({ kind }) => kind !== "NO_DELEGATES" && kind !== "NO_MEMBERS");
+  const shown = warnings.filter(({ kind }) => !["NO_DELEGATES", "NO_MEMBERS", "CREDENTIALS_PENDING"].includes(kind));
   return <ImportWarnings warnings={shown} wayOut={wayOut} />;
 }

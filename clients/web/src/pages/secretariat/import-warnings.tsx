@@ -32,7 +32,8 @@ function sentenceOf(group: readonly Warning[]): ReactNode {
   const { kind, message } = group[0]!;
   const subjects = group.flatMap((warning) => warning.subjects);
   if (kind === "SERIES_RENAMED") return t("warning.SERIES_RENAMED", { former: subjects[0]!, title: subjects[1]! });
-  if (kind === "NO_DELEGATES") return t("warning.NO_DELEGATES", { count: subjects.length });
+  if (kind === "NO_DELEGATES" || kind === "CREDENTIALS_PENDING")
+    return t(`warning.${kind}`, { count: subjects.length });
   // Only the server's sentence says what is unclear.
   if (kind === "TEXT_UNCLEAR") return <span lang="en">{message}</span>;
   return t(`warning.${kind}`, { names: list(subjects) });

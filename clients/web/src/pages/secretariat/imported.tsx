@@ -11,6 +11,7 @@ import type { ImportedConference, Warning } from "./use-conference-import.js";
 /** The pages on which the secretariat can act on a warning after the import. For the other kinds, the file must change. */
 export const PAGES_OF_WARNINGS: Partial<Record<ImportWarningKind, { readonly path: string; readonly label: Key }>> = {
   NO_DELEGATES: { path: "list", label: "desk.list" },
+  CREDENTIALS_PENDING: { path: "delegations", label: "desk.delegations" },
   NO_FACILITATOR: { path: "set-up", label: "desk.conference" },
   NO_AGENDA: { path: "overview", label: "desk.overview" },
   TEXT_UNCLEAR: { path: "texts", label: "desk.texts" },

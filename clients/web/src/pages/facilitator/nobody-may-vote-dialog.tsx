@@ -1,0 +1,31 @@
+import { list } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { Dialog } from "../../parts/dialog.js";
+import { nameOf } from "../../parts/names.js";
+import { useRoundTable } from "./round-table-context.js";
+
+/** Takes the place of a dialog that opens a ballot, and says what must happen first. */
+export function NobodyMayVoteDialog({ onClose }: { readonly onClose: () => void }) {
+  const { seats } = useRoundTable().roundTable;
+  const pending = seats
+    .map(({ delegation }) => delegation)
+    .filter(({ kind, credentials }) => kind === "MEMBER" && credentials === "PENDING");
+  return (
+    <Dialog
+      title={t("opening.nobody.title")}
+      onClose={onClose}
+      actions={
+        <button type="button" className="button" onClick={onClose}>
+          {t("page.cancel")}
+        </button>
+      }
+    >
+      <p className="notice is-warning">{t(pending.length > 0 ? "opening.nobody.accept" : "opening.nobody.other")}</p>
+      {pending.length > 0 && <p>{t("opening.nobody.pending", { names: list(pending.map(nameOf)) })}</p>}
+    </Dialog>
+  );
+}
+
+export function useNobodyMayVote(): boolean {
+  return !useRoundTable().roundTable.seats.some(({ delegation }) => delegation.mayVote);
+}
