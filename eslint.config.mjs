@@ -64,6 +64,13 @@ const spreadOfLiteral = {
   message: "Write the properties themselves instead of ...{ a, b }.",
 };
 
+const useSeed =
+  "Use `random` of test/support/seed.ts for a choice, and randomUUID() or randomBytes() for a unique name.";
+const importsWithoutSeed = [
+  { name: "fast-check", message: "Import test/support/fast-check.ts, which sets the seed." },
+  ...["node:crypto", "crypto"].map((name) => ({ name, importNames: ["randomInt"], message: useSeed })),
+];
+
 export default tseslint.config(
   { ignores: ["dist/", "node_modules/", ".data/", "coverage/", "clients/web/src/api/generated/"] },
   { files: ["**/*.{js,mjs,cjs,ts,tsx}"], ...js.configs.recommended },
@@ -189,7 +196,6 @@ export default tseslint.config(
     rules: {
       "max-lines-per-function": "off",
       "max-lines": ["error", { max: 620, skipBlankLines: true, skipComments: true }],
-      "no-restricted-properties": "off",
       "no-restricted-syntax": [
         "error",
         spreadOfLiteral,
@@ -211,11 +217,27 @@ export default tseslint.config(
     },
   },
   {
+    files: ["test/**/*.{ts,mjs,cjs}"],
+    ignores: ["test/support/fast-check.ts"],
+    rules: {
+      "no-restricted-imports": ["error", { paths: importsWithoutSeed }],
+      "no-restricted-properties": [
+        "error",
+        { object: "Math", property: "random", message: useSeed },
+        { property: "randomInt", message: useSeed },
+        { property: "configureGlobal", message: "This would remove the seed. Pass the options to fc.assert()." },
+      ],
+    },
+  },
+  {
     files: ["test/api/**"],
     rules: {
       "no-restricted-imports": [
         "error",
-        { patterns: [{ group: ["**/src/**"], message: "API tests speak to the server like any client." }] },
+        {
+          paths: importsWithoutSeed,
+          patterns: [{ group: ["**/src/**"], message: "API tests speak to the server like any client." }],
+        },
       ],
     },
   },

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
@@ -90,7 +90,7 @@ describe("the opening of a ballot", () => {
     ],
     ["a text, which needs no warning", async () => ({ recommendationId: await proposeText() }), 0],
   ])("returns the same warnings when the request is repeated: %s", async (_what, prepare, count) => {
-    const input = { ...(await prepare()), idempotencyKey: `open-${Math.random()}` };
+    const input = { ...(await prepare()), idempotencyKey: `open-${randomUUID()}` };
     const openOnce = () => chair.mutate("openBallot", input, "warnings ballot { id }");
     const first = await openOnce();
     expect(first.warnings).toHaveLength(count);

@@ -1,16 +1,17 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { SeededRandom } from "../soak/random/seeded-random.js";
 import type { Client } from "../support/client.js";
 import { seriesCode } from "../support/conference.js";
 import { mutate } from "../support/mutated-file.js";
+import { readSeed } from "../support/seed.js";
+import { SeededRandom } from "../support/seeded-random.js";
 import { useServer } from "../support/server.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));
 const EXAMPLE = data("example-conference.json");
 const DEMO = ["hncb-12", "hncb-15", "rehearsal-1"].map((name) => data(`demo/${name}.json`));
 const FILES = Number(process.env["MUTATED_FILES"] ?? 30);
-const SEED = Number(process.env["RANDOM_SEED"] ?? 20_190_409);
+const SEED = readSeed({ variable: "RANDOM_SEED" });
 
 /** Returns the example conference in a series of this test file. */
 function example(number: number, change: (file: any) => void): string {

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { decodeJwt, SignJWT } from "jose";
 import { connect, type Socket } from "node:net";
@@ -106,7 +107,7 @@ describe("one connection", () => {
       await refreshesWait(4);
       expect(errorCodes(await socket.execute("7", REFRESH))).toEqual(["LIMIT_EXCEEDED"]);
     });
-    await eventually(async () => (await socket.execute(String(Math.random()), REFRESH)).data !== undefined);
+    await eventually(async () => (await socket.execute(randomUUID(), REFRESH)).data !== undefined);
     await socket.close();
   });
 

@@ -8,6 +8,7 @@ import { contractOperation } from "../support/contract.js";
 import { eventually } from "../support/eventually.js";
 import { restoreTopic } from "../support/restore.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { random } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 
 const EVENTS = `subscription E($id: ID!, $after: String) {
@@ -242,6 +243,6 @@ class Resumer {
     const { socket } = this;
     setTimeout(() => {
       if (this.isBreaking) socket?.terminate();
-    }, Math.random() * 25);
+    }, random.next() * 25);
   }
 }

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
+import { random } from "../support/seed.js";
 import { admitted, type Person, signInViewers, type Viewers } from "../support/viewers.js";
 import type { Client, Watch } from "../support/client.js";
 import { metricOf } from "../support/metrics.js";
@@ -89,8 +90,8 @@ describe("subscriptions with the same document", () => {
   };
 
   it(`show each viewer the same as an execution for this viewer alone, for ${DOCUMENTS} random documents`, async () => {
-    const random = Array.from({ length: DOCUMENTS }, () => SHAREABLE.filter(() => Math.random() < 0.5));
-    for (const selections of [SHAREABLE, ...random]) {
+    const subsets = Array.from({ length: DOCUMENTS }, () => SHAREABLE.filter(() => random.maybe()));
+    for (const selections of [SHAREABLE, ...subsets]) {
       // With one selection that depends on the viewer, the whole document is executed for each viewer.
       const personal = "... on BallotOpenedEvent { personal: ballot { myVote { choice } } }";
       const shown = await Promise.all(

@@ -1,4 +1,4 @@
-import { createHmac } from "node:crypto";
+import { createHmac, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "@jest/globals";
@@ -12,8 +12,7 @@ import { columnsContaining } from "../support/sql.js";
 const SIGN_IN = contractOperation("SignIn");
 
 /** Returns a code in the usual format that belongs to nobody. */
-const unknownCode = (): string =>
-  Array.from({ length: 6 }, () => Math.random().toString(36).slice(2, 7).padEnd(5, "a")).join("-");
+const unknownCode = (): string => Array.from({ length: 6 }, () => randomUUID().slice(0, 5)).join("-");
 
 describe("signing in with a personal access code", () => {
   const server = useServer();

@@ -14,6 +14,7 @@ import {
 import { Follower } from "../support/follower.js";
 import { DemoPeople, retry } from "../support/demo-people.js";
 import { volume } from "../support/quick.mjs";
+import { random } from "../support/seed.js";
 import { redisUrl } from "../support/services.js";
 import {
   asSeenByObserver,
@@ -28,7 +29,6 @@ const ENDS = Number(process.env["ADMISSION_ENDS"] ?? volume({ full: 150, quick: 
 const LANES = volume({ full: 20, quick: 6 });
 const WITHDRAWN = volume({ full: 40, quick: 12 });
 const SECRETARIAT = "secretariat";
-const any = <T>(some: readonly T[]): T => some[Math.floor(Math.random() * some.length)]!;
 
 /** A subscription that ended with its admission. */
 interface Ended {
@@ -83,12 +83,14 @@ describe.each(["postgres", "redis"])("revoked admissions on three nodes with an 
   /** Appoints a person, waits until the person has received 0 to 3 events from one node, and ends the appointment on another. */
   const appointAndEnd = async (person: Head, role: string): Promise<Follower> => {
     const { participationId } = person;
-    const roundTable = any(roundTables.filter((one) => one.kind === "REGIONAL" && one.id !== person.roundTableId));
+    const roundTable = random.pick(
+      roundTables.filter((one) => one.kind === "REGIONAL" && one.id !== person.roundTableId),
+    );
     const node = people.anyNode();
     const input = { roundTableId: roundTable.id, participationId, role };
     const { appointment } = await mutation(people.anyNode(), "appoint", input, "appointment { id }");
     const [follower, from] = await follow(person.code, node, roundTable);
-    const events = Math.floor(Math.random() * 4);
+    const events = random.int(0, 3);
     await eventually(() => follower.events.length >= events, 10_000, `${events} events`);
     await mutation(people.anyNode(node), "endAppointment", { appointmentId: appointment.id });
     await eventually(() => isOver(follower), 10_000, "the end");

@@ -1,12 +1,13 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
+import fc from "../support/fast-check.js";
 import { docxParagraphs, pdfWords } from "../support/file-contents.js";
 import { download, downloadRows } from "../support/files.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, propose } from "../support/plenary.js";
 import { expectSuccess } from "../support/presentation.js";
+import { readSeed } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 import { structured } from "../support/structured-text.js";
 import { renderDocx } from "../../src/domain/documents/formats/render-docx.js";
@@ -14,7 +15,7 @@ import { renderCsv } from "../../src/domain/documents/formats/render-csv.js";
 import { renderPdf } from "../../src/domain/documents/formats/render-pdf.js";
 import type { Block } from "../../src/domain/documents/document.js";
 
-const SEED = Number(process.env["RANDOM_SEED"] ?? 20_190_409);
+const SEED = readSeed({ variable: "RANDOM_SEED" });
 /** A4 with margins of 22 mm, in points. The last letter of a broken run can stand in the margin. */
 const [LEFT, RIGHT, LETTER] = [62, 534, 11];
 

@@ -6,6 +6,7 @@ import { type Cluster, startCluster } from "../support/cluster.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
 import { followRoundTable } from "../support/open-round-table.js";
+import { random } from "../support/seed.js";
 import { redisUrl } from "../support/services.js";
 import { seqOf } from "../support/received-events.js";
 
@@ -98,7 +99,7 @@ describe.each(["postgres", "redis"])("three nodes that are connected by %s", (tr
     const chair = await at(2, "demo-facilitator-europe");
     const ballotId = (await chair.execute("OpenBallot", { recommendationId: textId })).ballot.id as string;
     const cast = async (code: string, node: number): Promise<[code: string, type: string]> => {
-      await sleep(Math.random() * 150);
+      await sleep(random.next() * 150);
       const input = { ballotId, choice: "FOR", idempotencyKey: `${code} ${textId}` };
       return [code, (await (await at(node, code)).execute("CastVote", input)).__typename];
     };

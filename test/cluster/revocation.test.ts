@@ -6,6 +6,7 @@ import { Transactions } from "../../src/event-log/transactions.js";
 import { startApp, type TestApp } from "../support/app.js";
 import { ChaosTransport, LocalNetwork } from "../support/chaos-transport.js";
 import { volume } from "../support/quick.mjs";
+import { random, readSeed } from "../support/seed.js";
 import { HUB_OPTIONS, TestSubscriber } from "../support/test-subscriber.js";
 
 const ROUNDS = volume({ full: 1_000, quick: 200 });
@@ -21,7 +22,13 @@ describe("a revoked admission, on another node that receives only 70 % of the hi
   it(`ends subscriptions before the revoking event in ${ROUNDS} rounds, while others get every event`, async () => {
     const network = new LocalNetwork();
     const chaos = [1, 2].map(
-      (seed) => new ChaosTransport(network.node(), { seed, drop: 0.3, duplicate: 0.2, delay: 30 }),
+      (number) =>
+        new ChaosTransport(network.node(), {
+          seed: readSeed({ variable: "CHAOS_SEED" }) + number,
+          drop: 0.3,
+          duplicate: 0.2,
+          delay: 30,
+        }),
     );
     const { database } = app.infrastructure;
     const journal = new Journal(database);
@@ -33,7 +40,7 @@ describe("a revoked admission, on another node that receives only 70 % of the hi
     const append = (node: number, topicId: string, revokes: string[] = []): Promise<void> =>
       nodes[node]!.run(null, async (tx) => {
         const events = [{ topicId, kind: "TEST", payload: {}, revokes }];
-        if (revokes.length > 0 || Math.random() >= 0.1) return tx.append(events);
+        if (revokes.length > 0 || !random.maybe(0.1)) return tx.append(events);
         await appendEvents(tx, events, null);
         throw new Error("rolled back");
       }).catch((error: Error) => {

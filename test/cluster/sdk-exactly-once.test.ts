@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { type Live, type LiveState, resume } from "../../clients/sdk/live.js";
 import { cursorOf, FakeFeed, soon, until } from "../client/fake-feed.js";
+import fc from "../support/fast-check.js";
 
 /** An app that stores the number of the last event and records an error for each event that is not the next one. */
 class App {

@@ -11,6 +11,7 @@ import { everySelection, publishedSchema } from "../support/published-schema.js"
 import { bearer, post } from "../support/raw-requests.js";
 import { type Waits, withLock } from "../support/round-table-lock.js";
 import { castSecretVotes } from "../support/secret-ballots.js";
+import { random } from "../support/seed.js";
 import { type OpenServer, openServer, useServer } from "../support/server.js";
 import { admitted, outsiders, people, type Person, signInViewers, type Viewers } from "../support/viewers.js";
 
@@ -103,7 +104,7 @@ describe("requests that share a read", () => {
     if (!isObjectType(type)) throw new Error("There is no type RoundTable");
     const selections = everySelection(type, 4);
     for (let count = 0; count < DOCUMENTS; count += 1) {
-      const chosen = Array.from({ length: 6 }, () => selections[Math.floor(Math.random() * selections.length)]!);
+      const chosen = Array.from({ length: 6 }, () => random.pick(selections));
       const query = `query Q($id: ID!) { roundTable(id: $id) { ${chosen.join(" ")} } }`;
       const responses = await expectSameResponses(people, query, { id: roundTable.id });
       for (const person of outsiders) expect(responses.get(person)).toBe('{"data":{"roundTable":null}}\n');

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, describe, expect, it } from "@jest/globals";
 import { execFile } from "node:child_process";
-import { createHmac, randomBytes, randomInt, randomUUID } from "node:crypto";
+import { createHmac, randomBytes, randomUUID } from "node:crypto";
 import { setImmediate as turn, setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
@@ -13,11 +13,12 @@ import { InProcessTransport, type Transport } from "../../src/event-log/transpor
 import { packageRoot } from "../../src/platform/package-root.js";
 import { BreakableConnection, ChaosTransport, LocalNetwork } from "../support/chaos-transport.js";
 import { eventually } from "../support/eventually.js";
+import { readSeed } from "../support/seed.js";
 import { databaseOnServer, redisUrl } from "../support/services.js";
 
 const [postgres, redis] = await Promise.all([databaseOnServer(), redisUrl()]);
 const prefix = `rotunda-test-${randomBytes(6).toString("hex")}`;
-const seed = Number(process.env["CHAOS_SEED"] ?? randomInt(2 ** 31));
+const seed = readSeed({ variable: "CHAOS_SEED" });
 const sign = (text: string): string => createHmac("sha256", prefix).update(text).digest("base64url");
 
 const opened: { close(): Promise<void> }[] = [];

@@ -3,12 +3,12 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import * as wsModule from "ws";
 import { WebSocket, WebSocketServer } from "ws";
 import { frames, framesLength, prefixOf } from "../../src/platform/http/frames.js";
 import { Socket } from "../../src/platform/http/socket.js";
 import { eventually } from "../support/eventually.js";
+import fc from "../support/fast-check.js";
 
 /** Creates frames in ws. It is not part of the public types. */
 const { Sender } = wsModule as unknown as { Sender: { frame(data: Buffer, options: object): Buffer[] } };

@@ -1,7 +1,7 @@
-import { randomInt } from "node:crypto";
 import { expect, it } from "@jest/globals";
 import type { AcceptedRequest, ArrangementProblem } from "../../src/domain/bilaterals/arrangement.rules.js";
 import { solveArrangement } from "../../src/domain/bilaterals/solve-arrangement.js";
+import { random } from "../support/seed.js";
 
 const DELEGATIONS = 150;
 const REQUESTS = 600;
@@ -18,7 +18,10 @@ function largeProblem(): ArrangementProblem {
   const pairs = new Set<string>();
   while (pairs.size < REQUESTS) {
     // Some delegations are asked much more often than others.
-    const [one, other] = [randomInt(DELEGATIONS), Math.floor(randomInt(DELEGATIONS) ** 2 / DELEGATIONS)];
+    const [one, other] = [
+      random.int(0, DELEGATIONS - 1),
+      Math.floor(random.int(0, DELEGATIONS - 1) ** 2 / DELEGATIONS),
+    ];
     if (one !== other) pairs.add([one, other].sort((a, b) => a - b).join(" "));
   }
   const requests = [...pairs].map((pair, index): AcceptedRequest => {

@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import fc, { type GeneratorValue } from "fast-check";
 import {
   getNamedType,
   type GraphQLOutputType,
@@ -11,6 +10,7 @@ import {
 } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import fc, { type GeneratorValue } from "../support/fast-check.js";
 import { volume } from "../support/quick.mjs";
 import { bearer, post, RawSocket } from "../support/raw-requests.js";
 import { faultsLogged } from "../support/faults.js";
@@ -18,12 +18,13 @@ import { hostileValues } from "../support/hostile-input.js";
 import { problemsIn } from "../support/response-check.js";
 import { publishedSchema, type RootField, rootFields, someValue } from "../support/published-schema.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { readSeed } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 
 /** How many documents are sent over HTTP. A fifth as many sockets send up to 25 messages each. */
 const DOCUMENTS = Number(process.env["FUZZ_DOCUMENTS"] ?? volume({ full: 1_500, quick: 300 }));
 /** Another seed makes other documents. */
-const SEED = Number(process.env["FUZZ_SEED"] ?? 20_190_409);
+const SEED = readSeed({ variable: "FUZZ_SEED" });
 const TIMEOUT = 60_000 + DOCUMENTS * 100;
 
 // Closing and cancelling end the round table that everything else needs. Signing out ends the sign-in of a person.

@@ -1,15 +1,16 @@
 import { beforeAll, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
+import fc from "../support/fast-check.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { rulesWith } from "../support/rules.js";
+import { readSeed } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 
 /** How many random actions are compared with the model. */
 const STEPS = Number(process.env["SPEAKING_STEPS"] ?? 800);
 /** Another seed makes other actions. */
-const SEED = Number(process.env["SPEAKING_SEED"] ?? 20_190_411);
+const SEED = readSeed({ variable: "SPEAKING_SEED", fixed: 20_190_411 });
 
 const ACTIONS = {
   STATEMENT: "requestFloor",

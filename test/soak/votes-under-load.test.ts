@@ -8,6 +8,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { contractOperation } from "../support/contract.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { rulesWith } from "../support/rules.js";
+import { random } from "../support/seed.js";
 import { useServer } from "../support/server.js";
 
 const HOSTILE_ADDRESS = "203.0.113.7";
@@ -95,7 +96,7 @@ describe("while one client keeps 500 requests running, votes take at most twice 
     const durations: number[] = [];
     const heads = [...roundTable.heads.values()];
     for (let index = 0; index < VOTES_PER_ROUND; index += 1) {
-      const choice = ["FOR", "AGAINST"][Math.floor(Math.random() * 2)];
+      const choice = random.pick(["FOR", "AGAINST"]);
       const started = performance.now();
       const result = await heads[index % heads.length]!.mutate("changeVote", { ballotId, choice });
       durations.push(performance.now() - started);

@@ -1,4 +1,5 @@
 import pg from "pg";
+import { readSeed } from "./seed.js";
 
 /** How many notifications and transactions were disturbed in a database. */
 export interface ChaosCounts {
@@ -18,10 +19,10 @@ const CHAOS = `
   CREATE SEQUENCE chaos.duplicated;
   CREATE SEQUENCE chaos.rolled_back;
   CREATE FUNCTION chaos.pg_notify(channel text, payload text) RETURNS void LANGUAGE plpgsql AS $$
-    DECLARE choice float := random();
+    DECLARE choice float;
     BEGIN
       IF length(payload) > 22 THEN
-        PERFORM nextval('chaos.sent');
+        choice := (hashint8extended(nextval('chaos.sent'), ${readSeed({ variable: "CHAOS_SEED" })}) & 1023) / 1024.0;
         IF choice < 0.3 THEN PERFORM nextval('chaos.dropped'); RETURN; END IF;
         IF choice > 0.8 THEN
           PERFORM nextval('chaos.duplicated'), pg_catalog.pg_notify(channel, payload || right(payload, 22));

@@ -1,4 +1,5 @@
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { random } from "./seed.js";
 
 /** A proxy for Redis that drops some events on their way to Redis and delivers others twice. */
 export interface ChaosRedis {
@@ -58,14 +59,14 @@ function replacement(parts: readonly Buffer[], counts: ChaosRedis["counts"]): Bu
   const name = texts[0]!.toUpperCase();
   if (name === "XADD" && !texts[1]!.includes(":wake:")) {
     counts.sent += 1;
-    if (Math.random() >= 0.3) return null;
+    if (!random.maybe(0.3)) return null;
     counts.dropped += 1;
     return command(["ECHO", texts[5]!]);
   }
-  if (name !== "XREAD" || Math.random() >= 0.2) return null;
+  if (name !== "XREAD" || !random.maybe(0.2)) return null;
   const keys = texts.slice(texts.indexOf("STREAMS") + 1);
   const count = keys.length / 2;
-  const place = Math.floor(Math.random() * count);
+  const place = random.int(0, count - 1);
   const seq = Number(/^([1-9]\d*)-0$/.exec(keys[count + place]!)?.[1] ?? 0);
   if (seq === 0 || keys[place]!.includes(":wake:")) return null;
   counts.duplicated += 1;

@@ -1,6 +1,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { LiveEvent, TopicHead } from "../../src/event-log/live-event.js";
 import { InProcessTransport, type Transport } from "../../src/event-log/transport.js";
+import { SeededRandom } from "./seeded-random.js";
 
 export interface Chaos {
   /** The same seed makes the same choices. Include `summary()` in the message of a failing test. */
@@ -18,14 +19,14 @@ export interface Chaos {
  */
 export class ChaosTransport implements Transport {
   readonly counts = { received: 0, dropped: 0, duplicated: 0, delivered: 0 };
-  private readonly random: () => number;
+  private readonly random: SeededRandom;
   private readonly timers = new Set<NodeJS.Timeout>();
 
   constructor(
     private readonly inner: Transport,
     private readonly chaos: Chaos,
   ) {
-    this.random = randomOf(chaos.seed);
+    this.random = new SeededRandom(chaos.seed);
   }
 
   summary(): string {
@@ -65,14 +66,14 @@ export class ChaosTransport implements Transport {
   private disturb(deliver: () => void): void {
     const { drop = 0.3, duplicate = 0.2, delay = 50 } = this.chaos;
     this.counts.received += 1;
-    const choice = this.random();
+    const choice = this.random.next();
     if (choice < drop) {
       this.counts.dropped += 1;
       return;
     }
     const copies = choice < drop + duplicate ? 2 : 1;
     this.counts.duplicated += copies - 1;
-    for (let copy = 0; copy < copies; copy += 1) this.later(this.random() * delay, deliver);
+    for (let copy = 0; copy < copies; copy += 1) this.later(this.random.next() * delay, deliver);
   }
 
   private later(milliseconds: number, deliver: () => void): void {
@@ -169,15 +170,4 @@ export class BreakableConnection {
       if (!this.silent.has(from)) to.destroy();
     });
   }
-}
-
-/** mulberry32: returns numbers from 0 up to 1. */
-function randomOf(seed: number): () => number {
-  let state = seed >>> 0;
-  return () => {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4_294_967_296;
-  };
 }

@@ -1,8 +1,9 @@
+import { randomBytes } from "node:crypto";
 import type { Client } from "./client.js";
 import type { TestServer } from "./server.js";
 
 /** Files share a server, so each file imports conferences into its own series. */
-const FILE = Math.random().toString(36).slice(2, 7).toUpperCase().padEnd(5, "0");
+const FILE = randomBytes(4).readUInt32LE().toString(36).slice(-5).toUpperCase().padEnd(5, "0");
 
 /** Returns the code of a series that no other file uses. `prefix` has up to 7 letters. */
 export function seriesCode(prefix: string): string {

@@ -1,5 +1,6 @@
 import { Client } from "./client.js";
 import type { Cluster } from "./cluster.js";
+import { random } from "./seed.js";
 
 /** People of the demo conference in a cluster. Each signs in once, and the token is valid at all nodes. */
 export class DemoPeople {
@@ -13,7 +14,7 @@ export class DemoPeople {
 
   anyNode(but = -1): number {
     const others = [...this.runningNodes].filter((node) => node !== but);
-    return others[Math.floor(Math.random() * others.length)]!;
+    return random.pick(others);
   }
 
   urlOf(node: number): string {

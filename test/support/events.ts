@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import type { Client } from "./client.js";
 import { followRoundTable, type OpenRoundTable } from "./open-round-table.js";
 
@@ -12,7 +13,7 @@ export async function eventsDuring(
   selection = "",
   subscriber: Client = chair,
 ): Promise<any[]> {
-  const lastComment = `Last event: ${Math.random()}`;
+  const lastComment = `Last event: ${randomUUID()}`;
   const comment = "... on CommentPostedEvent { comment { body } }";
   const watch = await followRoundTable(subscriber, id, `__typename ${comment} ${selection}`);
   await work();

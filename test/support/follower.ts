@@ -1,5 +1,6 @@
 import { type ClientOptions, WebSocket } from "ws";
 import { EVENTS_SUBSCRIPTION, type ReceivedEvent, toReceivedEvent } from "./received-events.js";
+import { random } from "./seed.js";
 
 /**
  * A subscriber without graphql-ws. It follows a round table, reconnects after a lost connection, and resumes after the
@@ -66,7 +67,7 @@ export class Follower {
       this.closeCodes.push(code);
       if (this.stopped || this.hasEnded || code === 4401) return;
       this.reconnects += 1;
-      setTimeout(() => this.connect(), 5 + Math.random() * 30);
+      setTimeout(() => this.connect(), 5 + random.next() * 30);
     });
   }
 

@@ -1,10 +1,10 @@
-import fc from "fast-check";
 import {
   MAJORITY_BASES,
   majorityNamed,
   type MajorityRule,
   STANDARD_MAJORITIES,
 } from "../../src/domain/conference/rule-set.rules.js";
+import fc from "./fast-check.js";
 
 /** Returns a standard majority. */
 export const standard = (name: string): MajorityRule => majorityNamed({ majorities: [] }, name);

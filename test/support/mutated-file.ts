@@ -1,4 +1,4 @@
-import type { SeededRandom } from "../soak/random/seeded-random.js";
+import type { SeededRandom } from "./seeded-random.js";
 
 interface Place {
   readonly parent: Record<string, unknown>;

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import type { SecureContext } from "node:tls";
 import { WebSocket } from "ws";
@@ -22,7 +23,7 @@ export interface Payload {
 export type ExecuteOperation = (payload: Payload) => Promise<Reply>;
 
 /** The client address that a server behind a proxy sees. Failed sign-ins are counted per address. */
-const ADDRESS = { "x-forwarded-for": `10.${[0, 0, 0].map(() => Math.floor(Math.random() * 256)).join(".")}` };
+const ADDRESS = { "x-forwarded-for": `10.${randomBytes(3).join(".")}` };
 
 /** Sends an HTTP request with any content. */
 export async function post(

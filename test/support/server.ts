@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, type KeyObject } from "node:crypto";
+import { createPrivateKey, createPublicKey, type KeyObject, randomBytes } from "node:crypto";
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "@jest/globals";
@@ -96,7 +96,7 @@ export class OpenServer implements TestServer {
   readonly databaseUrl: string;
   readonly keyDir: string;
   /** Failed sign-ins are counted per client address, so each file has its own address. */
-  private readonly address = `10.${[0, 0, 0].map(() => Math.floor(Math.random() * 256)).join(".")}`;
+  private readonly address = `10.${randomBytes(3).join(".")}`;
   private readonly logStart: number;
   private readonly clients: Client[] = [];
   private database: pg.Client | undefined;

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { AmendmentKind } from "../../src/domain/recommendation/amendments/amendment.enums.js";
 import {
   applyChange,
@@ -15,6 +14,7 @@ import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.j
 import { matchParagraphs, type Paragraph, sortParagraphs } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { comparePlaces, placeBetween } from "../../src/domain/recommendation/place.rules.js";
 import { diffWords } from "../../src/domain/recommendation/word-diff.rules.js";
+import fc from "../support/fast-check.js";
 import { adopt, adoptAll, type AmendedText } from "./amended-text.js";
 
 const word = fc.constantFrom("officers", "databases", "access", "border", "invites", "urges", "the", "وصول", "été");

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, jest } from "@jest/globals";
-import fc from "fast-check";
 import type { AcceptedRequest, ArrangementProblem, Slot } from "../../src/domain/bilaterals/arrangement.rules.js";
 import { roundTablesInUse, roundTotals } from "../../src/domain/bilaterals/rounded-totals.rules.js";
 import { type Arrangement, solveArrangement } from "../../src/domain/bilaterals/solve-arrangement.js";
+import fc from "../support/fast-check.js";
 
 const DELEGATIONS = ["ar", "br", "ca", "dk", "eg"];
 

@@ -1,5 +1,4 @@
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { applyChanges } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
 import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
 import { proposedChanges, proposedSubChange } from "../../src/domain/recommendation/amendments/proposed-changes.js";
@@ -7,6 +6,7 @@ import { withTitle } from "../../src/domain/recommendation/amendments/title.rule
 import { editsBetween } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
 import { negotiatingText } from "../../src/domain/recommendation/brackets/negotiating-text.rules.js";
 import { Refusal } from "../../src/platform/kernel/refusal.js";
+import fc from "../support/fast-check.js";
 
 const LEVELS = { r: "PARAGRAPH", p: "PARAGRAPH", a: "SUBPARAGRAPH", i: "SUB_SUBPARAGRAPH", H: "HEADING", X: "ANNEX" };
 const BODY = "r0 r1 p2 a3 a4 i5 H6 p7 p8 X9 p10".split(" ").map((id, index) => ({
@@ -137,7 +137,7 @@ it.each(["the original", "a translation"])(
         seen.add(parent ? `to ${parent.kind}` : edits?.some(({ contested }) => contested) ? "contradicted" : kind);
       }
     });
-    fc.assert(property, { seed: 37, numRuns: 150 });
+    fc.assert(property, { numRuns: 150 });
     expect([...seen].sort()).toEqual(["ADD", "DELETE", "MOVE", "REPLACE", "contradicted", "to ADD", "to REPLACE"]);
   },
 );

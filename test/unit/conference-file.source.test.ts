@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { readConferenceFile } from "../../src/domain/conference-import/conference-file.rules.js";
 import { scanJson } from "../../src/domain/conference-import/json-source.rules.js";
+import fc from "../support/fast-check.js";
 import { EXAMPLE, exampleWith, problemsOf } from "./conference-file.example.js";
 
 describe("the source of a conference file", () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { Outcome } from "../../src/domain/ballot/ballot.enums.js";
 import { decide, type DecisionInput } from "../../src/domain/ballot/decision.rules.js";
 import { isAdopted, type VoteCounts, votesNeeded } from "../../src/domain/ballot/majority.rules.js";
 import { hasQuorum, requiredPresence } from "../../src/domain/conference/quorum.rules.js";
 import type { MajorityRule } from "../../src/domain/conference/rule-set.rules.js";
+import fc from "../support/fast-check.js";
 import { anyMajority, defined, standard } from "../support/majorities.js";
 
 const [SIMPLE, TWO_THIRDS, UNANIMITY, CONSENSUS] = ["SIMPLE", "TWO_THIRDS", "UNANIMITY", "CONSENSUS"].map(standard) as [

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { Outcome } from "../../src/domain/ballot/ballot.enums.js";
 import { decide, type DecisionInput, withoutCounts } from "../../src/domain/ballot/decision.rules.js";
 import { coarseTurnout, TURNOUT_STEP } from "../../src/domain/ballot/turnout.rules.js";
@@ -10,6 +9,7 @@ import {
   describeDisclosure,
   mayDisclose,
 } from "../../src/domain/ballot/secret/disclosure.rules.js";
+import fc from "../support/fast-check.js";
 import { anyMajority, standard } from "../support/majorities.js";
 
 const RULE: DisclosureRule = { papers: 10, hideUnanimity: true, outside: 3, repeats: 4 };

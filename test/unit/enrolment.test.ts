@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { MOST_DELEGATES, planEnrolment } from "../../src/domain/accreditation/enrolment.rules.js";
 import type { DelegationRoster, ListedRow } from "../../src/domain/accreditation/enrolment-rows.rules.js";
 import { foldName } from "../../src/domain/accreditation/person-names.rules.js";
+import fc from "../support/fast-check.js";
 
 const member = (name: string, place: string) => ({
   delegateId: `d-${name}`,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import {
   applyEdits,
   editsBetween,
   keepTypography,
 } from "../../src/domain/recommendation/amendments/word-edits.rules.js";
+import fc from "../support/fast-check.js";
 import { adopt, adoptAll, type AmendedText, amendedText, proposeText } from "./amended-text.js";
 
 /** Words that repeat, so that a comparison can align them in several ways. */

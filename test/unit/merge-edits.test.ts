@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import { mergeEdits, type Wording } from "../../src/domain/recommendation/writing/merge-edits.rules.js";
+import fc from "../support/fast-check.js";
 
 /** "- " begins a sub-paragraph, and a comma ends a preambular paragraph. */
 const wording = (texts: readonly string[], title = "Title"): Wording => ({
@@ -90,7 +90,7 @@ describe("merging two edits", () => {
         ])
           expect(mergeEdits(BASE, first!, second!)).toEqual({ ...sent, conflicts: [] });
       }),
-      { seed: 37, numRuns: 500 },
+      { numRuns: 500 },
     );
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { paragraphLabels, paragraphNumbers } from "../../src/domain/recommendation/numbering.rules.js";
 import { ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import { paragraphName } from "../../src/domain/recommendation/paragraph-name.rules.js";
 import { paragraphsHash } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { parentIndexes, structureProblem, withDescendants } from "../../src/domain/recommendation/structure.rules.js";
+import fc from "../support/fast-check.js";
 
 const LEVELS = { p: "PARAGRAPH", a: "SUBPARAGRAPH", i: "SUB_SUBPARAGRAPH", u: "UNNUMBERED", H: "HEADING", X: "ANNEX" };
 /** One letter for each paragraph; the preamble stands before the bar. */
@@ -47,7 +47,7 @@ describe("numbering", () => {
       );
       expect(new Set(labels).size).toBe(labels.length);
     });
-    fc.assert(property, { seed: 36, numRuns: 300 });
+    fc.assert(property, { numRuns: 300 });
   });
 
   it("names paragraphs in messages", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { countQuorum, isMet, type Quorum, quorumMessage } from "../../src/domain/conference/quorum.rules.js";
+import fc from "../support/fast-check.js";
 
 const HALF: Quorum = { numerator: 1, denominator: 2, strict: true };
 const attendance = (members: number, present: number) => ({

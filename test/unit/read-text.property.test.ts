@@ -1,5 +1,4 @@
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { LATIN, letters, paragraphLabels, roman } from "../../src/domain/recommendation/numbering.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../../src/domain/recommendation/paragraph.enums.js";
 import {
@@ -11,10 +10,11 @@ import {
 import { readText } from "../../src/domain/recommendation/reading/read-text.rules.js";
 import { structureProblem } from "../../src/domain/recommendation/structure.rules.js";
 import { normalizeText, textProblem, visibleText } from "../../src/platform/kernel/text.js";
+import fc from "../support/fast-check.js";
 import { wrap } from "./resolutions.example.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, UNNUMBERED, HEADING, ANNEX } = ParagraphLevel;
-const RUNS = { seed: Number(process.env["SEED"] ?? 36), numRuns: Number(process.env["RUNS"] ?? 150) };
+const RUNS = { numRuns: Number(process.env["RUNS"] ?? 150) };
 
 const WORDS = {
   EN: {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { isAdopted, votesNeeded } from "../../src/domain/ballot/majority.rules.js";
 import { requiredPresence } from "../../src/domain/conference/quorum.rules.js";
 import { STANDARD_MAJORITIES } from "../../src/domain/conference/rule-set.rules.js";
 import { canonicalJson } from "../../src/platform/kernel/json.js";
 import { canonical, digest } from "../../src/verification/recount/canonical.js";
 import { adopts, definitionOf, fewestForQuorum, fewestThatAdopt } from "../../src/verification/recount/formulas.js";
+import fc from "../support/fast-check.js";
 import { anyMajority } from "../support/majorities.js";
 
 const small = fc.integer({ min: 0, max: 40 });

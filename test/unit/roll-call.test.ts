@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { callingOrder } from "../../src/domain/ballot/calling-order.rules.js";
 import { nextToCall } from "../../src/domain/ballot/procedure/roll-call-vote.rules.js";
+import fc from "../support/fast-check.js";
 
 describe("a roll-call vote", () => {
   it("calls delegations in their order, starting with the one that was drawn", () => {

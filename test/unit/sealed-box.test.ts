@@ -12,11 +12,11 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
 import { destroyDurably, publishDurably, writeDurably } from "../../src/platform/sealing/durable-files.js";
 import { makeMaster, openKeyStore } from "../../src/platform/sealing/key-store.js";
 import { open, seal, SEALED_BYTES } from "../../src/platform/sealing/sealed-box.js";
 import { settingsProblems } from "../../src/platform/database/settings-check.js";
+import fc from "../support/fast-check.js";
 
 const directories: string[] = [];
 let directory: string;

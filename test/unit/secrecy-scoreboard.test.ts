@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { SeededRandom } from "../soak/random/seeded-random.js";
 import { chanceOf } from "../soak/secrecy/chance.js";
 import { type Guess, Scoreboard } from "../soak/secrecy/scoreboard.js";
 import { type Choice, CHOICES, shuffled, type TestBallot } from "../soak/secrecy/test-ballot.js";
+import { SeededRandom } from "../support/seeded-random.js";
 
 /** Returns a ballot in which a third of the voters have each choice. */
 function ballotOf(random: SeededRandom, size: number): TestBallot {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { SendWindow } from "../../src/platform/http/send-window.js";
+import fc from "../support/fast-check.js";
 
 const { windowBytes, bufferedBytes, pingBytes } = CONNECTION_LIMITS;
 

@@ -1,5 +1,4 @@
 import { expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { applyChanges } from "../../src/domain/recommendation/amendments/apply-amendment.rules.js";
 import { outcomesOfAdoption } from "../../src/domain/recommendation/amendments/outcomes.rules.js";
 import { proposedChanges } from "../../src/domain/recommendation/amendments/proposed-changes.js";
@@ -8,6 +7,7 @@ import { undoAdoption } from "../../src/domain/recommendation/amendments/undo-ad
 import { comparePlaces } from "../../src/domain/recommendation/place.rules.js";
 import { parentIndexes, structureProblem } from "../../src/domain/recommendation/structure.rules.js";
 import { Refusal } from "../../src/platform/kernel/refusal.js";
+import fc from "../support/fast-check.js";
 
 const LEVELS = { p: "PARAGRAPH", a: "SUBPARAGRAPH", i: "SUB_SUBPARAGRAPH", H: "HEADING", X: "ANNEX" };
 const clause = (name) => `${name}x ${name}y ${name}z;`;
@@ -72,7 +72,7 @@ function adoptAll(proposed, numbers) {
 
 const amendmentsOf = (one) => fc.array(fc.array(one, { minLength: 1, maxLength: 3 }), { minLength: 2, maxLength: 4 });
 const numbersOf = (pending) => [...new Set(pending.map(({ number }) => number))];
-const OPTIONS = { seed: 36, numRuns: 200 };
+const OPTIONS = { numRuns: 200 };
 
 it("words, splits and titles that do not contradict each other give the same text in any order, with all new words", () => {
   let compared = 0;

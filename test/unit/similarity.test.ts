@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import {
   jaccardSimilarity,
   mostSimilar,
   shinglesOf,
 } from "../../src/domain/recommendation/forwarding/similarity.rules.js";
+import fc from "../support/fast-check.js";
 
 const compare = (left: string, right: string): number => jaccardSimilarity(shinglesOf(left), shinglesOf(right));
 

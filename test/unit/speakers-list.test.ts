@@ -1,5 +1,4 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import {
   applyTransition,
   queueOf,
@@ -14,6 +13,7 @@ import {
   InterventionState,
   SpeakingPolicy,
 } from "../../src/domain/speakers-list/speakers-list.enums.js";
+import fc from "../support/fast-check.js";
 
 const { STATEMENT, QUESTION, RIGHT_OF_REPLY, EXPLANATION_OF_VOTE_BEFORE } = InterventionKind;
 const FIRST: QueueRules = { policy: SpeakingPolicy.FIRST_COME, observersLast: true };

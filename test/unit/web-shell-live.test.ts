@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
-import fc from "fast-check";
 import type { Client as Sockets } from "graphql-ws";
 import type { Client } from "urql";
 import { ServerClock } from "../../clients/web/src/live/clock.js";
 import { type Phase, watchConnection } from "../../clients/web/src/live/connection.js";
 import { EventThrottle } from "../../clients/web/src/live/throttle.js";
 import { LONG_SPREAD, refetchDelay } from "../../clients/web/src/parts/use-round-table-query.js";
+import fc from "../support/fast-check.js";
 
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());

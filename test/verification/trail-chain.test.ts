@@ -1,11 +1,11 @@
 import { describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { canonical, type JsonObject, sha256, type Value } from "../../src/verification/trail/canonical.js";
 import { Chain } from "../../src/verification/trail/chain.js";
 import { Findings } from "../../src/verification/trail/findings.js";
 import type { KeptHead } from "../../src/verification/trail/heads.js";
 import { canonicalJson, type Json } from "../../src/platform/kernel/json.js";
+import fc from "../support/fast-check.js";
 
 const SCOPE = "018f0000-0000-7000-8000-000000000001";
 const TOPIC = "018f0000-0000-7000-8000-000000000002";

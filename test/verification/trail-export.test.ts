@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
-import fc from "fast-check";
 import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +9,7 @@ import { sha256 } from "../../src/verification/trail/canonical.js";
 import { type VerificationResult, verifyExport } from "../../src/verification/trail/file.js";
 import { readHead } from "../../src/verification/trail/heads.js";
 import { linesOf } from "../../src/verification/trail/lines.js";
+import fc from "../support/fast-check.js";
 import { programFile } from "../support/quick.mjs";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 import { type CommandResult, runCommand } from "../support/command.js";

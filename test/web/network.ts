@@ -1,6 +1,7 @@
 import { createServer, connect, type Socket } from "node:net";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { random } from "../support/seed.js";
 
 /** A TCP proxy between browsers and a server, which simulates the Wi-Fi of a conference hall. */
 export interface Network {
@@ -92,7 +93,7 @@ function withDelays(): (step: () => unknown) => void {
   let last: Promise<unknown> = Promise.resolve();
   return (step) => {
     if (MAX_DELAY === 0) return void step();
-    const delay = Math.random() < 0.05 ? sleep(Math.random() * MAX_DELAY) : undefined;
+    const delay = random.maybe(0.05) ? sleep(random.next() * MAX_DELAY) : undefined;
     last = Promise.all([last, delay]).then(step);
   };
 }

@@ -2,7 +2,7 @@ import { isTemporary } from "../../../src/platform/database/errors.js";
 import { Refusal } from "../../../src/platform/kernel/refusal.js";
 import { Locale } from "../../../src/platform/graphql/locale.js";
 import type { Viewer } from "../../../src/domain/identity/viewer.policy.js";
-import type { SeededRandom } from "./seeded-random.js";
+import type { SeededRandom } from "../../support/seeded-random.js";
 import type { RandomConference, Services } from "./random-conference.js";
 import { MotionKind } from "../../../src/domain/ballot/motions/motion.enums.js";
 

@@ -25,9 +25,9 @@ import { BallotSeal } from "../../../src/domain/ballot/secret/secret.entity.js";
 import { SealingService } from "../../../src/domain/ballot/secret/sealing.service.js";
 import { SittingService } from "../../../src/domain/round-table/sitting.service.js";
 import type { Infrastructure } from "../../../src/server/infrastructure.js";
-import type { SeededRandom } from "./seeded-random.js";
 import { Recommendation } from "../../../src/domain/recommendation/recommendation.entity.js";
 import { readCurrentText } from "../../../src/domain/recommendation/text-versions.js";
+import type { SeededRandom } from "../../support/seeded-random.js";
 
 const COUNTRIES = ["ZM", "KE", "NG", "GH", "TZ", "UG", "RW", "SN", "CI"];
 const MODES = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"];

@@ -2,8 +2,9 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { recountConference } from "../../../src/verification/recount/recount.js";
 import { startApp, type TestApp } from "../../support/app.js";
 import { volume } from "../../support/quick.mjs";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import { verifiedTrail } from "../../support/verified-trail.js";
-import { SeededRandom } from "./seeded-random.js";
 import { createServices, openRandomConference } from "./random-conference.js";
 import { type ActionCounts, runRandomActions, UNAVAILABLE } from "./random-actions.js";
 import { compareWithReference } from "./reference-model.js";
@@ -12,7 +13,7 @@ const CONFERENCES = Number(process.env["RANDOM_CONFERENCES"] ?? volume({ full: 6
 const WAVES = 30;
 /** This many conferences run at the same time and share the database connections. */
 const AT_ONCE = 4;
-const SEED = Number(process.env["RANDOM_SEED"] ?? Date.now() % 1_000_000);
+const SEED = readSeed({ variable: "RANDOM_SEED" });
 
 /** The test proves something only if all of these have occurred. */
 const OUTCOMES = ["", "NO_ACTION ", "SEPARATE_VOTE "].flatMap((motion) =>

@@ -6,13 +6,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { readConfig } from "../../../src/config.js";
 import { openInfrastructure } from "../../../src/server/infrastructure.js";
-import { SeededRandom } from "../random/seeded-random.js";
 import { createAdministrator } from "../../support/administrator.mjs";
 import { query } from "../../support/chaos-database.js";
 import { Client } from "../../support/client.js";
 import { buildConference } from "../../support/conference.js";
 import { postmasterOf } from "../../support/embedded-servers.js";
 import { eventually } from "../../support/eventually.js";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import type { TestServer } from "../../support/server.js";
 import { freePort, type ServerProcess, startServer } from "../../support/server-process.js";
 import { CHOICES, type Choice, tallyOf } from "./test-ballot.js";
@@ -21,7 +22,7 @@ const SEATS = 24;
 const ROUNDS = Number(process.env["SECRET_CHAOS"] ?? 9);
 /** In the first rounds the kill comes just before the commit; in later rounds at a random time. */
 const BEFORE_COMMIT_MS = 120;
-const SEED = Number(process.env["SECRET_SEED"] ?? 1);
+const SEED = readSeed({ variable: "SECRET_SEED", fixed: 1 });
 const CAST = `mutation C($input: CastSecretVoteInput!) { castSecretVote(input: $input) { __typename ... on DomainError { code } ... on BallotSealFaulty { fault } } }`;
 const SHOWN = `query S($id: ID!) { ballot(id: $id) { state options { id choice } box { state fault } decision { outcome tally { for against abstain } paperCount } } }`;
 

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import { SeededRandom } from "../random/seeded-random.js";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import { startAttackedCluster, type AttackedCluster } from "./attacked-cluster.js";
 import { ActivitySampler } from "./capture/activity.js";
 import { collectEvidence, currentPosition, statisticsOf } from "./capture/evidence.js";
@@ -46,7 +47,7 @@ const SUCCESSFUL_ATTACKS: Readonly<Record<string, readonly string[]>> = {
 let cluster: AttackedCluster;
 let server: NaiveServer;
 const scoreboard = new Scoreboard();
-const random = new SeededRandom(20);
+const random = new SeededRandom(readSeed({ variable: "SECRET_SEED", fixed: 20 }));
 const ballots: TestBallot[] = [];
 
 beforeAll(async () => {

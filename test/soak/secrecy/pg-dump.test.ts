@@ -1,7 +1,8 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it } from "@jest/globals";
-import { SeededRandom } from "../random/seeded-random.js";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import { databaseOnServer } from "../../support/services.js";
 import { linkDump } from "./attacks/dump.js";
 import { NaiveServer } from "./naive-server.js";
@@ -35,7 +36,7 @@ async function pgDump(url: string): Promise<Map<string, string[]> | null> {
 it("a dump by pg_dump does not reveal secret votes, neither during nor after the ballot, but it reveals them in naive tables", async () => {
   const database = await databaseOnServer();
   if (!database) return;
-  const random = new SeededRandom(3);
+  const random = new SeededRandom(readSeed({ variable: "SECRET_SEED", fixed: 3 }));
   const voting = await SecretVoting.open(database.url);
   const naive = await NaiveServer.open(database.url);
   const scoreboard = new Scoreboard();

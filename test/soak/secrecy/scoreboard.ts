@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { SeededRandom } from "../random/seeded-random.js";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import { type Attempt, chanceOf } from "./chance.js";
 import { type Choice, CHOICES, shuffled, tallyOf, type TestBallot } from "./test-ballot.js";
 
@@ -17,7 +18,7 @@ export interface Score {
 /** The probability, at most, that `betterThanChance()` names any attack although none has more than the tallies. */
 const FALSE_ALARM = 1e-9;
 
-const SEED = process.env["SECRET_SEED"] ?? "1";
+const SEED = readSeed({ variable: "SECRET_SEED", fixed: 1 });
 
 /** Completes a guess: voters without a guess get the remaining choices of the true tally at random. */
 export function completeGuess(ballot: TestBallot, guess: Guess, seedText: string): Guess {

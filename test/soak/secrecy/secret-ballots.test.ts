@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { linesWith } from "../../support/request-log.js";
-import { SeededRandom } from "../random/seeded-random.js";
+import { readSeed } from "../../support/seed.js";
+import { SeededRandom } from "../../support/seeded-random.js";
 import { type AttackedCluster, startAttackedCluster } from "./attacked-cluster.js";
 import { ActivitySampler } from "./capture/activity.js";
 import { collectEvidence, currentPosition, type Evidence } from "./capture/evidence.js";
@@ -17,7 +18,7 @@ import { Scoreboard } from "./scoreboard.js";
 import { type ObservedTraffic, SecretVoting } from "./secret-voting.js";
 
 const BALLOTS = Number(process.env["SECRET_BALLOTS"] ?? 12);
-const SEED = Number(process.env["SECRET_SEED"] ?? 1);
+const SEED = readSeed({ variable: "SECRET_SEED", fixed: 1 });
 /** The first ballots have the largest and the smallest size, the others a random one. */
 const SIZES = [190, 12];
 

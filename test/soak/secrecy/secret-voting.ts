@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { open } from "../../../src/platform/sealing/sealed-box.js";
-import type { SeededRandom } from "../random/seeded-random.js";
 import { startApp, type TestApp } from "../../support/app.js";
 import type { Client } from "../../support/client.js";
 import { buildConference, type TestConference } from "../../support/conference.js";
 import { RawSocket } from "../../support/raw-requests.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../../support/open-round-table.js";
+import type { SeededRandom } from "../../support/seeded-random.js";
 import type { Frame } from "./attacks/frames.js";
 import type { Scrape } from "./attacks/metrics.js";
 import { type Choice, CHOICES, randomChoices, shuffled, type TestBallot } from "./test-ballot.js";

@@ -1,4 +1,4 @@
-import type { SeededRandom } from "../random/seeded-random.js";
+import type { SeededRandom } from "../../support/seeded-random.js";
 
 export const CHOICES = ["FOR", "AGAINST", "ABSTAIN"] as const;
 export type Choice = (typeof CHOICES)[number];
