@@ -10,10 +10,8 @@ import {
   overWebSocket,
   type Payload,
   RawSocket,
-  type Reply,
 } from "../support/raw-requests.js";
 import { faultsLogged } from "../support/faults.js";
-import { processorTimeOf } from "../support/metrics.js";
 import { publishedSchema } from "../support/published-schema.js";
 import { useServer } from "../support/server.js";
 
@@ -199,39 +197,31 @@ describe("the limits of one operation, both over HTTP and over a WebSocket", () 
     });
   });
 
-  describe("fragment bombs", () => {
-    const flat = `query { ...F0 } ${repeat(19, (index) => `fragment F${index} on Query { ...F${index + 1} ...F${index + 1} }`)} fragment F19 on Query { __typename }`;
-    const nested = `query { roundTable(id: "x") { ...F0 } } ${repeat(19, (index) => `fragment F${index} on RoundTable { conference { roundTables { ...F${index + 1} id } } conference { roundTables { ...F${index + 1} code } } }`)} fragment F19 on RoundTable { id }`;
-    const conflicts = `{ viewer { ${repeat(240, () => "facilitates { id }")} } }`;
-
-    /**
-     * Returns the milliseconds of processor time that the server needs for a document. Other requests wait for so long.
-     */
-    async function costOf(query: string, execute: ExecuteOperation): Promise<{ reply: Reply; milliseconds: number }> {
-      const before = await processorTimeOf(server);
-      const reply = await execute({ query });
-      const milliseconds = (await processorTimeOf(server)) - before;
-      return { reply, milliseconds };
-    }
-
-    it("need less than 500 ms of processor time, and are rejected if they are nested too deeply", async () => {
-      for (const [bomb, codes] of [
-        [flat, []],
-        [nested, ["LIMIT_EXCEEDED"]],
-      ] as const) {
-        for (const [name, execute] of transports) {
-          const { reply, milliseconds } = await costOf(bomb, execute);
-          expect([name, errorCodes(reply)]).toEqual([name, codes]);
-          expect(milliseconds).toBeLessThan(500);
-        }
-      }
+  it("a field may be repeated only within the limit of tokens, because validation compares all pairs", async () => {
+    const repeated = (count: number): Payload => ({
+      query: `{ viewer { ${repeat(count, () => "facilitates { id }")} } }`,
     });
+    for (const [, execute] of transports) {
+      expect((await execute(repeated(240))).errors).toBeUndefined();
+      expect((await execute(repeated(250))).errors).toEqual([
+        expect.objectContaining({ message: expect.stringContaining("tokens") }),
+      ]);
+    }
+  });
 
-    it("cost less than 1 s of processor time if they are just within the limits", async () => {
-      for (const [, execute] of transports) {
-        const { reply, milliseconds } = await costOf(conflicts, execute);
-        expect(reply.errors).toBeUndefined();
-        expect(milliseconds).toBeLessThan(1_000);
+  describe("fragment bombs", () => {
+    // Each has 2^38 paths. A server that follows them never responds, so other tests must not share it.
+    const separate = useServer({});
+    const flat = `query { ...F0 } ${repeat(38, (index) => `fragment F${index} on Query { ...F${index + 1} ...F${index + 1} }`)} fragment F38 on Query { __typename }`;
+    const nested = `query { roundTable(id: "x") { ...F0 } } ${repeat(38, (index) => `fragment F${index} on RoundTable { conference { roundTables { ...F${index + 1} id } } conference { roundTables { ...F${index + 1} code } } }`)} fragment F38 on RoundTable { id }`;
+
+    it("are not expanded, and are rejected if they are nested too deeply", async () => {
+      const { token } = await separate.administrator();
+      for (const execute of [overHttp(separate, token), overWebSocket(separate, token)]) {
+        expect((await execute({ query: flat })).data).toEqual({ __typename: "Query" });
+        const reply = await execute({ query: nested });
+        expect(errorCodes(reply)).toEqual(["LIMIT_EXCEEDED"]);
+        expect(reply.errors![0]!.message).toContain("nested too deeply");
       }
     });
   });

@@ -34,11 +34,13 @@ describe("new access codes at the sign-in", () => {
 
   it("are shown once, with the issuer and the time", async () => {
     const code = conference.codes.get("head-ke")!;
-    const before = Date.now();
+    const now = async (): Promise<number> => Number((await server.sql("SELECT clock_timestamp() AS at"))[0].at);
+    const before = await now();
     await issue("head-ke");
     const { newAccessCodes } = await server.client().mutate("signIn", { accessCode: code }, FIELDS);
     expect(newAccessCodes).toEqual([{ issuedAt: expect.any(String), issuedBy: "Secretariat" }]);
-    expect(Math.abs(Date.parse(newAccessCodes[0].issuedAt) - before)).toBeLessThan(10_000);
+    expect(Date.parse(newAccessCodes[0].issuedAt)).toBeGreaterThanOrEqual(before);
+    expect(Date.parse(newAccessCodes[0].issuedAt)).toBeLessThanOrEqual(await now());
     expect(await issuersAt(code)).toEqual([]);
   });
 

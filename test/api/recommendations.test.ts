@@ -3,7 +3,6 @@ import { beforeAll, describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
-import { processorTimeOf } from "../support/metrics.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { rulesWith } from "../support/rules.js";
 import { useServer } from "../support/server.js";
@@ -201,21 +200,33 @@ describe("a revision of a text", () => {
     expect(errors?.[0]?.extensions.code).toBe("BAD_USER_INPUT");
   });
 
-  it("is compared at little cost, even if all versions are very long, different and compared several times", async () => {
+  it("is no longer compared word by word once long and different paragraphs have used up the budget", async () => {
     const { id: recommendationId } = await proposeText(zambia!, roundTable.agendaItemId);
     const longText = (seed: number) =>
       Array.from({ length: 20 }, () =>
         Array.from({ length: 490 }, (_, at) => String.fromCharCode(97 + ((at * seed + at ** 2) % 23))).join(" "),
       ).join("\n\n");
     for (let version = 1; version <= 4; version += 1) {
-      const revision = { recommendationId, expectedVersion: version, text: longText(version) };
+      const revision = {
+        recommendationId,
+        expectedVersion: version,
+        text: `It starts with ${version} words.\n\n${longText(version)}\n\nIt ends with ${version} words.`,
+      };
       await zambia!.mutate("reviseRecommendation", revision);
     }
-    const before = await processorTimeOf(server);
     const aliases = ["a", "b", "c", "d", "e"].map((name) => `${name}: diff { change }`).join(" ");
     const { versions } = await recommendationOf(roundTable.chair, recommendationId, `versions { number ${aliases} }`);
     expect(versions).toHaveLength(5);
-    expect((await processorTimeOf(server)) - before).toBeLessThan(2_000);
+    const { currentVersion } = await recommendationOf(
+      roundTable.chair,
+      recommendationId,
+      "currentVersion { diff { change pieces { op } } }",
+    );
+    const changed = currentVersion.diff.filter(({ change }: any) => change === "CHANGED");
+    expect([changed[0], changed.at(-1)].map(({ pieces }) => pieces.map(({ op }: any) => op))).toEqual([
+      ["EQUAL", "DELETE", "INSERT", "EQUAL"],
+      ["DELETE", "INSERT"],
+    ]);
   });
 
   it("is rejected after 100 versions", async () => {

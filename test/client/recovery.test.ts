@@ -1,8 +1,12 @@
-import { afterEach, describe, expect, it } from "@jest/globals";
+import { afterEach, describe, expect, it, jest } from "@jest/globals";
 import { cursorOf, FakeFeed, soon, until } from "./fake-feed.js";
 import { follow, isSubscribed, stopAll } from "./follow-feed.js";
 
 describe("a subscription that was rejected or interrupted", () => {
+  afterEach(() => {
+    jest.useRealTimers();
+    jest.restoreAllMocks();
+  });
   afterEach(stopAll);
 
   it.each([
@@ -45,6 +49,8 @@ describe("a subscription that was rejected or interrupted", () => {
   });
 
   it("increases its delay while all attempts fail", async () => {
+    jest.useFakeTimers({ doNotFake: ["queueMicrotask"] });
+    jest.spyOn(Math, "random").mockReturnValue(0.5);
     const feed = new FakeFeed();
     const times: number[] = [];
     follow(feed, {
@@ -55,12 +61,9 @@ describe("a subscription that was rejected or interrupted", () => {
         return () => undefined;
       },
     });
-    await until(() => times.length === 5, "five attempts");
+    await jest.advanceTimersByTimeAsync(200);
     const waits = times.slice(1).map((time, index) => time - times[index]!);
-    for (const [index, wait] of waits.entries()) {
-      expect(wait).toBeGreaterThanOrEqual(9);
-      expect(wait).toBeLessThan(10 * 2 ** (index + 1) + 300); // tolerance for a busy machine
-    }
+    expect(waits).toEqual([15, 25, 45, 85]); // halfway between 10 and 20, 40, 80 and 160
   });
 
   it("after a gap subscribes again from the last correct event", async () => {

@@ -12,8 +12,3 @@ export async function metricOf(server: Pick<TestServer, "url">, name: string): P
   if (value === undefined) throw new Error(`There is no metric ${name}`);
   return value;
 }
-
-/** Returns the milliseconds of processor time that the server's process has used so far. */
-export async function processorTimeOf(server: Pick<TestServer, "url">): Promise<number> {
-  return 1_000 * (await metricOf(server, "process_cpu_seconds_total"));
-}

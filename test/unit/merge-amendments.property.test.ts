@@ -142,21 +142,32 @@ describe("any amendments to one paragraph", () => {
   });
 });
 
-it("adopts 300 amendments to a text of 40 paragraphs in less than five seconds of CPU time", () => {
+it("adopts 300 amendments to a text of 40 paragraphs, and reads only the edits of the same paragraph for each", () => {
   const sentences = "Invites National Central Bureaus to reply within six months, and to report every year. ".repeat(4);
   const texts = Array.from({ length: 40 }, (_, index) => `${index + 1}. ${sentences}`);
   let now: AmendedText = {
     paragraphs: texts.map((text, index) => ({ id: `p${index}`, kind: "OPERATIVE" as never, text, place: [index] })),
     pending: [],
   };
-  const before = process.cpuUsage(); // unlike the clock, it does not count other work on the machine
   for (let number = 0; number < 300; number += 1) {
     const parts = texts[number % 40]!.split(" ");
     parts.splice((number * 7) % parts.length, number % 3, `word${number}`);
     now = proposeText(now, `p${number % 40}`, parts.join(" "));
   }
-  for (let [next] = now.pending; next; [next] = now.pending) now = adopt(now, next.id).after;
-  expect(process.cpuUsage(before).user / 1e6).toBeLessThan(5);
+  for (let [next] = now.pending; next; [next] = now.pending) {
+    const read = new Set<string | null>();
+    const watched = now.pending.map((one) => ({
+      ...one,
+      get edits() {
+        read.add(one.paragraphId);
+        return one.edits;
+      },
+    }));
+    adopt({ ...now, pending: watched }, next.id);
+    read.delete(next.paragraphId);
+    expect([...read]).toEqual([]);
+    now = adopt(now, next.id).after;
+  }
 });
 
 function changed(text: string, some: readonly Change[]): string {

@@ -11,10 +11,11 @@ import { readText } from "../../src/domain/recommendation/reading/read-text.rule
 import { structureProblem } from "../../src/domain/recommendation/structure.rules.js";
 import { normalizeText, textProblem, visibleText } from "../../src/platform/kernel/text.js";
 import fc from "../support/fast-check.js";
+import { readSeed } from "../support/seed.js";
 import { wrap } from "./resolutions.example.js";
 
 const { PARAGRAPH, SUBPARAGRAPH, SUB_SUBPARAGRAPH, UNNUMBERED, HEADING, ANNEX } = ParagraphLevel;
-const RUNS = { numRuns: Number(process.env["RUNS"] ?? 150) };
+const RUNS = { seed: readSeed({ variable: "SEED", fixed: 36 }), numRuns: Number(process.env["RUNS"] ?? 150) };
 
 const WORDS = {
   EN: {

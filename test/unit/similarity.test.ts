@@ -103,12 +103,24 @@ describe("the similarity of paragraphs", () => {
     expect(found).toEqual(["Open a desk.", "Open a desk now."]);
   });
 
-  it("compares a text with two thousand paragraphs quickly", () => {
+  it("compares a text with two thousand paragraphs in two steps for each of its words and pairs of words", () => {
     const text = (seed: number): string =>
       Array.from({ length: 50 }, (_, at) => `word${(seed * 31 + at * 7) % 997}`).join(" ");
-    const before = process.cpuUsage(); // unlike the clock, it does not count other work on the machine
-    const rows = Array.from({ length: 2_000 }, (_, seed) => ({ shingles: shinglesOf(text(seed)) }));
-    for (let seed = 0; seed < 20; seed += 1) mostSimilar(shinglesOf(text(seed)), rows, 5);
-    expect(process.cpuUsage(before).user / 1e6).toBeLessThan(5);
+    let steps = 0;
+    class CountingSet extends Set<string> {
+      override has(shingle: string): boolean {
+        steps += 1;
+        return super.has(shingle);
+      }
+      override [Symbol.iterator]() {
+        steps += this.size;
+        return super[Symbol.iterator]();
+      }
+    }
+    const rows = Array.from({ length: 2_000 }, (_, seed) => ({ shingles: new CountingSet(shinglesOf(text(seed))) }));
+    const shingles = new CountingSet(shinglesOf(text(0)));
+    expect(mostSimilar(shingles, rows, 5)).toHaveLength(5);
+    expect(steps).toBeGreaterThan(0);
+    expect(steps).toBeLessThanOrEqual(2 * shingles.size * rows.length);
   });
 });
