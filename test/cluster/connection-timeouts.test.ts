@@ -9,12 +9,12 @@ describe("a client that is too slow", () => {
     {},
     {
       headersTimeout: 500,
-      requestTimeout: 1_500,
+      requestTimeout: 5_000,
       checkRequests: 100,
-      initWait: 300,
+      initWait: 3_500, // above the 3 s that graphql-ws waits by default
       checkSockets: 100,
-      stalledAfter: 500,
-      signInWait: 1_000,
+      stalledAfter: 4_000,
+      signInWait: 7_000,
     },
   );
 
@@ -27,20 +27,17 @@ describe("a client that is too slow", () => {
     const timedOut = expect.stringMatching(/^HTTP\/1.1 408 /);
     expect([headers.answer, body.answer]).toEqual([timedOut, timedOut]);
     expect(headers.milliseconds).toBeGreaterThan(450);
-    expect(headers.milliseconds).toBeLessThan(1_450);
-    expect(body.milliseconds).toBeGreaterThan(1_450);
+    expect(headers.milliseconds).toBeLessThan(4_900);
+    expect(body.milliseconds).toBeGreaterThan(4_900);
   });
 
-  it("has its WebSocket closed with 4408 if it does not send connection_init in time", async () => {
+  it("has its WebSocket closed with 4408 if it does not send connection_init in time, and with 4401 if it does not sign in", async () => {
     const started = performance.now();
-    const socket = await RawSocket.open(server, { init: false });
-    expect(await socket.closed).toMatchObject({ code: 4408 });
-    expect(performance.now() - started).toBeLessThan(2_500);
-  });
-
-  it("has its WebSocket closed with 4401 if it does not sign in in time", async () => {
-    const socket = await RawSocket.open(server);
-    expect(await socket.closed).toMatchObject({ code: 4401, reason: expect.stringContaining("no token") });
+    const [silent, anonymous] = await Promise.all([RawSocket.open(server, { init: false }), RawSocket.open(server)]);
+    expect(await silent.closed).toMatchObject({ code: 4408 });
+    expect(performance.now() - started).toBeGreaterThan(3_400);
+    expect(await anonymous.closed).toMatchObject({ code: 4401, reason: expect.stringContaining("no token") });
+    expect(performance.now() - started).toBeGreaterThan(6_900);
   });
 
   it("has its WebSocket closed if it does not respond to pings", async () => {
@@ -58,7 +55,7 @@ describe("a client that is too slow", () => {
     );
     const started = performance.now();
     expect(await socket.closed).toMatchObject({ code: 4401 });
-    expect(performance.now() - started).toBeLessThan(2_500);
+    expect(performance.now() - started).toBeLessThan(10_000); // its token is valid for ten minutes
   });
 
   /** Sends the beginning of a request, and then `more` ten times a second until the server closes the connection. */

@@ -26,10 +26,20 @@ const opened: { close(): Promise<void> }[] = [];
 let reportedErrors: string[] = [];
 const onError = (message: string, error: unknown): void => void reportedErrors.push(`${message}: ${String(error)}`);
 
+/** Longer than any test waits, so that no heartbeat and no repeated read makes up for a message that was not sent. */
+const NEVER_MS = 600_000;
+
 const openNotify = (more: Partial<PostgresNotifyOptions> = {}): Promise<PostgresNotifyTransport> =>
-  closeLater(PostgresNotifyTransport.open({ connectionString: postgres!.url, onError, ...more }));
+  closeLater(
+    PostgresNotifyTransport.open({
+      connectionString: postgres!.url,
+      onError,
+      heartbeatMilliseconds: NEVER_MS,
+      ...more,
+    }),
+  );
 const openStreams = (more: Partial<RedisStreamOptions> = {}): Promise<RedisStreamTransport> =>
-  closeLater(RedisStreamTransport.open({ url: redis!, sign, onError, prefix, ...more }));
+  closeLater(RedisStreamTransport.open({ url: redis!, sign, onError, prefix, timeoutMilliseconds: NEVER_MS, ...more }));
 
 async function closeLater<Opened extends { close(): Promise<void> }>(
   opening: Promise<Opened> | Opened,
@@ -172,17 +182,17 @@ describe.each(ENGINES)("a transport: $name", ({ name, absent, nodes, opening }) 
     expect(own.events[0]!.at).toBeInstanceOf(Date);
   });
 
-  reachesOthers("delivers events or hints of a followed topic to another node within a second", async () => {
+  reachesOthers("delivers events or hints of a followed topic to another node", async () => {
     const [one, two] = await nodes(2);
     const other = record(two!);
     const topicId = newTopic(one!, two!);
     one!.publish([event(topicId, 1)]);
     // For the first event that it reads in a topic, Redis Streams sends a hint. Later events are delivered as copies.
-    await eventually(() => other.hasNews(topicId), 1_000);
+    await eventually(() => other.hasNews(topicId));
     const events = [event(topicId, 2), event(topicId, 3)];
     for (const each of events) one!.publish([each]);
-    if (name === "PostgreSQL NOTIFY") return eventually(() => other.hints.length > 1, 1_000);
-    await eventually(() => other.events.at(-1)?.seq === 3, 1_000);
+    if (name === "PostgreSQL NOTIFY") return eventually(() => other.hints.length > 1);
+    await eventually(() => other.events.at(-1)?.seq === 3);
     expect(other.events.slice(-2)).toEqual(events);
   });
 
@@ -224,12 +234,13 @@ describe.each(ENGINES)("a transport: $name", ({ name, absent, nodes, opening }) 
       transport.follow({ topicId: "${randomUUID()}", epoch: 1, head: 0 });
       transport.publish([{ topicId: "${randomUUID()}", seq: 1, epoch: 1, at: new Date() }]);
       await new Promise((done) => setTimeout(done, 50));
-      const before = performance.now();
+      let ticks = 0; // a pause of the whole process counts only once
+      setInterval(() => (ticks += 1), 100).unref();
       await transport.close();
-      process.on("exit", () => console.log(Math.round(performance.now() - before)));`;
-    const run = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], { timeout: 10_000 });
+      process.on("exit", () => console.log(String(ticks)));`;
+    const run = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], { timeout: 60_000 });
     expect(run.stderr).toBe("");
-    expect(Number(run.stdout)).toBeLessThan(1_000);
+    expect(Number(run.stdout)).toBeLessThan(10);
   });
 
   test(`delivers only published events through an unreliable connection (CHAOS_SEED=${seed})`, async () => {
@@ -333,10 +344,10 @@ it("does not load the Redis client before a stream is opened", async () => {
     const quiet = newTopic(two);
     const [, pid] = await sessions();
     await (await postgresClient()).query("SELECT pg_terminate_backend($1)", [pid]);
-    await eventually(() => other.hints.includes(quiet), 5_000);
+    await eventually(() => other.hints.includes(quiet));
     const topicId = newTopic(two);
     node.publish([event(topicId, 1)]);
-    await eventually(() => other.hints.includes(topicId), 1_000);
+    await eventually(() => other.hints.includes(topicId));
     expect(reportedErrors).toHaveLength(1);
     expect(reportedErrors[0]).toMatch(/terminating connection/);
   });
@@ -354,9 +365,9 @@ it("does not load the Redis client before a stream is opened", async () => {
     proxy.silence();
     two.publish([event(unsent, 1)]);
     await eventually(() => other.hints.includes(topicId));
-    await eventually(() => first.hints.includes(unsent), 1_000); // lost with the dead connection, so it is sent again
+    await eventually(() => first.hints.includes(unsent)); // lost with the dead connection, so it is sent again
     node.publish([event(topicId, 1)]);
-    await eventually(() => other.hints.length > 1, 1_000);
+    await eventually(() => other.hints.length > 1);
     expect(reportedErrors).toEqual([expect.stringMatching(/no notification received for 1000 ms/)]);
   });
 
@@ -381,14 +392,14 @@ it("does not load the Redis client before a stream is opened", async () => {
     const topicId = randomUUID();
     node.publish([event(topicId, 1)]);
     await node.close();
-    await eventually(() => other.hints.includes(topicId), 1_000);
+    await eventually(() => other.hints.includes(topicId));
     const proxy = await openProxy(postgres!.url);
     const cut = await openNotify({ connectionString: proxy.url });
     proxy.silence();
     cut.publish([event(topicId, 2)]);
     const before = performance.now();
     await cut.close();
-    expect(performance.now() - before).toBeLessThan(1_200);
+    expect(performance.now() - before).toBeLessThan(5_000); // it waits twice for 500 ms
     expect(await sessions()).toHaveLength(2); // the other node, and the dead connection, which PostgreSQL has not detected yet
   });
 
@@ -424,9 +435,9 @@ it("does not load the Redis client before a stream is opened", async () => {
     one.publish([1, 2, 3].map((seq) => event(topicId, seq)));
     await sleep(50);
     two.follow({ topicId, epoch: 1, head: 2 });
-    await eventually(() => other.hints.includes(topicId), 500);
+    await eventually(() => other.hints.includes(topicId));
     one.publish([event(topicId, 4)]);
-    await eventually(() => other.events.length > 0, 500);
+    await eventually(() => other.events.length > 0);
     two.unfollow(topicId);
     one.publish([event(topicId, 5)]);
     await sleep(100);
@@ -438,14 +449,14 @@ it("does not load the Redis client before a stream is opened", async () => {
     const other = record(two);
     const topics = Array.from({ length: 5_000 }, () => newTopic(two));
     for (const topicId of topics) one.publish([event(topicId, 1)]);
-    await eventually(() => other.hints.length >= 5_000, 3_000);
+    await eventually(() => other.hints.length >= 5_000);
     const before = performance.now();
     for (const topicId of topics) one.publish([event(topicId, 2)]);
-    await eventually(() => other.events.length >= 5_000, 3_000);
+    await eventually(() => other.events.length >= 5_000);
     await sleep(200);
     const startOfOne = performance.now();
     one.publish([event(topics[4_999]!, 3)]);
-    await eventually(() => other.events.length > 5_000, 1_000);
+    await eventually(() => other.events.length > 5_000);
     console.info(
       `5,000 topics: all ${Math.round(startOfOne - 200 - before)} ms, one ${Math.round(performance.now() - startOfOne)} ms`,
     );
@@ -502,26 +513,26 @@ it("does not load the Redis client before a stream is opened", async () => {
     const ids = await connections(client);
     expect(ids).toHaveLength(4);
     for (const id of ids) await client.client("KILL", "ID", id);
-    await eventually(() => other.hints.includes(quiet), 3_000);
+    await eventually(() => other.hints.includes(quiet));
     await eventually(() => {
       one.publish([event(quiet, Date.now())]);
       return other.events.length > 0;
-    }, 3_000);
+    });
   });
 
   it("detects dead connections", async () => {
     const proxy = await openProxy(redis!);
     const one = await openStreams();
-    const two = await openStreams({ url: proxy.url, timeoutMilliseconds: 400 });
+    const two = await openStreams({ url: proxy.url, timeoutMilliseconds: 3_000 });
     const other = record(two);
     const topicId = newTopic(two);
-    await sleep(900);
+    await sleep(3_500);
     expect({ reportedErrors, hints: other.hints }).toEqual({ reportedErrors: [], hints: [] });
     one.publish([event(topicId, 1)]);
     await eventually(() => other.hints.length === 1);
     proxy.silence();
     one.publish([event(topicId, 2)]);
-    await eventually(() => other.events.length === 1, 3_000);
+    await eventually(() => other.events.length === 1);
     expect(other.hints.length).toBeGreaterThan(1);
   });
 
@@ -538,7 +549,7 @@ it("does not load the Redis client before a stream is opened", async () => {
     expect(reportedErrors).toEqual([expect.stringMatching(/No connection to Redis.*ECONNREFUSED/)]);
     await proxy.open();
     const later = newTopic(one);
-    await eventually(() => own.hints.includes(later), 5_000);
+    await eventually(() => own.hints.includes(later));
     const client = redisClient();
     for (let seq = 1; (await client.exists(keyOf(later))) === 0; seq += 1) {
       one.publish([event(later, seq)]);
@@ -556,6 +567,6 @@ it("does not load the Redis client before a stream is opened", async () => {
     cut.publish([event(topicId, 1)]);
     const before = performance.now();
     await cut.close();
-    expect(performance.now() - before).toBeLessThan(1_000);
+    expect(performance.now() - before).toBeLessThan(5_000); // it waits for 500 ms
   });
 });

@@ -8,6 +8,7 @@ import { databaseOnServer } from "./services.js";
 export interface Cluster {
   readonly nodes: ServerProcess[];
   readonly databaseUrl: string;
+  readonly keyDir: string;
   /** Starts the node with this index again, on the same port. */
   restart(index: number): Promise<void>;
   close(): Promise<void>;
@@ -56,6 +57,7 @@ export async function startCluster(
   return {
     nodes,
     databaseUrl: database.url,
+    keyDir: environment["KEY_DIR"] ?? join(directory, "keys"),
     restart: async (index) => {
       nodes[index] = await start(index);
     },
