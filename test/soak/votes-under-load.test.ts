@@ -13,10 +13,9 @@ import { useServer } from "../support/server.js";
 
 const HOSTILE_ADDRESS = "203.0.113.7";
 const REQUESTS = 500;
-const ROUNDS = 5;
-const VOTES_PER_ROUND = 12;
+const VOTES = 60;
 
-describe("while one client keeps 500 requests running, votes take at most twice as long as without them", () => {
+describe("while one client keeps 500 requests running, votes do not wait behind them", () => {
   const server = useServer({ TRUST_PROXY: "on" });
   let conference: TestConference;
   let roundTable: OpenRoundTable;
@@ -34,7 +33,7 @@ describe("while one client keeps 500 requests running, votes take at most twice 
   });
 
   it("if a delegate loads the round table", async () => {
-    await expectFastVotes(hostile.token, {
+    await expectFastVotes(hostile.token, 2, {
       query: contractOperation("Room"),
       variables: { roundTableId: roundTable.id },
     });
@@ -42,7 +41,7 @@ describe("while one client keeps 500 requests running, votes take at most twice 
 
   it("if somebody who is not signed in sends wrong refresh tokens", async () => {
     const query = 'mutation { refreshSession(input: { refreshToken: "wrong" }) { __typename } }';
-    await expectFastVotes(undefined, { query });
+    await expectFastVotes(undefined, 12, { query });
   });
 
   it("and 320 people can sign in at once from the address that sends wrong refresh tokens", async () => {
@@ -58,7 +57,7 @@ describe("while one client keeps 500 requests running, votes take at most twice 
   it("and a device with an expired token gets a response in time, although 2,000 requests wait at its address", async () => {
     const query = 'mutation { refreshSession(input: { refreshToken: "wrong" }) { __typename } }';
     const load = await startLoad(undefined, { query }, 2_000);
-    const votes = measureVotes();
+    const votes = vote(load, 12);
     const response = await fetch(server.url, {
       method: "POST",
       headers: {
@@ -74,35 +73,34 @@ describe("while one client keeps 500 requests running, votes take at most twice 
     load.disconnect();
   });
 
-  /** Measures votes with and without the load in turns, so that other work on the machine affects both. */
-  async function expectFastVotes(token: string | undefined, payload: object): Promise<void> {
-    const alone: number[] = [];
-    const underLoad: number[] = [];
-    for (let round = 0; round < ROUNDS; round += 1) {
-      alone.push(...(await measureVotes()));
-      const load = await startLoad(token, payload);
-      underLoad.push(...(await measureVotes()));
-      load.disconnect();
-      await once(load, "exit");
-    }
-    const ratio = median(underLoad) / median(alone);
-    console.log(
-      `${median(alone).toFixed(1)} ms alone, ${median(underLoad).toFixed(1)} ms under load: ${ratio.toFixed(2)}`,
-    );
-    expect(ratio).toBeLessThan(2);
+  /**
+   * Expects that the load gets at most `maximum` responses during a typical vote. If votes had no priority, it would get about 4 round
+   * tables or 30 refusals.
+   */
+  async function expectFastVotes(token: string | undefined, maximum: number, payload: object): Promise<void> {
+    const load = await startLoad(token, payload);
+    const responses = await vote(load, VOTES);
+    load.disconnect();
+    await once(load, "exit");
+    expect(median(responses)).toBeLessThanOrEqual(maximum);
   }
 
-  async function measureVotes(): Promise<number[]> {
-    const durations: number[] = [];
+  /** Sends one vote after the other. Returns how many responses the load got during each. */
+  async function vote(load: ChildProcess, count: number): Promise<number[]> {
+    const responsesSoFar = async (): Promise<number> => {
+      load.send("count");
+      return (await once(load, "message"))[0];
+    };
+    const responses: number[] = [];
     const heads = [...roundTable.heads.values()];
-    for (let index = 0; index < VOTES_PER_ROUND; index += 1) {
+    for (let index = 0; index < count; index += 1) {
       const choice = random.pick(["FOR", "AGAINST"]);
-      const started = performance.now();
+      const before = await responsesSoFar();
       const result = await heads[index % heads.length]!.mutate("changeVote", { ballotId, choice });
-      durations.push(performance.now() - started);
+      responses.push((await responsesSoFar()) - before);
       expect(result.__typename).toBe("ChangeVoteSuccess");
     }
-    return durations;
+    return responses;
   }
 
   async function startLoad(token: string | undefined, payload: object, requests = REQUESTS): Promise<ChildProcess> {

@@ -6,7 +6,6 @@ import type { Frame } from "./attacks/frames.js";
 import type { Scrape } from "./attacks/metrics.js";
 import type { Line } from "./attacks/logs.js";
 import { type Choice, CHOICES, tallyOf, type TestBallot, type Voter } from "./test-ballot.js";
-import { setTimeout as sleep } from "node:timers/promises";
 
 /** Voters and votes in separate tables without a common key. This may look secret, but it is not. */
 const TABLES = `
@@ -39,8 +38,8 @@ export class NaiveServer {
     return new NaiveServer(client);
   }
 
-  /** Casts all votes in this order. `slowly`: with the values inside the SQL statements, and with pauses between them. */
-  async castAll(ballot: TestBallot, order: readonly Voter[], slowly = false): Promise<Traces> {
+  /** Casts all votes in this order. With `pause`, the values are inside the SQL statements, and a pause follows each. */
+  async castAll(ballot: TestBallot, order: readonly Voter[], pause?: () => Promise<void>): Promise<Traces> {
     const traces: Traces = { serverLog: [], scrapes: [], frames: [] };
     const cast: Choice[] = [];
     const ids = ballot.voters.map(({ id }) => id);
@@ -51,7 +50,7 @@ export class NaiveServer {
     for (const voter of order) {
       cast.push(voter.choice);
       const tally = tallyOf(cast);
-      if (slowly) await this.castWithLiterals(ballot, voter);
+      if (pause) await this.castWithLiterals(ballot, voter, pause);
       else await this.cast(ballot, voter, tally);
       this.trace(traces, voter, tally);
     }
@@ -89,14 +88,14 @@ export class NaiveServer {
     await client.query("COMMIT");
   }
 
-  private async castWithLiterals(ballot: TestBallot, voter: Voter): Promise<void> {
+  private async castWithLiterals(ballot: TestBallot, voter: Voter, pause: () => Promise<void>): Promise<void> {
     await this.client.query("BEGIN");
     await this.client.query(
       `INSERT INTO naive.has_voted (ballot_id, delegation_id) VALUES ('${ballot.id}', '${voter.id}')`,
     );
-    await sleep(25);
+    await pause();
     await this.client.query(`INSERT INTO naive.vote (ballot_id, choice) VALUES ('${ballot.id}', '${voter.choice}')`);
-    await sleep(25);
+    await pause();
     await this.client.query("COMMIT");
   }
 

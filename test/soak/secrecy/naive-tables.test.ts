@@ -132,7 +132,7 @@ async function attackActivity(): Promise<void> {
   const ballot = createBallot(30);
   const sampler = new ActivitySampler(cluster.url);
   await cluster.client.query("SELECT attack.pg_stat_statements_reset()");
-  await server.castAll(ballot, shuffled(random, ballot.voters), true);
+  await server.castAll(ballot, shuffled(random, ballot.voters), () => sampler.nextSample());
   scoreboard.record("activity", "open", ballot, linkLines(await sampler.stop(), new EvidenceReader([ballot]), 0));
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
+import { eventually } from "../../../support/eventually.js";
 import type { Line } from "../attacks/logs.js";
 
 const EVERY_MS = 10;
@@ -30,6 +31,12 @@ export class ActivitySampler {
       await sleep(Math.max(0, next - performance.now()));
     }
     await client.end();
+  }
+
+  /** Waits for a sample that starts after this call. */
+  nextSample(): Promise<void> {
+    const wanted = this.samples + 2;
+    return eventually(() => this.samples >= wanted);
   }
 
   async stop(): Promise<Line[]> {
