@@ -94,7 +94,7 @@ export class DemoClient {
     return session.request<T>(query, variables);
   }
 
-  private get url(): string {
+  get url(): string {
     return `http://127.0.0.1:${this.port}/graphql`;
   }
 }

@@ -8,6 +8,7 @@ import type { Scenario } from "./scenario.js";
 import { arrivals } from "./scenarios/arrivals.js";
 import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
+import { hostile } from "./scenarios/hostile.js";
 import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
@@ -28,6 +29,7 @@ const SCENARIOS: readonly Scenario[] = [
   growth,
   requests,
   texts,
+  hostile,
   arrivals,
   sitting,
   votes,
