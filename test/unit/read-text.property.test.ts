@@ -166,3 +166,7 @@ it("gives paragraphs that can be stored, and that a revision without changes lea
     { ...RUNS, numRuns: RUNS.numRuns * 5 },
   );
 });
+
+it("takes a number with only an invisible mark after it for words", () => {
+  expect(readText("٣-\t\u200f", { locale: "EN" }).paragraphs.map(({ text }) => text)).toEqual(["٣-"]);
+});
