@@ -31,7 +31,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "docs/webhooks.md": "cluster/webhooks",
 
   "src/audit-trail/": "audit-trail trail- failover",
-  "src/cli/": "command token-command backup doctor delete-conference walkthrough",
+  "src/cli/": "command conference-option token-command backup doctor delete-conference walkthrough",
   "src/config.ts": "process doctor",
   "src/main.ts": "process draining",
   "src/embedded-postgres/": "embedded-server process",

@@ -194,7 +194,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
       expect(Math.min(...boxes.map((box) => box!.height))).toBeGreaterThanOrEqual(48);
       // With text at 200 %, the choices may need scrolling, but the submit button stays visible.
       await page.evaluate("document.documentElement.style.fontSize = '200%'");
-      await eventually(`${language}: Send is in reach at 200 %`, () => isInReach(page, ".slip-send .is-main"), 3_000);
+      await eventually(`${language}: Send is in reach at 200 %`, () => isInReach(page, ".slip-send .is-main"));
       await expectNoSidewaysScroll(page, `${language} at 200 %`);
       await context.close();
     }

@@ -135,16 +135,23 @@ describeInBrowser("the facilitator page", () => {
       environment.visit("demo-vice-chair-africa", path),
     ]);
     for (const { page } of [first, second]) await page.getByRole("button", { name: "Close the vote …" }).click();
-    const closings = [first, second].map(({ page }) =>
-      page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click({ timeout: 5_000 }),
-    );
-    await Promise.allSettled(closings);
+    for (const { page } of [first, second]) await page.getByRole("dialog").waitFor();
+    environment.network.stall(); // so that neither chair learns of the other
+    try {
+      for (const { page } of [first, second])
+        await page.getByRole("dialog").getByRole("button", { name: "Close the vote" }).click();
+    } finally {
+      environment.network.restore();
+    }
     for (const { page } of [first, second]) {
       await page.locator(".verdict").getByText("is adopted by 3 votes to 0").waitFor({ timeout: 30_000 });
       // The dialog of the chair who was later says that the vote is closed, and stays until the chair has read it.
       const dialog = page.getByRole("dialog");
-      if ((await dialog.count()) > 0) await dialog.getByRole("button", { name: "Close", exact: true }).click();
-      await eventually("the dialog is gone", async () => (await dialog.count()) === 0);
+      await eventually("the dialog is gone", async () => {
+        if ((await dialog.count()) === 0) return true;
+        await dialog.getByRole("button", { name: "Close", exact: true }).click({ timeout: 3_000 });
+        return false;
+      });
     }
     expect((await roundTable.getBallot(ballotId)).tally).toEqual({ for: 3, against: 0, abstain: 0 });
     await roundTable.declareDecision(ballotId);

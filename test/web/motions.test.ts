@@ -167,4 +167,29 @@ describeInBrowser("motions", () => {
     });
     expect(environment.errors).toEqual([]);
   }, 120_000);
+
+  it("and votes are offered only once some credentials are accepted", async () => {
+    const conference = await buildConference(environment.server, { africanDelegations: 2 });
+    const { id } = await openRoundTable(conference);
+    const pending = await environment.server.sql(
+      "UPDATE delegation SET credentials = 'PENDING' WHERE conference_id = $1 RETURNING id",
+      [conference.id],
+    );
+    const code = conference.codes.get("facilitator-africa")!;
+    const { page } = await environment.visit(code, `/table/${id}`, { width: 1440 });
+    const dialog = page.getByRole("dialog", { name: "No delegation may vote" });
+    await page.getByRole("button", { name: "Motion …" }).click();
+    await dialog.waitFor();
+    await expectAccessible(page, "no delegation may vote");
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await expectText(dialog, "Credentials are pending for Kenya and Zambia.");
+    const open = page.getByRole("button", { name: "Open the vote", exact: true });
+    expect(await open.count()).toBe(0);
+
+    const secretariat = await conference.as("secretariat");
+    await secretariat.mutate("acceptCredentials", { delegationIds: pending.map((one) => one.id), reason: "In order." });
+    await open.click();
+    await page.locator(".timing .countdown").waitFor();
+  });
 });
