@@ -56,6 +56,8 @@ const command = withPages ? process.argv[2] : undefined;
 const script = command === undefined ? process.env.npm_lifecycle_event : undefined;
 /** A package does not contain PostgreSQL. Its first start installs it. */
 const isPacking = script === "prepare" || script === "prepack";
+/** `npm run schema` cannot wait for the types: operations may already use a field that it is about to write. */
+const withTypes = script !== "schema";
 const lacksPostgres = () => !isPacking && needsPostgres(root, command);
 const LOCK = at("dist/.prepare.lock");
 const INSTALLED = at("node_modules/.rotunda-lock-hash");
@@ -88,7 +90,7 @@ function findOutdated() {
   const isCompiled = outdatedSources().length === 0 && orphans().length === 0;
   const parts = [...(isCompiled ? [] : ["the server"]), ...BUILDS.filter(isOutdated).map(({ title }) => title)];
   const needsTools = parts.length > 0 || command === undefined;
-  if (needsTools && areTypesOutdated()) parts.push(TYPES.title);
+  if (withTypes && needsTools && areTypesOutdated()) parts.push(TYPES.title);
   if (lacksPostgres()) parts.unshift("PostgreSQL");
   return isInstalled(needsTools) ? parts : ["the packages", ...parts];
 }

@@ -156,10 +156,10 @@ describe("the types of the web app", () => {
     );
     return project;
   }
-  const prepareWithoutPages = (project: string): string =>
+  const prepareWithoutPages = (project: string, script = "pretest"): string =>
     spawnSync(process.execPath, [join(project, "scripts/prepare.mjs"), "--no-pages"], {
       encoding: "utf8",
-      env: { NODE_ENV: "production" }, // so that PostgreSQL is not installed
+      env: { NODE_ENV: "production", npm_lifecycle_event: script }, // in production, PostgreSQL is not installed
     }).stderr;
 
   it.each([
@@ -174,6 +174,13 @@ describe("the types of the web app", () => {
     prepareWithoutPages(project);
     expect(readFileSync(join(project, TYPES), "utf8")).toBe(expected);
     expect(existsSync(join(project, "dist/clients/web"))).toBe(false);
+  });
+
+  it("do not stop `npm run schema` if an operation already uses a new field", () => {
+    const project = projectWithTypes();
+    writeFileSync(join(project, "clients/web/generate.mjs"), `throw new Error("Cannot query field");`);
+    expect(prepareWithoutPages(project, "schema")).toMatch(/^prepare: compiled 2 files in \d+ ms\n$/);
+    expect(prepareWithoutPages(project)).toContain("Cannot query field");
   });
 
   it("are generated before the web app is built, and not needed to start it", () => {
