@@ -1,4 +1,5 @@
 import { signIn } from "./client.mjs";
+import { eraseComment, holdBreakout, publishConclusions } from "./proceedings.mjs";
 
 const COUNTRIES = ["AT", "BG", "CH", "CZ", "DE", "HR", "HU", "RO", "SI", "SK"];
 const HEADS = COUNTRIES.map((country) => `Head of ${country}`);
@@ -9,6 +10,7 @@ const TEXTS = {
   "Flood warnings": "Urges upstream authorities to report rising water within an hour.",
   "Fish ladders": "Invites owners of dams to let salmon and sturgeon pass.",
 };
+const BALLOT = "ballot { id mode options { id choice } }";
 
 export const FILE = {
   format: "rotunda-conference/1",
@@ -57,12 +59,18 @@ export const FILE = {
 /**
  * Imports a conference through the API and decides three texts, the third by a secret ballot. The plenary stays open,
  * with all delegations present and two more texts, one of them with a pending amendment. Returns the access codes by name.
+ * @param {string} url
+ * @param {string} adminCode
+ * @param {boolean} isExtended adds a breakout, an agreed amendment, a rejected motion, an erasure and published conclusions
  */
-export async function holdConference(url, adminCode) {
+export async function holdConference(url, adminCode, isExtended) {
   const accessCodes = await importConference(url, adminCode);
   const chair = await signIn(url, accessCodes.Chair);
   const heads = await Promise.all(HEADS.map((name) => signIn(url, accessCodes[name])));
-  const { roundTables } = await readConference(chair, "roundTables { id agendaItems { id recommendations { id } } }");
+  const { id, roundTables } = await readConference(
+    chair,
+    "id roundTables { id agendaItems { id recommendations { id } } }",
+  );
   const [{ id: roundTableId, agendaItems }] = roundTables;
   const [{ id: agendaItemId, recommendations }] = agendaItems;
   await chair.mutate("openRoundTable", { roundTableId });
@@ -73,6 +81,18 @@ export async function holdConference(url, adminCode) {
   await decide(chair, heads, { recommendationId: recommendations[1].id, mode: "RECORDED" }, 3);
   await decide(chair, heads, { recommendationId: recommendations[2].id, mode: "SECRET" }, 7);
   await amend(heads[1], recommendations[3].id, TEXTS["Flood warnings"].replace("an hour", "ten minutes"));
+  if (!isExtended) return accessCodes;
+
+  const [gauges, , seat, , ladders] = recommendations.map((recommendation) => recommendation.id);
+  const secretariat = await signIn(url, accessCodes.Secretariat);
+  await holdBreakout(chair, heads, agendaItemId);
+  const moving = { recommendationId: ladders, kind: "NO_ACTION", mode: "RECORDED" };
+  const { motion } = await chair.mutate("openMotion", moving, `motion { ${BALLOT} }`);
+  await voteAndDeclare(chair, heads, motion.ballot, 2);
+  const amendmentId = await amend(heads[2], ladders, TEXTS["Fish ladders"].replace("salmon", "eel, salmon"));
+  await chair.mutate("agreeAmendment", { amendmentId });
+  await eraseComment(secretariat, heads[3], ladders);
+  await publishConclusions(secretariat, id, [seat, gauges]);
   return accessCodes;
 }
 
@@ -106,14 +126,24 @@ async function readConference(person, fields) {
   return conferences.edges[0].node;
 }
 
-/** The first `votesFor` heads vote for the text, and the others against it. */
 async function decide(chair, heads, terms, votesFor) {
-  const { ballot } = await chair.mutate("openBallot", terms, "ballot { id options { id choice } }");
+  const { ballot } = await chair.mutate("openBallot", terms, BALLOT);
+  await voteAndDeclare(chair, heads, ballot, votesFor);
+}
+
+/**
+ * The first `votesFor` heads vote in favour, and the others against.
+ * @param {Awaited<ReturnType<typeof signIn>>} chair
+ * @param {Awaited<ReturnType<typeof signIn>>[]} heads
+ * @param {{ id: string, mode: string, options: { id: string, choice: string }[] | null }} ballot
+ * @param {number} votesFor
+ */
+async function voteAndDeclare(chair, heads, ballot, votesFor) {
   const ballotId = ballot.id;
   for (const [index, head] of heads.entries()) {
     const choice = index < votesFor ? "FOR" : "AGAINST";
     const optionId = ballot.options?.find((option) => option.choice === choice).id;
-    if (terms.mode === "SECRET") await head.mutate("castSecretVote", { ballotId, optionId });
+    if (ballot.mode === "SECRET") await head.mutate("castSecretVote", { ballotId, optionId });
     else await head.mutate("castVote", { ballotId, choice });
   }
   await chair.mutate("closeBallot", { ballotId });
@@ -121,7 +151,7 @@ async function decide(chair, heads, terms, votesFor) {
 }
 
 /**
- * Proposes another text for the first paragraph.
+ * Proposes another text for the first paragraph, and returns the id of the amendment.
  * @param {Awaited<ReturnType<typeof signIn>>} head
  * @param {string} recommendationId
  * @param {string} text
@@ -132,5 +162,6 @@ async function amend(head, recommendationId, text) {
     { id: recommendationId },
   );
   const [{ paragraphId }] = recommendation.currentVersion.paragraphs;
-  await head.mutate("proposeAmendment", { recommendationId, expectedVersion: 1, kind: "REPLACE", paragraphId, text });
+  const input = { recommendationId, expectedVersion: 1, kind: "REPLACE", paragraphId, text };
+  return (await head.mutate("proposeAmendment", input, "amendment { id }")).amendment.id;
 }

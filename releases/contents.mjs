@@ -22,14 +22,34 @@ const RECOMMENDATION = `query ($id: ID!) {
     }
   }
 }`;
+const CONCLUSIONS = `query ($id: ID!) {
+  conference(id: $id) { conclusionsDocument {
+    version publishedAt hash preambles { locale text } items { number symbol titles { locale text } texts { locale text } }
+  } }
+}`;
+const BREAKOUT = `query ($id: ID!) {
+  node(id: $id) { ... on AgendaItem { breakout {
+    id question isOpen hidesNames topics { id title }
+    ideas(first: 10) { nodes { id kind locale body postedAt supportCount delegation { id } topic { id } } }
+    ranking { id isOpen priorityCount answerCount result { rank count topic { id } } }
+  } } }
+}`;
+const PROCEEDINGS = `query ($id: ID!) {
+  recommendation(id: $id) {
+    motions { id kind result ballot { id state votes { choice castAt delegation { id } } tally { for against abstain } } }
+    amendments { id state settledAt ballots { id mode state decision { outcome decidedAt } } }
+    comments(first: 10) { nodes { id body withdrawnAt } }
+  }
+}`;
 
 /**
  * Returns queries for the conference and for each text with its comments, amendments and votes, and the chair's responses.
  * @param {string} url
  * @param {string} chairCode
+ * @param {boolean} isExtended also reads what `holdConference` adds with this argument
  * @returns {Promise<{ query: string, variables: object, data: object }[]>}
  */
-export async function readContents(url, chairCode) {
+export async function readContents(url, chairCode, isExtended) {
   const chair = await signIn(url, chairCode);
   /** @type {(query: string, variables: object) => Promise<{ query: string, variables: object, data: any }>} */
   const read = async (query, variables) => ({
@@ -38,6 +58,15 @@ export async function readContents(url, chairCode) {
     data: await chair.query(query, variables),
   });
   const conference = await read(CONFERENCE, {});
-  const { recommendations } = conference.data.conferences.edges[0].node.roundTables[0].agendaItems[0];
-  return [conference, ...(await Promise.all(recommendations.map(({ id }) => read(RECOMMENDATION, { id }))))];
+  const { id: conferenceId, roundTables } = conference.data.conferences.edges[0].node;
+  const { id: agendaItemId, recommendations } = roundTables[0].agendaItems[0];
+  const texts = await Promise.all(recommendations.map(({ id }) => read(RECOMMENDATION, { id })));
+  if (!isExtended) return [conference, ...texts];
+  return [
+    conference,
+    ...texts,
+    await read(BREAKOUT, { id: agendaItemId }),
+    await read(PROCEEDINGS, { id: recommendations.at(-1).id }),
+    await read(CONCLUSIONS, { id: conferenceId }),
+  ];
 }

@@ -2,13 +2,17 @@
  * `node releases/record.mjs COMMIT [VERSION]`: builds a commit, lets it hold a small conference in the empty database of
  * DATABASE_URL, and writes the files that README.md in this folder describes. The default version is that of its package.json.
  */
+import "reflect-metadata";
 import { execFileSync, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { closeCodesOf } from "../dist/scripts/releases/close-codes.js";
+import { freeTextKeysOf } from "../dist/scripts/releases/free-text.js";
+import { sdkExportsIn } from "../dist/scripts/releases/sdk-exports.js";
 import { buildRelease } from "./build.mjs";
 import { holdConference } from "./conference.mjs";
 import { readContents } from "./contents.mjs";
@@ -24,6 +28,7 @@ const release = await buildRelease(commit);
 const version = process.argv[3] ?? JSON.parse(readFileSync(join(release, "package.json"), "utf8")).version;
 if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error(`${version} is not a version such as 0.2.0.`);
 const isFirstRelease = version === "0.0.1";
+const isAtLeast030 = version.localeCompare("0.3.0", "en", { numeric: true }) >= 0;
 const target = fileURLToPath(new URL(version, import.meta.url));
 const keyDir = mkdtempSync(join(tmpdir(), "rotunda-release-"));
 const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT: "0", DRAIN_SECONDS: "0" };
@@ -31,12 +36,12 @@ const env = { PATH, DATABASE_URL, KEY_DIR: keyDir, NODE_ENV: "production", PORT:
 try {
   rotunda("admin", "make-keys");
   const adminCode = rotunda("admin", "create-admin", "--name", "Administrator").trim();
-  const accessCodes = await withServer((url) => holdConference(url, adminCode));
+  const accessCodes = await withServer((url) => holdConference(url, adminCode, isAtLeast030));
   if (isFirstRelease) node(fileURLToPath(new URL("shared-secretariat.mjs", import.meta.url)), release);
   // Otherwise the tests would change after 90 days.
   for (const number of isFirstRelease ? ["1", "2"] : ["1"])
     rotunda("admin", "keep-events", "--conference", number, "--days", "36500");
-  const contents = await withServer((url) => readContents(url, accessCodes.Chair));
+  const contents = await withServer((url) => readContents(url, accessCodes.Chair, isAtLeast030));
   // With INSERT statements and without the commands of psql, every client can load the dump.
   const dump = run("pg_dump", "--no-owner", "--no-privileges", "--rows-per-insert=100", DATABASE_URL);
   mkdirSync(target); // fails if this version is recorded already
@@ -44,10 +49,13 @@ try {
   cpSync(join(release, "schema/schema.graphql"), join(target, "schema.graphql"));
   const printInterface = join(release, "dist/scripts/releases/print-interface.js"); // missing before 0.3.0
   if (existsSync(printInterface)) writeFileSync(join(target, "interface.json"), node(printInterface));
+  writeJson("close-codes.json", closeCodesOf((await load("platform/http/limits.js")).CLOSE));
+  if (!isFirstRelease) writeJson("sdk-exports.json", sdkExportsIn(join(release, "clients/sdk")));
+  if (isAtLeast030) writeJson("free-text.json", freeTextKeysOf((await load("domain/modules.js")).EVENTS));
   if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
   writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));
   cpSync(keyDir, join(target, "public-test-keys"), { recursive: true, filter: (path) => !path.endsWith("/ballots") });
-  writeFileSync(join(target, "public-access-codes.json"), `${JSON.stringify(accessCodes, null, 2)}\n`);
+  writeJson("public-access-codes.json", accessCodes);
   writeFileSync(join(target, "contents.json"), `${JSON.stringify(contents)}\n`);
   writeFileSync(join(target, "trail.jsonl"), rotunda("audit", "export", "RIVERS/1"));
   const hasBackup = ["src/cli", "scripts"].some((folder) => existsSync(join(release, folder, "backup.ts")));
@@ -55,6 +63,22 @@ try {
   console.log(`Recorded release ${version} in ${target}.`);
 } finally {
   rmSync(keyDir, { recursive: true });
+}
+
+/**
+ * @param {string} name
+ * @param {object} value
+ */
+function writeJson(name, value) {
+  writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
+}
+
+/**
+ * Imports a module of the release's server.
+ * @param {string} path
+ */
+function load(path) {
+  return import(pathToFileURL(join(release, "dist/src", path)).href);
 }
 
 function run(program, ...args) {

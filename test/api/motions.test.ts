@@ -8,7 +8,7 @@ import { openMotion, proposeStructuredText, STRUCTURED_PARAGRAPHS, voteAndDeclar
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
 import { recountAfter } from "../support/recount.js";
-import { readReleaseFile, RELEASES } from "../support/releases.js";
+import { readReleaseFile } from "../support/releases.js";
 import { castSecretVotes } from "../support/secret-ballots.js";
 import { useServer } from "../support/server.js";
 import { recommendationOf } from "../support/texts.js";
@@ -208,7 +208,7 @@ describe("a separate vote", () => {
 });
 
 describe("a program that knows no motions", () => {
-  it("meets their ballots in no field, event or error of the last release", async () => {
+  it("meets their ballots in no field, event or error of release 0.2.0", async () => {
     const { id } = await propose();
     const { agendaItemId } = roundTable;
     const query = `{
@@ -216,7 +216,7 @@ describe("a program that knows no motions", () => {
       roundTable(id: "${roundTable.id}") { ballots(last: 100) { nodes { id } } summaryRecord(locale: EN) { sections { sentences { source { id } } } } }
       conference(id: "${conference.id}") { ballots(last: 100) { nodes { id } } }
       recount(conferenceId: "${conference.id}") { decisionCount ballots { ballot { id } } } }`;
-    expect(validate(buildSchema(readReleaseFile(RELEASES.at(-1)!, "schema.graphql")), parse(query))).toEqual([]);
+    expect(validate(buildSchema(readReleaseFile("0.2.0", "schema.graphql")), parse(query))).toEqual([]);
     const before = (await secretariat.send(query)).data;
     const cursor = (await chair.send(`{ roundTable(id: "${roundTable.id}") { liveCursor } }`)).data.roundTable
       .liveCursor;

@@ -12,7 +12,9 @@ import { Follower } from "../support/follower.js";
 import { expectSuccess } from "../support/presentation.js";
 import { eventsInLog, firstDifference, type ReceivedEvent } from "../support/received-events.js";
 import {
+  ballotCountOf,
   copyKeysOfRelease,
+  isExtended,
   readReleaseFile,
   releasePath,
   RELEASES,
@@ -106,6 +108,29 @@ describe.each(RELEASES)("the database of release %s", (version) => {
   });
 });
 
+describe.each(RELEASES.filter(isExtended))("the recorded responses of release %s", (version) => {
+  it("show a breakout, an agreed amendment, a motion, an erasure and published conclusions", () => {
+    const contents: { data: unknown }[] = JSON.parse(readReleaseFile(version, "contents.json"));
+    expect(contents.slice(-3).map(({ data }) => data)).toMatchObject([
+      { node: { breakout: { ranking: { result: [{ count: 7 }, { count: 3 }] } } } },
+      {
+        recommendation: {
+          amendments: [{ state: "ADOPTED", ballots: [{ mode: "CONSENSUS" }] }],
+          motions: [{ result: "DEFEATED" }],
+          comments: { nodes: [{ body: null }] },
+        },
+      },
+      {
+        conference: { conclusionsDocument: { publishedAt: expect.any(String), items: [{ number: 1 }, { number: 2 }] } },
+      },
+    ]);
+    for (const name of ["database.sql", "trail.jsonl"]) {
+      expect(readReleaseFile(version, name)).toContain("TEXT_ERASED");
+      expect(readReleaseFile(version, name)).not.toContain("Mill Lane"); // from the erased comment
+    }
+  });
+});
+
 describe.each(releasesSince("backup.dump"))("the backup of release %s", (version) => {
   it("is restored by the current code and opens whole", async () => {
     const database = await databaseOnServer();
@@ -115,7 +140,7 @@ describe.each(releasesSince("backup.dump"))("the backup of release %s", (version
     cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
     expect(await runCommand(release, "restore", [releasePath(version, "backup.dump")])).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/RIVERS\/1 +3 /),
+      out: expect.stringMatching(`RIVERS/1 +${ballotCountOf(version)} `),
     });
     await renewAccessCodes(database.url);
     await expectWhole(version, release);
@@ -128,7 +153,10 @@ async function expectWhole(version: string, release: RestoredRelease): Promise<v
     readReleaseFile(version, "contents.json"),
   );
   const roundTableId: string = contents[0]!.data.conferences.edges[0].node.roundTables[0].id;
-  const storedEvents = await eventsInLog(release.databaseUrl, roundTableId);
+  // The table has a placeholder for an erased comment. Subscribers get no text.
+  const storedEvents = (await eventsInLog(release.databaseUrl, roundTableId)).map((event) =>
+    event.about === "[erased]" ? { ...event, about: null } : event,
+  );
   const server = await startServer({
     NODE_ENV: "production",
     DATABASE_URL: release.databaseUrl,
@@ -150,7 +178,7 @@ async function expectWhole(version: string, release: RestoredRelease): Promise<v
 
   expect(await runCommand(release, "recount", [])).toMatchObject({
     code: 0,
-    out: expect.stringContaining("3 ballots"),
+    out: expect.stringContaining(`${ballotCountOf(version)} ballots`),
   });
   expect(await runCommand(release, "audit", ["verify"])).toMatchObject({
     code: 0,

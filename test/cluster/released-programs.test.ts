@@ -46,8 +46,15 @@ describe("the check of releases in `npm run check`", () => {
   const copy = mkdtempSync(join(tmpdir(), "rotunda-renamed-"));
   afterAll(() => rmSync(copy, { recursive: true }));
 
-  it("fails with the name of a field, a flag, a variable, a route and a script that were renamed in the code", () => {
-    for (const path of ["dist", "releases", "package.json", "scripts/rotunda.mjs", "clients/web/src/signed-in.tsx"])
+  it("fails with the name of each released thing that was changed in the code", () => {
+    for (const path of [
+      "dist",
+      "releases",
+      "package.json",
+      "scripts/rotunda.mjs",
+      "clients/sdk",
+      "clients/web/src/signed-in.tsx",
+    ])
       cpSync(join(packageRoot(), path), join(copy, path), { recursive: true });
     symlinkSync(join(packageRoot(), "node_modules"), join(copy, "node_modules"));
     const check = () =>
@@ -61,6 +68,9 @@ describe("the check of releases in `npm run check`", () => {
     rename("dist/src/config.js", "MAX_SOCKETS", "SOCKET_LIMIT");
     rename("dist/src/domain/programme/calendar.route.js", "/calendar", "/agenda");
     rename("package.json", '"board"', '"rooms"');
+    rename("clients/sdk/urql.ts", "overUrql", "withUrql");
+    rename("dist/src/platform/http/limits.js", "1012", "1001");
+    rename("dist/src/domain/ballot/ballot.events.js", "freeText: [", 'freeText: ["note",');
     const { status, stderr } = check();
     expect(status).toBe(1);
     expect(stderr.split("\n")).toEqual(
@@ -70,6 +80,9 @@ describe("the check of releases in `npm run check`", () => {
         "0.2.0: The variable `MAX_SOCKETS` was removed.",
         "0.2.0: The route `GET /calendar/{secret}.ics` was removed.",
         "0.0.1: The program `npm run board` was removed.",
+        "0.1.0: `rotunda-sdk/urql` no longer exports the value overUrql.",
+        "0.0.1: The close code for `restart` changed from 1012 to 1001.",
+        "0.3.0: The event BALLOT_CANCELLED has new free text in `note`. Declare a new kind of event for it.",
       ]),
     );
   }, 120_000);

@@ -16,7 +16,14 @@ import { Follower } from "../support/follower.js";
 import { isInstalled, ReverseProxy } from "../support/proxy.js";
 import { volume } from "../support/quick.mjs";
 import { eventsInLog, firstDifference, seqOf } from "../support/received-events.js";
-import { hasCommit, readReleaseFile, RELEASES, type RestoredRelease, restoreRelease } from "../support/releases.js";
+import {
+  ballotCountOf,
+  hasCommit,
+  readReleaseFile,
+  RELEASES,
+  type RestoredRelease,
+  restoreRelease,
+} from "../support/releases.js";
 import { castSecretVote, optionsOf } from "../support/secret-ballots.js";
 import { freePort, type ServerProcess, startServer } from "../support/server-process.js";
 import { databaseOnServer } from "../support/services.js";
@@ -126,7 +133,7 @@ it(`two nodes of release ${VERSION} are replaced under load without an error or 
   for (const index of [0, 1]) await stopNode(index);
   expect(await runCommand(release, "recount", [])).toMatchObject({
     code: 0,
-    out: expect.stringContaining("4 ballots"),
+    out: expect.stringContaining(`${ballotCountOf(VERSION) + 1} ballots`),
   });
   expect(await runCommand(release, "audit", ["verify"])).toMatchObject({ code: 0 });
   console.info(

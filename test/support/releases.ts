@@ -27,6 +27,16 @@ export function releasesSince(name: string): string[] {
   return RELEASES.slice(first);
 }
 
+/** Returns whether the dump also has a breakout, an agreed amendment, a motion, an erasure and published conclusions. */
+export function isExtended(version: string): boolean {
+  return RELEASES.indexOf(version) >= RELEASES.indexOf("0.3.0");
+}
+
+/** Returns the number of decided ballots in the dump. The agreement and the motion have one each. */
+export function ballotCountOf(version: string): number {
+  return isExtended(version) ? 5 : 3;
+}
+
 /** Returns whether this copy of the repository has a commit. Logs a warning if not. */
 export function hasCommit(commit: string): boolean {
   if (spawnSync("git", ["cat-file", "-e", commit], { cwd: packageRoot() }).status === 0) return true;
