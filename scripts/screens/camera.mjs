@@ -37,7 +37,7 @@ export class Camera {
       await page.locator(ready).first().waitFor();
       await page.waitForTimeout(SETTLE);
       if (language === "en") this.#paintTimes[name] = await paintTimesOf(page);
-      await act(page);
+      await act(page, language);
       for (const [width, height] of sizes) {
         await page.setViewportSize({ width, height });
         for (const colorScheme of ["light", "dark"]) {

@@ -1,56 +1,31 @@
 import { mutate } from "./demo-client.mjs";
 
 const HOUR = 3_600_000;
-const LANGUAGES = ["EN", "FR", "AR", "ES"];
+const PROGRAMME = `query ($id: ID!) { conference(id: $id) { programmeVersion sittings {
+  id kind room interpretation startsAt endsAt roundTable { id kind }
+  title(locale: EN) FR: title(locale: FR) ES: title(locale: ES) AR: title(locale: AR)
+} } }`;
 
-/** Plans the sittings of a conference for today and tomorrow, with times and rooms that are invented for the pictures. */
+/**
+ * Moves the programme so that the regional round tables meet now, and cancels the reception. All sittings move by the
+ * same time, so no two can begin to clash.
+ * @param {Awaited<ReturnType<typeof import("./demo-client.mjs").signIn>>} secretariat
+ * @param {string} conferenceId
+ */
 export async function planSittings(secretariat, conferenceId) {
-  const query = `query ($id: ID!) { conference(id: $id) { programmeVersion sittings { id roundTable { id kind } } } }`;
-  const { conference } = await secretariat(query, { id: conferenceId });
-  const thisHour = Math.floor(Date.now() / HOUR) * HOUR;
-  const between = (start, end) => ({
-    startsAt: new Date(thisHour + start * HOUR).toISOString(),
-    endsAt: new Date(thisHour + end * HOUR).toISOString(),
-  });
-  const ofRoundTables = conference.sittings
-    .filter(({ roundTable }) => roundTable)
-    .map(({ id, roundTable }, index) => ({
-      id,
-      roundTableId: roundTable.id,
-      interpretation: LANGUAGES,
-      ...(roundTable.kind === "PLENARY"
-        ? { room: "Main hall", ...between(24, 27) }
-        : { room: `Room ${index + 1}`, ...between(0, 2) }),
-    }));
-  const common = [
-    {
-      kind: "CEREMONY",
-      title: "Opening ceremony",
-      room: "Main hall",
-      interpretation: LANGUAGES,
-      ...between(-2, -1),
-      titleTranslations: inOtherLanguages("Cérémonie d’ouverture", "Ceremonia de apertura", "حفل الافتتاح"),
-    },
-    {
-      kind: "BREAK",
-      title: "Lunch",
-      room: "Restaurant",
-      ...between(2, 3.5),
-      titleTranslations: inOtherLanguages("Déjeuner", "Almuerzo", "الغداء"),
-    },
-    {
-      kind: "RECEPTION",
-      title: "Reception",
-      room: "City hall",
-      isCancelled: true,
-      ...between(8, 10),
-      titleTranslations: inOtherLanguages("Réception", "Recepción", "حفل استقبال"),
-    },
-  ];
+  const { conference } = await secretariat(PROGRAMME, { id: conferenceId });
+  const regional = conference.sittings.find(({ roundTable }) => roundTable?.kind === "REGIONAL");
+  const shift = Math.floor(Date.now() / HOUR) * HOUR - Date.parse(regional.startsAt);
+  /** @type {(time: string | null) => string | null} */
+  const moved = (time) => time && new Date(Date.parse(time) + shift).toISOString();
+  const sittings = conference.sittings.map(({ roundTable, FR, ES, AR, ...sitting }) => ({
+    ...sitting,
+    roundTableId: roundTable?.id,
+    titleTranslations: Object.entries({ FR, ES, AR }).map(([locale, text]) => ({ locale, text })),
+    startsAt: moved(sitting.startsAt),
+    endsAt: moved(sitting.endsAt),
+    isCancelled: sitting.kind === "RECEPTION",
+  }));
   const { programmeVersion: expectedVersion } = conference;
-  const sittings = [...ofRoundTables, ...common];
   await mutate(secretariat, "changeProgramme", { conferenceId, expectedVersion, sittings, acceptClashes: true });
 }
-
-const inOtherLanguages = (french, spanish, arabic) =>
-  Object.entries({ FR: french, ES: spanish, AR: arabic }).map(([locale, text]) => ({ locale, text }));

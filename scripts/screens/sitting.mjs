@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { takeBreakout } from "./breakout.mjs";
 import { takeStrawPoll } from "./straw-poll.mjs";
 import { Camera } from "./camera.mjs";
@@ -120,9 +121,16 @@ async function proposeAmendments(sitting, { id: recommendationId, currentVersion
   sitting.question = { recommendationId, amendmentId, nextAmendmentId };
 }
 
-async function voteOnTextTooEarly(page) {
+/**
+ * Finds the step by its label, because the entries of the menu have no class of their own.
+ * @param {import("playwright-core").Page} page
+ * @param {string} language
+ */
+async function voteOnTextTooEarly(page, language) {
+  const messages = new URL(`../../clients/web/messages/facilitator/${language}.json`, import.meta.url);
+  const name = JSON.parse(readFileSync(messages, "utf8"))["other.voteOn"];
   await page.click(".other-steps summary");
-  await page.locator(".other-steps .menu-card button").first().click();
+  await page.getByRole("button", { name }).click();
   await page.locator("dialog .objects button").last().click();
 }
 
@@ -143,7 +151,7 @@ async function takeVote(
   { conferenceId, countries, question, hall, facilitator, delegate, asChair, asDelegate },
 ) {
   const { nextAmendmentId, ...subject } = question;
-  const { ballot } = await asChair("openBallot", { ...subject, closesAt: inThreeMinutes() }, "ballot { id }");
+  const { ballot } = await asChair("openBallot", { ...subject, closesAt: inTenMinutes() }, "ballot { id }");
   const present = countries.filter((country, index) => index % 7 !== 5 && country !== "zm").slice(0, 35);
   const vote = async (ballotId, from, to) => {
     for (const [index, country] of present.slice(from, to).entries()) {
@@ -170,13 +178,14 @@ async function takeVote(
     amendmentId: nextAmendmentId,
     tallyVisibility: "TURNOUT",
   };
-  const { ballot: next } = await asChair("openBallot", { ...input, closesAt: inThreeMinutes() }, "ballot { id }");
+  const { ballot: next } = await asChair("openBallot", { ...input, closesAt: inTenMinutes() }, "ballot { id }");
   await vote(next.id, 0, 27);
   await camera.take("hall-5-turnout", hall);
   await asChair("cancelBallot", { ballotId: next.id, reason: "The pictures are taken." });
 }
 
-const inThreeMinutes = () => new Date(Date.now() + 180_000).toISOString();
+/** A ballot must stay open until its pictures are taken, also on a slow machine. */
+const inTenMinutes = () => new Date(Date.now() + 600_000).toISOString();
 
 async function takeSecretariat(camera, { conferenceId }) {
   for (const [index, page] of ["overview", "set-up", "delegations", "list", "badges", "rehearsal", "mail"].entries())
@@ -207,10 +216,11 @@ async function createCalendar(page) {
   await page.click("dialog .is-main");
 }
 
-/** Swaps the meeting rooms of the second and the first sitting, without saving it. */
+/** Swaps the meeting rooms of two regional round tables, without saving it. */
 async function swapRooms(page) {
-  await page.locator(".sitting .button").nth(1).click();
-  await page.locator("dialog .plan-row:not(.is-time) select").selectOption({ index: 1 });
+  await page.locator(".sitting", { hasText: "Room 2" }).locator(".button").click();
+  const others = page.locator("dialog .plan-row:not(.is-time) select");
+  await others.selectOption(await others.locator("option", { hasText: "Room 1" }).getAttribute("value"));
   await page.click("dialog .is-main");
 }
 
