@@ -168,5 +168,5 @@ it("gives paragraphs that can be stored, and that a revision without changes lea
 });
 
 it("takes a number with only an invisible mark after it for words", () => {
-  expect(readText("٣-\t\u200f", { locale: "EN" }).paragraphs.map(({ text }) => text)).toEqual(["٣-"]);
+  expect(readText("٣-\t\u200f", { locale: "EN" }).paragraphs.map(({ text }) => visibleText(text))).toEqual(["٣-"]);
 });

@@ -1,5 +1,5 @@
 import type { Locale } from "../../../platform/graphql/locale.js";
-import { visibleText, withoutInvisible } from "../../../platform/kernel/text.js";
+import { visibleText } from "../../../platform/kernel/text.js";
 import { type Count, countParagraphs, labelOf } from "../numbering.rules.js";
 import { pairTexts } from "../pair-texts.rules.js";
 import { ParagraphKind, ParagraphLevel } from "../paragraph.enums.js";
@@ -144,12 +144,11 @@ function inheritedBy(
   });
 }
 
-/** A number with nothing visible after it is no number. Only an annex can lack a title. */
+/** A number with nothing after it is no number. Only an annex can lack a title. */
 function withText(block: Block): Block {
   const { number, text } = block;
-  if (!number || withoutInvisible(text).trim() !== "") return block;
-  if (number.ordinals.ANNEX !== undefined) return { ...block, text: "" };
-  return { ...block, number: null, text: number.prefix.trimEnd() };
+  if (!number || text !== "" || number.ordinals.ANNEX !== undefined) return block;
+  return { ...block, number: null, text: number.prefix };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { withoutInvisible } from "../../../platform/kernel/text.js";
 import { ABJAD, ARABIC_HEADINGS, ARABIC_ORDINALS, LATIN, roman } from "../numbering.rules.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import { isTitle, withoutDirection } from "./phrases.rules.js";
@@ -105,7 +106,8 @@ function atStart(pattern: string): RegExp {
 }
 
 function split(line: string, [found]: RegExpExecArray): Pick<TypedNumber, "typed" | "prefix" | "rest"> {
-  const rest = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
+  const after = line.slice(found.length).replace(/^[\u200e\u200f\u061c]*(?:\s+|$)/u, "");
+  const rest = withoutInvisible(after).trim() === "" ? "" : after;
   return { typed: withoutDirection(found).trim(), prefix: line.slice(0, line.length - rest.length), rest };
 }
 
