@@ -1,6 +1,6 @@
 import type { Client, ClientOptions, SubscribePayload } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
-import { problemOf } from "./error-handling.js";
+import { isObject, problemOf } from "./error-handling.js";
 import { socketWithFallback } from "./fallback-socket.js";
 import { jitter } from "./timers.js";
 
@@ -109,7 +109,9 @@ export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
     retryAttempts: Infinity,
     shouldRetry: (error) => {
       // On an open connection the error comes from sending. graphql-ws would repeat that at once, and block the event loop.
-      if (isConnected) throw new NotSent(error);
+      // `isConnected` stays true if a program has replaced `on.closed`, so events of the socket are left out.
+      const isOfSocket = error instanceof SignedOut || (isObject(error) && ("reason" in error || "type" in error));
+      if (isConnected && !isOfSocket) throw new NotSent(error);
       return !(error instanceof SignedOut);
     },
     retryWait: (retries) =>

@@ -53,6 +53,11 @@ export interface SessionResumeOptions<Data, Variables, Cursor extends After = st
 
 type AnyVariables = Readonly<Record<string, unknown>>;
 
+/** The type of a method, unlike that of a function, also accepts a replacement that takes only strings. */
+interface SessionTransport {
+  subscribe(...args: Parameters<Subscribe<AnyOperation>>): ReturnType<Subscribe<AnyOperation>>;
+}
+
 const SIGN_IN = `mutation SignIn($input: SignInInput!) {
   signIn(input: $input) {
     ... on SignInSuccess { accessToken refreshToken }
@@ -86,7 +91,7 @@ export class Session {
   /** The graphql-ws client for all subscriptions. It connects at the first one, over a WebSocket or server-sent events. */
   readonly sockets: Client;
   /** The transport for `followState` and `iterate`. */
-  readonly subscribe: Subscribe<AnyOperation>;
+  readonly subscribe: SessionTransport["subscribe"];
   private readonly requests = new Set<AbortController>();
   private isClosed = false;
 

@@ -65,6 +65,12 @@ describe("liveClientOptions", () => {
     }
   });
 
+  it("retries after a close although a program has replaced the listener for it", () => {
+    const options = settings(() => "token");
+    options.on!.connected!(null, undefined, false);
+    expect(options.shouldRetry!({ code: 1006, reason: "" })).toBe(true);
+  });
+
   it("waits between half a second and a limit that grows to ten seconds", async () => {
     jest.useFakeTimers();
     const waits = jest.spyOn(globalThis, "setTimeout");

@@ -57,6 +57,7 @@ session.resumeConference<EventsSubscription>({ query: "", load: async () => [], 
 followState<EventsSubscription>({ subscribe, query: "", onEvent: ({ data }) => typed(data) });
 iterate<EventsSubscription, string>({ subscribe, query: "", load });
 export const transport: Subscribe<string> = subscribe;
+export const double: Pick<Session, "subscribe"> = { subscribe: transport };
 export const textOf = (one: Operation<object, object>): string => (typeof one === "string" ? one : print(one));
 export const pass = <Data>(options: Omit<ResumeOptions<Data, string>, "subscribe">) => session.resume(options);
 export const over = <Query>(subscribe: Subscribe<Query>, query: Query) => resume({ subscribe, query, load, onEvent() {} });
