@@ -183,7 +183,7 @@ export class BallotClosingService {
           refuseState(
             "BALLOT_LIST_EMPTY",
             ballot,
-            `${NOBODY_ELIGIBLE} Annul it with proposeAnnulment and confirmAnnulment. ${VOTE_AGAIN}`,
+            `${NOBODY_ELIGIBLE} Unless the round table is closed, annul it with proposeAnnulment and confirmAnnulment. ${VOTE_AGAIN}`,
           );
         await declareDecision(tx, ballot);
       },
