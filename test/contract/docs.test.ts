@@ -83,12 +83,14 @@ describe.each(DOCS)("%s", (doc) => {
       ([, name]) => name!,
     );
     const scripts = FILES.filter((path) => /^(scripts|test)\/.*\.(ts|mjs)$/.test(path)).map(read);
-    const ofScripts = [...scripts.join("\n").matchAll(/process\.env(?:\.|\["?)(\w+)/g)].map(([, name]) => name!);
+    const ofScripts = [...scripts.join("\n").matchAll(/(?:process\.env(?:\.|\["?)|variable(?::| =) ")(\w+)/g)].map(
+      ([, name]) => name!,
+    );
     const known = new Set([...config, ...ofScripts, ...SHELL_VARIABLES]);
     const assigned = [...codeOf(doc).matchAll(/(?<![\w.-])([A-Z][A-Z_]{2,})=/g)].map(([, name]) => name!);
     expect(assigned.filter((name) => !known.has(name))).toEqual([]);
     // Other words in capitals are states or codes. They must exist in the source.
-    const source = FILES.filter((path) => /^(src|scripts|schema)\/.*\.(ts|graphql)$/.test(path))
+    const source = FILES.filter((path) => /^(src|scripts|schema|clients\/sdk)\/.*\.(ts|graphql)$/.test(path))
       .map(read)
       .join("\n");
     const words = spansOf(doc).filter((span) => /^[A-Z][A-Z_]{2,}$/.test(span) && !known.has(span));
