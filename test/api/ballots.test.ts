@@ -20,6 +20,12 @@ describe("ballots and texts", () => {
         .execute("ProposeRecommendation", { agendaItemId: roundTable.agendaItemId, title, text: "Text." })
     ).recommendation;
 
+  it("lets no delegate and no observer open a ballot", async () => {
+    const { id: recommendationId } = await propose("Only the chair");
+    for (const person of [roundTable.heads.get("head-zm")!, await conference.as("observer-africa")])
+      expect(await person.mutate("openBallot", { recommendationId })).toMatchObject({ code: "NOT_ENTITLED" });
+  });
+
   it("returns the state after each mutation when one operation has several", async () => {
     const recommendation = await propose("Two mutations");
     const ballotId = await openBallot({ ...roundTable, recommendationId: recommendation.id });
