@@ -33,6 +33,8 @@ const VERSION = RELEASES.at(-1)!;
 const WRITES_PER_SECOND = volume({ full: 50, quick: 15 });
 /** A phase lasts until each node has confirmed this many writes. */
 const WRITES_PER_PHASE = volume({ full: 40, quick: 12 });
+/** Comments on one text wait for each other. On a busy machine, a long queue would reach the lock timeout. */
+const WRITES_AT_ONCE = volume({ full: 10, quick: 2 });
 const PATIENCE = 90_000;
 const COMMENT = "mutation ($input: PostCommentInput!) { postComment(input: $input) { __typename } }";
 const ROUND_TABLE =
@@ -217,8 +219,8 @@ function until(condition: () => boolean | Promise<boolean>, what: string): Promi
 }
 
 /**
- * People who together post comments at a fixed rate through the proxy, and never repeat a request. Each waits for the
- * response and then catches up, so a slow machine lowers the rate instead of overloading the nodes.
+ * People who together post comments at a fixed rate through the proxy, and never repeat a request. They take turns, with
+ * a limit on running requests, so a slow machine lowers the rate instead of overloading the nodes.
  */
 class Writers {
   readonly confirmed: string[] = [];
@@ -234,7 +236,7 @@ class Writers {
     tokens: readonly string[],
     private readonly recommendationId: string,
   ) {
-    this.loops = tokens.map((token) => this.write(token));
+    this.loops = Array.from({ length: WRITES_AT_ONCE }, () => this.write(tokens));
   }
 
   async finishRunning(): Promise<void> {
@@ -248,10 +250,11 @@ class Writers {
     return { perSecond: this.confirmed.length / seconds, slowestMs: this.slowestMs };
   }
 
-  private async write(token: string): Promise<void> {
+  private async write(tokens: readonly string[]): Promise<void> {
     while (!this.isStopped) {
       const number = (this.count += 1);
       await sleep(Math.max(0, this.startedAt + (number * 1_000) / WRITES_PER_SECOND - performance.now()));
+      const token = tokens[number % tokens.length]!;
       const request = this.post(token, `Write ${number}`).catch((error) => this.errors.push(String(error)));
       this.running.add(request);
       await request;
