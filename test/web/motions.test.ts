@@ -187,6 +187,14 @@ describeInBrowser("motions", () => {
     const open = page.getByRole("button", { name: "Open the vote", exact: true });
     expect(await open.count()).toBe(0);
 
+    expect(await dialog.getByRole("link").count()).toBe(0);
+    const { page: desk } = await environment.visit(conference.codes.get("secretariat")!, `/table/${id}`, {
+      width: 1440,
+    });
+    await desk.getByRole("button", { name: "Vote on the text" }).click();
+    await desk.getByRole("dialog").getByRole("link", { name: "Delegations" }).click();
+    await desk.getByRole("button", { name: "Accept credentials" }).first().waitFor();
+
     const secretariat = await conference.as("secretariat");
     await secretariat.mutate("acceptCredentials", { delegationIds: pending.map((one) => one.id), reason: "In order." });
     await open.click();
