@@ -231,7 +231,8 @@ function conference(otherwise = "default: all conferences"): Argument {
 }
 
 function conferenceName(text: string): string {
-  if (!CONFERENCE_NAME.test(text)) throw new InvalidArgumentError("It must be SERIES/NUMBER, such as HNCB/15.");
+  if (!CONFERENCE_NAME.test(text))
+    throw new InvalidArgumentError("It must be SERIES/NUMBER, such as HNCB/15. Write the series in capitals.");
   return text;
 }
 
