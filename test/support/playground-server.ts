@@ -37,11 +37,13 @@ const rootValue = {
           viewer: { id: "1", displayName: "Ms Example" },
         }
       : { __typename: "InvalidAccessCode", code: "INVALID_ACCESS_CODE", message: "This access code is not known." },
+  /** Sends a few more events than the page keeps, and stays open. A busy browser would never catch up with endless ones. */
   async *ticks() {
-    for (let seq = 1; seq < 10_000; seq++) {
+    for (let seq = 1; seq <= 25; seq++) {
       yield { ticks: { seq } };
       await new Promise((resolve) => setTimeout(resolve, 40));
     }
+    await new Promise(() => undefined);
   },
 };
 
