@@ -28,7 +28,9 @@ export default async function globalSetup({ maxWorkers, sharedServers = maxWorke
   process.env.ROTUNDA_TEST_PREFIX = state.prefix;
   try {
     await createTemplate(state.admin, `${state.prefix}_template`);
-    const starting = Array.from({ length: sharedServers }, async () => state.servers.push(await startTestServer()));
+    // Connections outlive a file. A worker that is busy loading the next one would not notice that the server closes them.
+    const start = () => startTestServer({}, { keepAliveTimeout: 86_400_000 });
+    const starting = Array.from({ length: sharedServers }, async () => state.servers.push(await start()));
     const failure = (await Promise.allSettled(starting)).find(({ status }) => status === "rejected");
     if (failure) throw failure.reason;
     process.env.ROTUNDA_TEST_SERVERS = JSON.stringify(state.servers.map(({ connection }) => connection));
