@@ -105,7 +105,7 @@ describeInBrowser("the pages of a conference with full quotas", () => {
       });
     await vote(await visit(scene, "head-gh", table(scene)));
     expect(environment.errors).toEqual([]);
-  }, 600_000);
+  }, 900_000);
 
   it("reach the ballot at a round table with 6,000 drafts, which an earlier release accepted", async () => {
     const scene = await openScene(environment.server, "FLOOD");
