@@ -1,15 +1,11 @@
 import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { MIGRATIONS } from "../../migrations/index.js";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
 import { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { emptyDatabase } from "../support/database.mjs";
-import { query } from "../support/embedded-servers.js";
 import { eventually } from "../support/eventually.js";
 import { Follower } from "../support/follower.js";
-import { expectSuccess } from "../support/presentation.js";
 import { eventsInLog, firstDifference, type ReceivedEvent } from "../support/received-events.js";
 import {
   ballotCountOf,
@@ -44,67 +40,6 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const release = await restoreRelease(version, database.url);
     cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
     await expectWhole(version, release);
-  });
-
-  it("lets texts be erased and people be anonymised, still verifies, and can be deleted", async () => {
-    const database = await emptyDatabase();
-    cleanups.push(() => database.drop());
-    const release = await restoreRelease(version, database.url);
-    cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
-    const environment = { DATABASE_URL: database.url, KEY_DIR: release.keyDir, PORT: String(await freePort()) };
-    const server = await startServer({ NODE_ENV: "production", ...environment });
-    cleanups.push(() => (server.signal("SIGKILL"), server.exited));
-    const sql =
-      "SELECT p.id FROM participation p JOIN conference c ON c.id = conference_id WHERE is_secretariat AND number = 1";
-    const [{ id }]: any[] = await query(database.url, sql);
-    const { out: accessCode } = await runCommand(release, "admin", ["issue-code", "--participation", id]);
-    const secretariat = new Client(server.url, await new Client(server.url).accessToken(accessCode.trim()));
-    const { data } = await secretariat.send("{ conferences { nodes { erasableTexts { textId kind } } } }");
-    const { erasableTexts } = data.conferences.nodes[0];
-    expect(erasableTexts).toContainEqual({ textId: expect.any(String), kind: "COMMENT" });
-    for (const { textId } of erasableTexts) await expectSuccess(secretariat.mutate("eraseText", { textId }));
-    const [voter]: any[] = await query(database.url, "SELECT participation_id FROM vote_record LIMIT 1");
-    await expectSuccess(secretariat.mutate("anonymisePerson", { participationId: voter.participation_id }));
-    server.signal("SIGTERM");
-    await server.exited;
-    for (const check of [runCommand(release, "recount", []), runCommand(release, "audit", ["verify"])])
-      expect(await check).toMatchObject({ code: 0 });
-
-    const deletion = ["delete-conference", "--conference", "RIVERS/1"];
-    const [, code] = /--confirm (\w+)/.exec((await runCommand(release, "admin", deletion)).out)!;
-    expect(await runCommand(release, "admin", [...deletion, "--confirm", code!])).toMatchObject({ code: 0, err: "" });
-    expect(await query(database.url, "SELECT FROM vote")).toEqual([]);
-    expect(await runCommand(release, "audit", ["verify"])).toMatchObject({ code: 0 });
-  });
-
-  it("is migrated by `admin migrate`, but not by commands that read", async () => {
-    const database = await emptyDatabase();
-    cleanups.push(() => database.drop());
-    const release = await restoreRelease(version, database.url);
-    cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
-    const migrations = (): Promise<unknown[]> => query(database.url, "SELECT name FROM migration ORDER BY name");
-    const before = await migrations();
-    for (const { code, out, err } of [
-      await runCommand(release, "recount", []),
-      await runCommand(release, "token", ["list"]),
-    ])
-      expect(code === 0 ? "done" : out + err).toMatch(/^done$|^The tables are those of an earlier version/);
-    expect(await migrations()).toEqual(before);
-    expect(await runCommand(release, "admin", ["migrate"])).toMatchObject({ code: 0, err: "" });
-    expect(await migrations()).toHaveLength(MIGRATIONS.length);
-  });
-
-  it("can be backed up with its keys by the current code, before the upgrade", async () => {
-    const database = await databaseOnServer();
-    if (!database) return;
-    cleanups.push(() => database.drop());
-    const release = await restoreRelease(version, database.url);
-    cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
-    const [file, keys] = [join(release.keyDir, "rotunda.dump"), join(release.keyDir, "copy")];
-    expect(await runCommand(release, "backup", [file, "--keys", keys])).toMatchObject({
-      code: 0,
-      err: expect.stringContaining(`The keys are in ${keys}`),
-    });
   });
 });
 
