@@ -33,7 +33,8 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "docs/webhooks.md": "cluster/webhooks",
 
   "src/audit-trail/": "audit-trail trail- failover",
-  "src/cli/": "command conference-option token-command backup doctor delete-conference walkthrough",
+  "src/cli/":
+    "command conference-option token-command backup doctor delete-conference walkthrough released-databases-maintenance",
   "src/config.ts": "process doctor",
   "src/main.ts": "process draining",
   "src/embedded-postgres/": "embedded-server process",
@@ -69,7 +70,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/mail/": "mail",
   "src/domain/nodes/": "node-query",
   "src/domain/notices/": "notices secretariat-notices",
-  "src/domain/personal-data/": "personal-data erasure delete-conference",
+  "src/domain/personal-data/": "personal-data erasure delete-conference released-databases-maintenance",
   "src/domain/presentations/": "presentation",
   "src/domain/programme/": "programme agenda-editor time-zones",
   "src/domain/quotas.rules.ts": "quotas rates cluster/limits.",
