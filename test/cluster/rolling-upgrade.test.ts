@@ -57,7 +57,8 @@ beforeAll(async () => {
   release = await restoreRelease(VERSION, database.url);
   ports = [await freePort(), await freePort()];
   for (const index of [0, 1]) await startNode(index, oldCode);
-  proxy = await ReverseProxy.start("nginx", ports);
+  // Otherwise a node that happens to have more subscribers would get none of the few writes.
+  proxy = await ReverseProxy.start("nginx", ports, { roundRobin: true });
 }, 600_000);
 
 afterAll(async () => {

@@ -33,8 +33,13 @@ export class ReverseProxy {
   private exited!: Promise<unknown>;
   private output = "";
 
-  static async start(name: ProxyName, nodePorts: readonly number[]): Promise<ReverseProxy> {
-    const proxy = new ReverseProxy(name, nodePorts, await freePort(), await freePort());
+  /** With `roundRobin`, nginx uses the nodes in turn, instead of the one with the fewest connections. */
+  static async start(
+    name: ProxyName,
+    nodePorts: readonly number[],
+    { roundRobin = false } = {},
+  ): Promise<ReverseProxy> {
+    const proxy = new ReverseProxy(name, nodePorts, await freePort(), await freePort(), roundRobin);
     await proxy.run().catch(async (error: unknown) => {
       await proxy.stop();
       throw error;
@@ -47,6 +52,7 @@ export class ReverseProxy {
     private readonly nodePorts: readonly number[],
     private readonly httpsPort: number,
     readonly httpPort: number,
+    private readonly roundRobin: boolean,
   ) {
     this.origin = `https://127.0.0.1:${httpsPort}`;
     chmodSync(this.folder, 0o755); // if root starts nginx, its workers run as another user
@@ -143,6 +149,7 @@ export class ReverseProxy {
   /** Writes the configuration and returns the arguments of the program. */
   private configureNginx(downPort: number | null): string[] {
     const site = this.shipped("nginx.conf")
+      .replace("least_conn;", this.roundRobin ? "" : "$&")
       .replace("listen 80", `listen 127.0.0.1:${this.httpPort}`)
       .replace("listen 443", `listen 127.0.0.1:${this.httpsPort}`)
       .replace(/listen \[::\].*/g, "")
