@@ -24,7 +24,7 @@ x-node: &node
     - ballot-keys:/var/lib/rotunda/ballots
     - backups:/var/lib/rotunda/backups
   tmpfs: [/tmp]
-  # No core dumps and no swap, because the memory contains secret votes (docs/secrecy.md).
+  # No core dumps and no swap, because the memory contains secret votes (docs/trust/secrecy.md).
   ulimits: { core: 0 }
   mem_limit: 2g
   memswap_limit: 2g
@@ -44,7 +44,7 @@ services:
     <<: *node
     ports: ["127.0.0.1:4002:4000"]
 
-  # A shell for backups and restores (docs/operations.md). It can write the keys, and it starts no other service.
+  # A shell for backups and restores (docs/operating/operations.md). It can write the keys, and it starts no other service.
   shell:
     <<: *node
     profiles: [shell]

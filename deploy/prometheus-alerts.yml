@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. They expect that the job of the servers is called "rotunda". See docs/monitoring.md.
+# Alert rules for Prometheus. They expect that the job of the servers is called "rotunda". See docs/operating/monitoring.md.
 groups:
   - name: rotunda
     rules:

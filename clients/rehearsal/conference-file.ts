@@ -33,7 +33,7 @@ const PRESENTATION_ITEM = {
   presentation: { form: "INTERACTIVE", abstract: PRESENTATION.abstract, speakers: [PRESENTATION.speaker] },
 };
 
-/** Returns the conference file of a script (format: docs/conference-file.md). The conference takes place today and tomorrow. */
+/** Returns the conference file of a script (format: docs/reference/conference-file.md). The conference takes place today and tomorrow. */
 export function conferenceFile(script: Script, number: number, now: Date) {
   const day = (after: number): string => new Date(now.getTime() + after * DAY).toISOString().slice(0, 10);
   return {

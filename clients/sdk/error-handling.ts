@@ -2,7 +2,7 @@
 export interface Problem {
   /**
    * One of:
-   * - `extensions.code` of the server (docs/errors.md)
+   * - `extensions.code` of the server (docs/reference/errors.md)
    * - `CLOSE_1012` and the like: the close code of the WebSocket
    * - `GAP`: an event was missing
    * - `ROUND_TABLE_JOINED`: an event came from a round table that has no cursor in the list

@@ -182,7 +182,7 @@ export class RequestError extends Error {
   override readonly name = "RequestError";
 
   constructor(
-    /** A code of the server (docs/errors.md), `SIGNED_OUT`, or `NO_RESPONSE`: then a mutation may or may not have run. */
+    /** A code of the server (docs/reference/errors.md), `SIGNED_OUT`, or `NO_RESPONSE`: then a mutation may or may not have run. */
     readonly code: string,
     message: string,
     /** The GraphQL errors. Their `extensions` have the details, such as `retryAfterSeconds`. */

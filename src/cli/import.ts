@@ -1,4 +1,4 @@
-/** `rotunda import`: loads a conference file (docs/conference-file.md) and prints the access code of the secretariat. */
+/** `rotunda import`: loads a conference file (docs/reference/conference-file.md) and prints the access code of the secretariat. */
 import { readFile, stat } from "node:fs/promises";
 import { readConfig } from "../config.js";
 import {

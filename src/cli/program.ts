@@ -67,7 +67,7 @@ program
   .description(
     "Loads a conference file and prints the access code of the secretariat, which issues all others. The code is valid until 14 days after the conference, but at least for 14 days.",
   )
-  .argument("<file>", `a conference file (${packageFile("docs/conference-file.md")})`, path)
+  .argument("<file>", `a conference file (${packageFile("docs/reference/conference-file.md")})`, path)
   .option("--dry-run", "try the import and change nothing")
   .action(lazy(() => import("./import.js"), "importFile"));
 

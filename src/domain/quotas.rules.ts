@@ -1,6 +1,6 @@
 /**
  * How many things people can create. The values lie above real use, and keep the queries of a round table's pages below
- * the limit of rows. docs/limits.md lists them, with the quotas that single modules keep.
+ * the limit of rows. docs/reference/limits.md lists them, with the quotas that single modules keep.
  */
 export const QUOTAS = {
   textsOfDelegation: 30,

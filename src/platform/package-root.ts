@@ -30,7 +30,7 @@ export function commandLine(command: string, options = ""): string {
   return [programName(root), command, options].join(" ").trimEnd();
 }
 
-/** Returns where a person finds a file of the package, such as docs/files.md. Never send it to a client of the API. */
+/** Returns where a person finds a file of the package, such as docs/using/files.md. Never send it to a client of the API. */
 export function packageFile(name: string): string {
   return shortPath(join(packageRoot(), name));
 }

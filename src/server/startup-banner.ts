@@ -29,7 +29,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     `  Rotunda is ready at ${address}/graphql   (started in ${(milliseconds / 1000).toFixed(1)} s; data in ${data})`,
     "",
   ];
-  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/files.md")}.`, "");
+  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/using/files.md")}.`, "");
   const entrance = demo ? "watch a round table live, or enter with one click" : "sign in with an access code";
   if (config.web) lines.push(`  Web app     ${address}/   (${entrance})`, "");
   if (config.playground && config.introspection)
@@ -72,8 +72,8 @@ const REVOKED_HELP = [
 ];
 
 const EMPTY_HELP = [
-  `  There is no conference yet. To set one up in the web app, follow ${packageFile("docs/set-up.md")}.`,
-  `  To import one:  ${commandLine("import", "FILE")}   (${packageFile("docs/conference-file.md")})`,
+  `  There is no conference yet. To set one up in the web app, follow ${packageFile("docs/using/set-up.md")}.`,
+  `  To import one:  ${commandLine("import", "FILE")}   (${packageFile("docs/reference/conference-file.md")})`,
   SAME_SETTINGS,
 ];
 

@@ -93,13 +93,13 @@ describe("the audit trail of a conference", () => {
   });
 });
 
-describe("the database role in docs/audit.md", () => {
+describe("the database role in docs/trust/audit.md", () => {
   it("can neither change the audit trail nor disable its protection", async () => {
     const database = await createTestDatabase();
     const client = new pg.Client({ connectionString: database.url });
     await client.connect();
     const role = `rotunda_test_${process.pid}`;
-    const text = readFileSync(new URL("../../docs/audit.md", import.meta.url), "utf8");
+    const text = readFileSync(new URL("../../docs/trust/audit.md", import.meta.url), "utf8");
     const [, grants] = /```sql\n([\s\S]*?)```/.exec(text)!;
     await client.query(grants!.replaceAll("rotunda_app", role));
     try {

@@ -270,11 +270,11 @@ describe("free text and the audit trail", () => {
     expect(fields.filter((field) => !COMPARED.test(field) && !sent.has(field))).toEqual([]);
   });
 
-  it("is readable in the trail only for the fields that docs/audit.md names, and the trail verifies", async () => {
+  it("is readable in the trail only for the fields that docs/trust/audit.md names, and the trail verifies", async () => {
     expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
     const entries = await server.sql("SELECT content FROM trail_entry WHERE scope_id = $1", [conference.id]);
     const readable = entries.flatMap(({ content }) => [...content.matchAll(MARKS)].map(([, field]) => field));
-    const section = read("docs/audit.md").split("## Which texts it contains")[1]!.split("\n## ")[0]!;
+    const section = read("docs/trust/audit.md").split("## Which texts it contains")[1]!.split("\n## ")[0]!;
     const documented = [...section.matchAll(/`(\w+\.[\w.]+)`/g)].map(([, field]) => field);
     expect([...new Set(readable)].sort()).toEqual(documented.sort());
   });

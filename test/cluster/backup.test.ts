@@ -114,8 +114,8 @@ function hasPrograms(): boolean {
     await expectCleanResults({ databaseUrl: "", keyDir: keys }, { DATA_DIR });
   }, 120_000);
 
-  it("passes the restore drill of docs/operations.md, command by command", async () => {
-    const guide = readFileSync(join(packageRoot(), "docs/operations.md"), "utf8");
+  it("passes the restore drill of docs/operating/operations.md, command by command", async () => {
+    const guide = readFileSync(join(packageRoot(), "docs/operating/operations.md"), "utf8");
     const blocks = [...guide.matchAll(/```sh\n([^]*?)```/g)].map(([, block]) => block!);
     const script = blocks.filter((block) => /rotunda (backup|restore)|export /.test(block)).join("");
     const { databaseUrl } = await newTarget();

@@ -18,7 +18,7 @@ function newPackage(path: string, link?: string): string {
   writeFileSync(
     join(root, "scripts/rotunda.mjs"),
     `import { commandLine, packageFile } from "../dist/src/platform/package-root.js";
-     console.log(JSON.stringify({ hint: commandLine("admin", "help"), file: packageFile("docs/files.md") }));`,
+     console.log(JSON.stringify({ hint: commandLine("admin", "help"), file: packageFile("docs/using/files.md") }));`,
   );
   if (link !== undefined) {
     mkdirSync(dirname(join(folder, link)), { recursive: true });
@@ -41,12 +41,12 @@ const byPath = (root: string): string => `node ${root}/scripts/rotunda.mjs admin
 
 describe("a hint", () => {
   it("uses npm run inside a clone", () => {
-    expect(printedBy(clone, clone)).toEqual({ hint: "npm run admin -- help", file: "docs/files.md" });
+    expect(printedBy(clone, clone)).toEqual({ hint: "npm run admin -- help", file: "docs/using/files.md" });
     expect(printedBy(clone, join(clone, "scripts")).hint).toBe("npm run admin -- help");
   });
 
   it("uses paths outside a clone, also after npm --prefix", () => {
-    const expected = { hint: byPath(clone), file: "clone/docs/files.md" };
+    const expected = { hint: byPath(clone), file: "clone/docs/using/files.md" };
     expect(printedBy(clone, folder)).toEqual(expected);
     expect(printedBy(clone, clone, { npm_config_local_prefix: clone, INIT_CWD: folder })).toEqual(expected);
   });
@@ -55,7 +55,7 @@ describe("a hint", () => {
     const env = { PATH: join(folder, "project/node_modules/.bin") };
     expect(printedBy(local, join(folder, "project"), env)).toEqual({
       hint: "npx rotunda admin help",
-      file: "node_modules/rotunda/docs/files.md",
+      file: "node_modules/rotunda/docs/using/files.md",
     });
     expect(printedBy(local, folder, env).hint).toBe(byPath(local));
   });
@@ -69,7 +69,7 @@ describe("a hint", () => {
   it("starts the same Rotunda again from the cache of npx, whatever its folder is called", () => {
     const cwd = join(folder, "project");
     const printed = printedBy(cached, cwd, { PATH: join(cached, "../.bin") });
-    expect(printed.file).toBe(join(cached, "docs/files.md"));
+    expect(printed.file).toBe(join(cached, "docs/using/files.md"));
     const env = { PATH: dirname(process.execPath) };
     expect(JSON.parse(execFileSync("/bin/sh", ["-c", printed.hint], { cwd, env, encoding: "utf8" }))).toEqual(printed);
   });

@@ -10,7 +10,7 @@ import type { OpenServer } from "../support/server.js";
 import { step } from "../support/step.js";
 import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 
-/** docs/faults.md promises this. */
+/** docs/operating/faults.md promises this. */
 const RECOVERY_MS = 10_000;
 const CURSOR = "query C($id: ID!) { roundTable(id: $id) { liveCursor } }";
 

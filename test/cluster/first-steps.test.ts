@@ -8,9 +8,9 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { eventually } from "../support/eventually.js";
 import { useServer } from "../support/server.js";
 
-const TUTORIAL = readFileSync(join(packageRoot(), "docs/first-steps.md"), "utf8");
+const TUTORIAL = readFileSync(join(packageRoot(), "docs/api/first-steps.md"), "utf8");
 
-describe("docs/first-steps.md, run in order on a new server with demo data", () => {
+describe("docs/api/first-steps.md, run in order on a new server with demo data", () => {
   const server = useServer({ DEMO: "on" });
   const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
   const code = (language: string): string =>

@@ -7,14 +7,14 @@ import { packageRoot } from "../../src/platform/package-root.js";
 import { CLOSE, CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
-const GUIDE = read("docs/integrators.md");
+const GUIDE = read("docs/api/integrators.md");
 const schema = buildSchema(read("schema/schema.graphql"));
 const section = (title: string): string => {
   const [, text] = new RegExp(`^## ${title}\n([\\s\\S]*?)(?=^## |$(?![\\s\\S]))`, "m").exec(GUIDE)!;
   return text!;
 };
 
-describe("docs/integrators.md", () => {
+describe("docs/api/integrators.md", () => {
   it("quotes each example of clients/examples/, which other tests run", () => {
     const unindented = (code: string): string => code.replace(/^ +/gm, "");
     const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```ts\n([^]*?)^```$/gm)];
@@ -27,7 +27,7 @@ describe("docs/integrators.md", () => {
     const union = schema.getType("CastVoteResult") as GraphQLUnionType;
     const types = union.getTypes().flatMap(({ name }) => (name === "CastVoteSuccess" ? [] : [name]));
     const codes = new Map(
-      [...read("docs/errors.md").matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, c, t]) => [t!, c!]),
+      [...read("docs/reference/errors.md").matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, c, t]) => [t!, c!]),
     );
     const explained = [...section("Domain errors of castVote").matchAll(/^\| `([A-Z_]+)` \|/gm)].map(([, c]) => c!);
     expect(explained.length).toBeGreaterThan(8);
@@ -64,7 +64,7 @@ describe("docs/integrators.md", () => {
   });
 
   it("states the limits of the server", () => {
-    expect(section("Paging, limits and errors")).toContain("(limits.md)"); // limits.test.ts checks that page
+    expect(section("Paging, limits and errors")).toContain("(../reference/limits.md)"); // limits.test.ts checks that page
     expect(GUIDE).toContain(`within ${CONNECTION_INTERVALS.initWait / 1_000} seconds`);
     expect(GUIDE).toContain(`up to ${CONNECTION_LIMITS.subscriptionsPerSocket} at a time`);
   });

@@ -64,7 +64,7 @@ function caseOf({ section, what }: Limit): Case | undefined {
 
 const documented = (what: string): Limit | undefined => DOCUMENTED.find((limit) => limit.what === what);
 
-describe("docs/limits.md", () => {
+describe("docs/reference/limits.md", () => {
   it("has a row for each case", () => {
     const cases = Object.keys({ ...IN_THE_CODE, ...REQUEST_CASES, ...FILE_CASES });
     expect(cases.filter((what) => !documented(what))).toEqual([]);

@@ -137,7 +137,7 @@ describe("the npm package rotunda", () => {
       const demo = await terminal.start("npx rotunda start");
       expect(demo.walkthrough).toBe(`npx rotunda walkthrough --url http://127.0.0.1:${demo.port}/graphql`);
       await followBanner(terminal, demo);
-      for (const file of ["docs/conference-file.md", "docs/files.md", ".env.example"])
+      for (const file of ["docs/reference/conference-file.md", "docs/using/files.md", ".env.example"])
         expect([file, existsSync(join(terminal.cwd, "node_modules/rotunda", file))]).toEqual([file, true]);
     },
     600_000,

@@ -170,7 +170,7 @@ describe("the payloads of webhooks", () => {
     expect(payloads.map(({ data }) => data.roundTable.id)).toEqual(Array(22).fill(roundTableId));
     expect(payloads).toEqual([...payloads].sort((a, b) => a.data.seq - b.data.seq));
     expect(new Set(log.map(({ eventType }) => eventType))).toEqual(new Set(ALL_TYPES));
-    const guide = read("docs/webhooks.md");
+    const guide = read("docs/api/webhooks.md");
     for (const [index, { type, data }] of payloads.entries()) {
       const further = Object.keys(data).slice(3).join(", ");
       expect(guide.replaceAll("`", "")).toContain(
@@ -283,8 +283,8 @@ describe("the delivery of webhooks", () => {
   });
 });
 
-it("the program in docs/webhooks.md has at most 30 lines and posts each decision to a chat once", async () => {
-  const [, program] = /^## Post each decision to a chat$.*?^```js\n(.*?)\n```$/ms.exec(read("docs/webhooks.md"))!;
+it("the program in docs/api/webhooks.md has at most 30 lines and posts each decision to a chat once", async () => {
+  const [, program] = /^## Post each decision to a chat$.*?^```js\n(.*?)\n```$/ms.exec(read("docs/api/webhooks.md"))!;
   expect(program!.split("\n").length).toBeLessThanOrEqual(30);
   const chat = receiver;
   const roundTable = await openRoundTable(conference);

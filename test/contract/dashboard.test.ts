@@ -9,7 +9,7 @@ const server = useServer();
 /** Prometheus adds these labels itself. */
 const TARGET_LABELS = ["job", "instance"];
 
-it.each(["deploy/grafana-dashboard.json", "deploy/prometheus-alerts.yml", "docs/monitoring.md"])(
+it.each(["deploy/grafana-dashboard.json", "deploy/prometheus-alerts.yml", "docs/operating/monitoring.md"])(
   "%s names only metrics and labels that the server has",
   async (file) => {
     await server.client().send("{ __typename }");

@@ -19,7 +19,7 @@ import * as general from "../../src/platform/graphql/domain-errors.js";
 import { CLOSE } from "../../src/platform/http/limits.js";
 import { builtSchema } from "../support/built-schema.js";
 
-const sections = readFileSync(join(packageRoot(), "docs", "errors.md"), "utf8").split(/^## /m);
+const sections = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").split(/^## /m);
 
 /** Returns the rows of the table below a heading, without backticks. */
 function table(heading: string): string[][] {
@@ -45,7 +45,7 @@ const domainErrorTypes: readonly GraphQLObjectType[] = (() => {
   return builtSchema.getPossibleTypes(domainError);
 })();
 
-describe("docs/errors.md", () => {
+describe("docs/reference/errors.md", () => {
   it("lists exactly the possible values of extensions.code", () => {
     expect(table("GraphQL errors").map(([code]) => code)).toEqual([...ERROR_CODES]);
   });

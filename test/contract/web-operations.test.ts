@@ -73,9 +73,9 @@ function fieldsOf(document: DocumentNode): Set<string> {
   return found;
 }
 
-/** Returns the domain error types in docs/errors.md, with their codes. */
+/** Returns the domain error types in docs/reference/errors.md, with their codes. */
 function errorTypes(): Map<string, string> {
-  const catalogue = readFileSync(join(packageRoot(), "docs", "errors.md"), "utf8");
+  const catalogue = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8");
   return new Map([...catalogue.matchAll(/^\| `([A-Z_]+)` \| (\w+) \|/gm)].map(([, code, type]) => [type!, code!]));
 }
 

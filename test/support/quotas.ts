@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { packageRoot } from "../../src/platform/package-root.js";
 import type { TestServer } from "./server.js";
 
-const [quotas, rates] = readFileSync(join(packageRoot(), "docs/limits.md"), "utf8")
+const [quotas, rates] = readFileSync(join(packageRoot(), "docs/reference/limits.md"), "utf8")
   .split("\n## Quotas\n")[1]!
   .split("\n### ");
 
@@ -14,7 +14,7 @@ const rowsOf = (text: string) =>
     reason: reason ?? "TOO_FREQUENT",
   }));
 
-/** The rows of docs/limits.md. */
+/** The rows of docs/reference/limits.md. */
 export const QUOTAS = rowsOf(quotas!);
 export const RATES = rowsOf(rates!);
 

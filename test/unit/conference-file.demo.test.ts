@@ -13,7 +13,7 @@ describe("the conference files in data/", () => {
   const fifteenth = () => fileOf(source("data/demo/hncb-15.json"));
 
   it("are valid, and so is the example in the documentation", () => {
-    const shown = /```json\n(\{\n {2}"format"[\s\S]*?\n)```/.exec(source("docs/conference-file.md"))?.[1];
+    const shown = /```json\n(\{\n {2}"format"[\s\S]*?\n)```/.exec(source("docs/reference/conference-file.md"))?.[1];
     expect(fileOf(shown!).delegations).toHaveLength(1);
     expect(fileOf(EXAMPLE).delegations).toHaveLength(6);
     expect(twelfth().state).toBe("CLOSED");

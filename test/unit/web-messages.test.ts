@@ -97,7 +97,7 @@ describe("the messages of the web app", () => {
     const code = webAppCode();
     const quoted = [...code.matchAll(/"([\w.]+)"/g)].map(([, text]) => text!);
     const enums = Object.values(builtSchema.getTypeMap()).filter((type) => isEnumType(type));
-    const codes = readFileSync(join(packageRoot(), "docs/errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g)!;
+    const codes = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g)!;
     const values = new Set([...quoted, ...codes, ...enums.flatMap((type) => type.getValues().map(({ name }) => name))]);
     // Some keys are built from a value, such as `steps.${step}` and enumLabel("textState", state).
     const built = [
@@ -179,8 +179,8 @@ describe("messages for values of the API", () => {
     expect(missing.map(({ name }) => name)).toEqual([]);
   });
 
-  it("exist for each domain error in docs/errors.md", () => {
-    const catalogue = readFileSync(join(packageRoot(), "docs", "errors.md"), "utf8");
+  it("exist for each domain error in docs/reference/errors.md", () => {
+    const catalogue = readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8");
     const refusals = catalogue.slice(catalogue.indexOf("## Domain errors"), catalogue.indexOf("## Close codes"));
     const codes = [...refusals.matchAll(/^\| `([A-Z_]+)` \|/gm)].map(([, code]) => code!);
     expect(codes.length).toBeGreaterThan(25);
@@ -196,7 +196,9 @@ describe("messages for values of the API", () => {
   });
 
   it("do not exist for values that the API no longer has", () => {
-    const known = new Set(readFileSync(join(packageRoot(), "docs", "errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g));
+    const known = new Set(
+      readFileSync(join(packageRoot(), "docs/reference/errors.md"), "utf8").match(/\b[A-Z_]{5,}\b/g),
+    );
     const ours = ["TOO_LARGE", "UNANSWERED", "UNKNOWN"];
     const codes = Object.keys(english).flatMap((key) => /^refusal\.([A-Z_]+)$/.exec(key)?.[1] ?? []);
     expect(codes.filter((code) => !known.has(code) && !ours.includes(code))).toEqual([]);

@@ -201,9 +201,9 @@ describe("npm run audit", () => {
   });
 });
 
-describe("docs/audit.md", () => {
+describe("docs/trust/audit.md", () => {
   it("shows commands that work without changes", () => {
-    const text = readFileSync(new URL("../../docs/audit.md", import.meta.url), "utf8");
+    const text = readFileSync(new URL("../../docs/trust/audit.md", import.meta.url), "utf8");
     const commands = [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split("\n"));
     expect(commands.length).toBeGreaterThanOrEqual(4);
     const env = { PATH: process.env["PATH"], DATABASE_URL: server.databaseUrl, KEY_DIR: server.keyDir };

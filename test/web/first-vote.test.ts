@@ -14,7 +14,7 @@ const MEMBERS =
   "Austria Bulgaria Croatia Czechia Germany Hungary Moldova Montenegro Romania Serbia Slovakia Ukraine".split(" ");
 const addressOf = (country: string): string => `head@${country.toLowerCase()}.example.org`;
 
-/** The way of docs/set-up.md. The organiser clicks into each field, and uses the keyboard only to type. */
+/** The way of docs/using/set-up.md. The organiser clicks into each field, and uses the keyboard only to type. */
 describeInBrowser("a commission of 12 members on an empty server", () => {
   const smtp = new TestSmtpServer();
   let server: OpenServer;

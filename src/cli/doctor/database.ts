@@ -15,7 +15,7 @@ import { checkBallotKeys, queriesOf, requireKeysOfDatabase } from "./keys.js";
 import { checkSessions } from "./sessions.js";
 
 const SUBJECT = "DATABASE_URL";
-/** Far more than machines with NTP differ. docs/faults.md lists the effects of a wrong clock. */
+/** Far more than machines with NTP differ. docs/operating/faults.md lists the effects of a wrong clock. */
 const CLOCK_TOLERANCE_SECONDS = 5;
 
 export async function* checkDatabase(config: Config): AsyncFindings {

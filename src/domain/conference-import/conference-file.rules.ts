@@ -24,7 +24,7 @@ export type ConferenceFileReading = { ok: true; file: ConferenceFile } | { ok: f
 /** Maximum length of a file in UTF-16 code units. A conference with 200 delegations needs about 100,000. */
 const MAXIMUM_LENGTH = 16_000_000;
 
-/** Reads a conference file (docs/conference-file.md). Returns the file or all its problems. Never throws. */
+/** Reads a conference file (docs/reference/conference-file.md). Returns the file or all its problems. Never throws. */
 export function readConferenceFile(text: string): ConferenceFileReading {
   const found = new Findings();
   const source = text.startsWith("\uFEFF") ? text.slice(1) : text;

@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Json } from "../../platform/kernel/json.js";
 
-/** Returns everything that is stored about an account, in the format that docs/personal-data.md describes. */
+/** Returns everything that is stored about an account, in the format that docs/trust/personal-data.md describes. */
 export async function readOwnData(tx: EntityManager, accountId: string): Promise<Json> {
   const data: { [name: string]: Json } = {};
   for (const { name, table, column, owner, columns } of SECTIONS) {

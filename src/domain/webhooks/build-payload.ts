@@ -18,7 +18,7 @@ export interface SourceEvent {
 /**
  * Returns the body of the request for an event. It lists every field by name, so that new columns are never sent by mistake.
  * Add only what an observer of the round table may see when the event happens, and nothing that changes afterwards: the rows
- * can be read much later. docs/webhooks.md describes the result.
+ * can be read much later. docs/api/webhooks.md describes the result.
  */
 export async function buildPayload(
   tx: EntityManager,

@@ -21,7 +21,7 @@ export enum WebhookEventType {
 }
 registerEnumType(WebhookEventType, {
   name: "WebhookEventType",
-  description: "The events that a webhook can receive. docs/webhooks.md describes their payloads.",
+  description: "The events that a webhook can receive. docs/api/webhooks.md describes their payloads.",
   valuesConfig: {
     DECISION_DECLARED: { description: "The chair announced a decision on a text or an amendment, with its result." },
     BALLOT_OPENED: { description: "A ballot was opened." },

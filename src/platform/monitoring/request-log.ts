@@ -4,7 +4,7 @@ import type { RequestObserver } from "./request-record.js";
 /** Without a proxy in front of the server, TRUST_PROXY lets clients choose their address. */
 const MAX_ADDRESS_LENGTH = 64;
 
-/** Writes a line for each request and each failed sign-in. docs/monitoring.md explains the fields. */
+/** Writes a line for each request and each failed sign-in. docs/operating/monitoring.md explains the fields. */
 export function requestLog(log: Logger): RequestObserver {
   return {
     finished(record) {

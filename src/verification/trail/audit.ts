@@ -146,7 +146,7 @@ function compareEvent(event: EventRow, name: string, findings: Findings): void {
 }
 
 /**
- * Writes the audit trail of a conference as an export, see docs/audit.md. `key`: the public key of the server as a
+ * Writes the audit trail of a conference as an export, see docs/trust/audit.md. `key`: the public key of the server as a
  * JWK.
  */
 export async function exportTrail(

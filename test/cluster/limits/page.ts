@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../../src/platform/package-root.js";
 
-/** A row of a table in docs/limits.md. */
+/** A row of a table in docs/reference/limits.md. */
 export interface Limit {
   readonly section: string;
   readonly what: string;
@@ -20,7 +20,7 @@ const UNITS: Readonly<Record<string, number>> = {
   "days ahead": 1,
 };
 
-const PAGE = readFileSync(join(packageRoot(), "docs/limits.md"), "utf8");
+const PAGE = readFileSync(join(packageRoot(), "docs/reference/limits.md"), "utf8");
 
 /** The environment of a process with the heap that the page names. */
 export const HEAP_CAP = { NODE_OPTIONS: `--max-old-space-size=${/heap of (\d+) MB/.exec(PAGE)![1]}` };

@@ -16,7 +16,7 @@ export interface Scene {
   readonly head: Client;
 }
 
-/** Sends input of this size. Returns the refusal in the words of docs/limits.md, or ACCEPTED. */
+/** Sends input of this size. Returns the refusal in the words of docs/reference/limits.md, or ACCEPTED. */
 export type Attempt = (scene: Scene, size: number) => Promise<string>;
 
 export interface Case {

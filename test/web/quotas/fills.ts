@@ -90,7 +90,7 @@ const askForMeeting = ({ head, delegations }: Scene, n: number, priority: string
     priority,
   });
 
-/** By the rows of docs/limits.md, in their order. Each step builds on those before it. */
+/** By the rows of docs/reference/limits.md, in their order. Each step builds on those before it. */
 export const FILLS: Readonly<Record<string, Fill>> = {
   "texts that a delegation writes at a round table, with drafts and withdrawn ones": {
     pages: [],
