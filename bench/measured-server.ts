@@ -21,7 +21,6 @@ export const SERVERS = {
   corked: { ...RAW, key: "corked", name: "raw ws, corked", options: { corked: true } },
   stock: { key: "stock", name: "graphql-ws + PubSub", file: "stock.js", path: "/graphql" },
   mercurius: { key: "mercurius", name: "Mercurius", file: "mercurius.js", path: "/graphql" },
-  yoga: { key: "yoga", name: "Yoga", file: "yoga.js", path: "/graphql" },
   rotunda: { key: "rotunda", name: "Rotunda", file: "rotunda.js", path: "/graphql" },
 } as const satisfies Record<string, ServerDefinition>;
 

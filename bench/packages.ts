@@ -43,7 +43,7 @@ function requireSingleGraphql(): void {
 /** Returns the versions of the measured packages, for the report. */
 export function packageVersions(): Record<string, string> {
   const mainPackages = ["graphql", "graphql-ws", "ws", "@apollo/server", "type-graphql", "typeorm", "pg"];
-  const benchPackages = ["@graphql-yoga/subscription", "graphql-yoga", "mercurius", "fastify"];
+  const benchPackages = ["@graphql-yoga/subscription", "mercurius", "fastify"];
   const versionOf = (base: string, name: string): [string, string] => {
     const text = readFileSync(join(base, "node_modules", name, "package.json"), "utf8");
     return [name, (JSON.parse(text) as { version: string }).version];

@@ -50,7 +50,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   --short           checks that the scenarios work: small numbers, two scenarios at a time, writes no files.
                     Without a scenario it runs all of them
   --rounds N        how often each server is measured (the default depends on the scenario)
-  --servers A,B     measures only these: raw, corked, stock, mercurius, yoga, rotunda, apollo, separate, bare
+  --servers A,B     measures only these: raw, corked, stock, mercurius, rotunda, apollo, separate, bare
   --megabytes N     stalled: how much data is sent while one client does not read (default 100)
   --no-write        does not change bench/results
   --help            prints this text

@@ -1,6 +1,6 @@
 import { type CpuTime, measureCommandOverhead } from "../command-overhead.js";
 import { Child } from "../processes.js";
-import { MeasuredServer, measureRotundaFrameBytes, type ServerDefinition, SERVERS } from "../measured-server.js";
+import { MeasuredServer, measureRotundaFrameBytes, SERVERS } from "../measured-server.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import { selectServers, type Settings } from "../settings.js";
 import { alternateOrder, medianRows, ratio, roundTo } from "../statistics.js";
@@ -34,11 +34,10 @@ interface Sample {
 const FULL: Plan = { rounds: 5, sizes: [100, 1_000, 5_000], bursts: [1, 4, 16], deliveries: 30_000 };
 const SHORT: Plan = { rounds: 1, sizes: [100], bursts: [1, 16], deliveries: 1_000 };
 const WARM_UP_BURST = 8;
-const { raw, corked, stock, mercurius, yoga, rotunda } = SERVERS;
-const ALL = [raw, rotunda, corked, stock, mercurius, yoga];
-/** With 5,000 sockets, slow servers are measured only in these rounds: each takes as long as all others together. */
+const { raw, corked, stock, mercurius, rotunda } = SERVERS;
+const ALL = [raw, rotunda, corked, stock, mercurius];
+/** With 5,000 sockets, Mercurius is measured only in these rounds, because it takes long. */
 const LARGE_ROUNDS = 2;
-const SLOW: readonly ServerDefinition[] = [mercurius, yoga];
 
 async function run(settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
@@ -50,7 +49,7 @@ async function run(settings: Settings): Promise<Outcome> {
     for (let round = 0; round < (settings.rounds ?? plan.rounds); round += 1)
       for (const sockets of plan.sizes)
         for (const definition of alternateOrder(selectServers(settings, ALL), round)) {
-          if (sockets > 1_000 && round >= LARGE_ROUNDS && SLOW.includes(definition)) continue;
+          if (sockets > 1_000 && round >= LARGE_ROUNDS && definition === mercurius) continue;
           await failures.run(definition.name, async () => {
             const server = await MeasuredServer.open(definition, sink, { frameBytes });
             try {

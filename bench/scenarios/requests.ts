@@ -38,7 +38,6 @@ const SERVERS = [
   { key: "rotunda", name: "Rotunda", file: "servers/requests/rotunda.js" },
   { key: "apollo", name: "Apollo's defaults", file: "servers/requests/apollo.js" },
   { key: "mercurius", name: "Mercurius", file: "servers/requests/mercurius.js" },
-  { key: "yoga", name: "Yoga", file: "servers/requests/yoga.js" },
 ];
 
 async function run(settings: Settings): Promise<Outcome> {

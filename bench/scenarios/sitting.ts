@@ -10,7 +10,7 @@ import { PostgresCpu } from "../postgres-cpu.js";
 import { type Child, withChild } from "../processes.js";
 import type { DataLocation } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
-import type { FloorOptions } from "../servers/requests/floor.js";
+import type { BaselineOptions } from "../servers/requests/baseline.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, percentile, ratio, roundTo, type Row } from "../statistics.js";
 import { BreakoutRun, type BreakoutSize } from "./sitting-breakout.js";
@@ -50,14 +50,14 @@ const SHORT: Plan = {
   breakouts: [{ ideas: 10, supports: 40, milliseconds: 300 }],
 };
 
-/** What a room does, on Rotunda and on the floor. */
+/** What a room does, on Rotunda and on the baseline. */
 interface Job {
   readonly name: string;
   readonly region: string;
   readonly phones: number;
   /** Prepares a round, and returns the work that is measured. */
   prepare(room: Room): Promise<() => Promise<void>>;
-  onFloor(crowd: Crowd): Promise<void>;
+  onBaseline(crowd: Crowd): Promise<void>;
 }
 
 /** In milliseconds. */
@@ -71,7 +71,7 @@ interface Sample {
   /** The first round runs on servers that have just started. */
   readonly isFirst: boolean;
   readonly rotunda: Cpu;
-  readonly floor: Cpu;
+  readonly baseline: Cpu;
   /** Of each vote, in milliseconds. */
   readonly delays: readonly number[];
 }
@@ -87,7 +87,7 @@ function jobsOf(plan: Plan): Job[] {
       await room.translate(textId);
       return () => room.holdBallot(textId, voteMilliseconds);
     },
-    onFloor: (crowd) => crowd.vote(randomUUID(), voteMilliseconds),
+    onBaseline: (crowd) => crowd.vote(randomUUID(), voteMilliseconds),
   };
   const comment: Job = {
     name: `${comments} comments, ${readers} readers`,
@@ -98,7 +98,7 @@ function jobsOf(plan: Plan): Job[] {
       await room.read(textId);
       return () => room.comment(textId, comments, commentMilliseconds);
     },
-    onFloor: (crowd) => crowd.comment(randomUUID(), comments, commentMilliseconds),
+    onBaseline: (crowd) => crowd.comment(randomUUID(), comments, commentMilliseconds),
   };
   return [vote, comment];
 }
@@ -165,31 +165,35 @@ async function measureJob(job: Job, rounds: number, { server, postgres, location
   const samples: Sample[] = [];
   const onRotunda = async (): Promise<Cpu> => cpuOf(server, postgres, "rotunda", await job.prepare(room));
   try {
-    // The floor sends Rotunda's message, so Rotunda goes first.
+    // The baseline sends Rotunda's message, so Rotunda goes first.
     const first = await onRotunda();
-    await withFloor({ databaseUrl, message: room.lastMessage }, room.phones.length, async (floorServer, crowd) => {
-      const onFloor = (): Promise<Cpu> => cpuOf(floorServer, postgres, "floor", () => job.onFloor(crowd));
-      for (let round = 0; round <= rounds; round += 1) {
-        const cpu = { rotunda: first, floor: first };
-        for (const side of alternateOrder(["floor", "rotunda"] as const, round))
-          if (side === "floor") cpu.floor = await onFloor();
-          else if (round > 0) cpu.rotunda = await onRotunda();
-        samples.push({ job: job.name, isFirst: round === 0, ...cpu, delays: await delaysOf(room, databaseUrl) });
-        logProgress(`${job.name}, CPU in ms: ${JSON.stringify(cpu)}`);
-      }
-    });
+    await withBaseline(
+      { databaseUrl, message: room.lastMessage },
+      room.phones.length,
+      async (baselineServer, crowd) => {
+        const onBaseline = (): Promise<Cpu> => cpuOf(baselineServer, postgres, "baseline", () => job.onBaseline(crowd));
+        for (let round = 0; round <= rounds; round += 1) {
+          const cpu = { rotunda: first, baseline: first };
+          for (const side of alternateOrder(["baseline", "rotunda"] as const, round))
+            if (side === "baseline") cpu.baseline = await onBaseline();
+            else if (round > 0) cpu.rotunda = await onRotunda();
+          samples.push({ job: job.name, isFirst: round === 0, ...cpu, delays: await delaysOf(room, databaseUrl) });
+          logProgress(`${job.name}, CPU in ms: ${JSON.stringify(cpu)}`);
+        }
+      },
+    );
   } finally {
     room.close();
   }
   return samples;
 }
 
-function withFloor(
-  options: FloorOptions,
+function withBaseline(
+  options: BaselineOptions,
   phones: number,
   work: (server: Child, crowd: Crowd) => Promise<void>,
 ): Promise<void> {
-  return withChild("servers/requests/floor.js", options, async (server) => {
+  return withChild("servers/requests/baseline.js", options, async (server) => {
     const devices = (count: number): Device[] => Array.from({ length: count }, () => new Device(server.port, ""));
     const crowd = new Crowd(devices(phones), devices(2));
     try {
@@ -235,11 +239,11 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   const rows = medianRows(
     samples,
     ({ job, isFirst }) => ({ job, round: isFirst ? "first after the start" : "later" }),
-    ({ rotunda, floor, delays }) => ({
+    ({ rotunda, baseline, delays }) => ({
       ...rotunda,
-      floorServer: floor.server,
-      floorPostgres: floor.postgres,
-      ratio: ratio(rotunda.server + rotunda.postgres, floor.server + floor.postgres),
+      baselineServer: baseline.server,
+      baselinePostgres: baseline.postgres,
+      ratio: ratio(rotunda.server + rotunda.postgres, baseline.server + baseline.postgres),
       delayP95: percentile(delays, 95),
     }),
   );

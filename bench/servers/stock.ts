@@ -8,7 +8,7 @@ import { benchPackage } from "../packages.js";
 import { makeSchema, TOPIC_ID } from "../schema.js";
 import { type BenchServer, serve } from "../bench-server.js";
 
-export interface PubSub {
+interface PubSub {
   readonly publish: (topic: string, id: string, event: BenchEvent) => void;
   readonly subscribe: (topic: string, id: string) => AsyncIterable<BenchEvent>;
 }

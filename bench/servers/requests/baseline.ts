@@ -7,19 +7,19 @@ import pg from "pg";
 import { WebSocketServer } from "ws";
 import { serve } from "../../bench-server.js";
 
-export interface FloorOptions {
+export interface BaselineOptions {
   readonly databaseUrl: string;
   /** What every socket receives after a write. */
   readonly message: string;
 }
 
-const INSERT = { name: "insert", text: "INSERT INTO bench_floor (id, input) VALUES ($1, $2)" };
+const INSERT = { name: "insert", text: "INSERT INTO bench_baseline (id, input) VALUES ($1, $2)" };
 
-serve(async ({ databaseUrl, message }: FloorOptions) => {
-  const database = new pg.Client({ connectionString: databaseUrl, application_name: "floor" });
+serve(async ({ databaseUrl, message }: BaselineOptions) => {
+  const database = new pg.Client({ connectionString: databaseUrl, application_name: "baseline" });
   await database.connect();
   await database.query(
-    "CREATE TABLE IF NOT EXISTS bench_floor (id uuid PRIMARY KEY, input text, at timestamptz DEFAULT now())",
+    "CREATE TABLE IF NOT EXISTS bench_baseline (id uuid PRIMARY KEY, input text, at timestamptz DEFAULT now())",
   );
   const server = createServer((request, response) => {
     const write = async (): Promise<void> => {
