@@ -25,7 +25,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "schema/operations/": "playground-examples watching",
   "docs/trust/audit.md": "trail-export",
   "docs/reference/errors.md": "integrators-guide",
-  "docs/using/files.md": "cluster/files.",
+  "docs/api/procedures.md": "cluster/files. integrators-guide",
   "docs/api/first-steps.md": "first-steps",
   "docs/api/integrators.md": "integrators-guide",
   "docs/reference/limits.md": "cluster/limits.",

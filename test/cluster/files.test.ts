@@ -134,8 +134,8 @@ describe("a server without the PDF package", () => {
     expect(await (await download(client, `/files/attendance/${id}/en.pdf`)).text()).toContain("cannot write PDF files");
   });
 
-  it("serves the example of docs/using/files.md", () => {
-    const [, script] = /```sh\n(.*?)```/s.exec(readFileSync(join(packageRoot(), "docs/using/files.md"), "utf8"))!;
+  it("serves the example of docs/api/procedures.md", () => {
+    const [, script] = /```sh\n(.*?)```/s.exec(readFileSync(join(packageRoot(), "docs/api/procedures.md"), "utf8"))!;
     execFileSync("bash", ["-ec", script!.replaceAll("127.0.0.1:4000", new URL(server.url).host)], { cwd: root });
     expect(readdirSync(root)).toContainEqual(expect.stringMatching(/^summary-record-HNCB-15-\w+-fr\.docx$/));
   });

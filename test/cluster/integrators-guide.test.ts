@@ -9,12 +9,12 @@ import { CLOSE, CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platfo
 const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
 const GUIDE = read("docs/api/integrators.md");
 const schema = buildSchema(read("schema/schema.graphql"));
-const section = (title: string): string => {
-  const [, text] = new RegExp(`^## ${title}\n([\\s\\S]*?)(?=^## |$(?![\\s\\S]))`, "m").exec(GUIDE)!;
+const section = (title: string, page = GUIDE): string => {
+  const [, text] = new RegExp(`^## ${title}\n([\\s\\S]*?)(?=^## |$(?![\\s\\S]))`, "m").exec(page)!;
   return text!;
 };
 
-describe("docs/api/integrators.md", () => {
+describe("docs/api/integrators.md and procedures.md", () => {
   it("quotes each example of clients/examples/, which other tests run", () => {
     const unindented = (code: string): string => code.replace(/^ +/gm, "");
     const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```ts\n([^]*?)^```$/gm)];
@@ -23,15 +23,16 @@ describe("docs/api/integrators.md", () => {
     expect(files.filter((file) => !quotes.some(([, path]) => path === `clients/examples/${file}`))).toEqual([]);
   });
 
-  it("explains exactly the domain errors that castVote can return", () => {
+  it("names exactly the domain errors that castVote can return, which errors.md explains", () => {
     const union = schema.getType("CastVoteResult") as GraphQLUnionType;
     const types = union.getTypes().flatMap(({ name }) => (name === "CastVoteSuccess" ? [] : [name]));
     const codes = new Map(
       [...read("docs/reference/errors.md").matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, c, t]) => [t!, c!]),
     );
-    const explained = [...section("Domain errors of castVote").matchAll(/^\| `([A-Z_]+)` \|/gm)].map(([, c]) => c!);
-    expect(explained.length).toBeGreaterThan(8);
-    expect(explained).toEqual(types.map((type) => codes.get(type)!).sort());
+    const [list] = section("Voting", read("docs/api/procedures.md")).split("\n\n");
+    const named = [...list!.matchAll(/`([A-Z_]+)`/g)].map(([, c]) => c!);
+    expect(named.length).toBeGreaterThan(8);
+    expect(named).toEqual(types.map((type) => codes.get(type)!).sort());
   });
 
   it("gives the same advice after each end of a subscription as the SDK follows", () => {
