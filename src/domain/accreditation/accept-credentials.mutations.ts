@@ -1,19 +1,11 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { AcceptCredentialsInput } from "./accept-credentials.inputs.js";
 import { HeadMissing } from "./accreditation.errors.js";
 import type { CredentialsService } from "./credentials.service.js";
-
-@InputType({ description: "Input for accepting the credentials of several delegations." })
-export class AcceptCredentialsInput {
-  @Field(() => [ID], { description: "1 to 400 delegations. Those that are accepted already do not change." })
-  delegationIds!: string[];
-
-  @Field(() => String, { description: "The reason, up to 1,000 characters. Each decision records it." })
-  reason!: string;
-}
 
 const AcceptCredentials = mutationResult(
   "acceptCredentials",

@@ -1,36 +1,27 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
-import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
-import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { Credentials, Delegation } from "../conference/delegations/delegation.entity.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { Delegate } from "../conference/delegations/delegate.entity.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { EnrolmentHasProblems, HeadMissing } from "./accreditation.errors.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import {
+  AddDelegateInput,
+  AppointCredentialsOfficerInput,
+  ChangeDelegateFunctionInput,
+  DecideCredentialsInput,
+  DismissCredentialsOfficerInput,
+  EnrolDelegatesInput,
+  HandOverHeadInput,
+  RestoreVotingRightsInput,
+  SuspendVotingRightsInput,
+} from "./accreditation.inputs.js";
 import type { CredentialsOfficerService } from "./credentials-officer.service.js";
 import type { CredentialsService } from "./credentials.service.js";
 import type { DelegateService } from "./delegate.service.js";
 import type { EnrolmentService } from "./enrolment.service.js";
-import { DelegateRowInput, EnrolmentRow } from "./enrolment.types.js";
-
-@InputType({ description: "Input for deciding on the credentials of a delegation." })
-export class DecideCredentialsInput {
-  @Field(() => ID, { description: "The delegation." })
-  delegationId!: string;
-
-  @Field(() => CredentialsRuling, { description: "The decision." })
-  decision!: CredentialsRuling;
-
-  @Field(() => String, { description: "The reason, up to 1,000 characters." })
-  reason!: string;
-
-  @Field(() => Credentials, {
-    nullable: true,
-    description:
-      "The credentials that the officer saw. If they have changed since, the mutation returns `InvalidState`. Omit it to skip this check.",
-  })
-  expectedCredentials?: Credentials | null;
-}
+import { EnrolmentRow } from "./enrolment.types.js";
 
 const DecideCredentials = mutationResult(
   "decideCredentials",
@@ -39,30 +30,12 @@ const DecideCredentials = mutationResult(
   [InvalidInput, InvalidState, HeadMissing],
 );
 
-@InputType({ description: "Input for suspending the voting rights of a delegation." })
-class SuspendVotingRightsInput {
-  @Field(() => ID, { description: "The delegation. It must be a member, not an observer." })
-  delegationId!: string;
-
-  @Field(() => String, { description: "The reason, up to 1,000 characters." })
-  reason!: string;
-}
-
 const SuspendVotingRights = mutationResult(
   "suspendVotingRights",
   "The delegation's voting rights are suspended.",
   { delegation: [Delegation, "The delegation, in its new state."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for restoring the voting rights of a delegation." })
-class RestoreVotingRightsInput {
-  @Field(() => ID, { description: "The delegation." })
-  delegationId!: string;
-
-  @Field(() => String, { description: "The reason, up to 1,000 characters." })
-  reason!: string;
-}
 
 const RestoreVotingRights = mutationResult(
   "restoreVotingRights",
@@ -71,12 +44,6 @@ const RestoreVotingRights = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for appointing a credentials officer." })
-class AppointCredentialsOfficerInput {
-  @Field(() => ID, { description: "The person's participation in the conference." })
-  participationId!: string;
-}
-
 const AppointCredentialsOfficer = mutationResult(
   "appointCredentialsOfficer",
   "The person is a credentials officer.",
@@ -84,42 +51,11 @@ const AppointCredentialsOfficer = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for dismissing a credentials officer." })
-class DismissCredentialsOfficerInput {
-  @Field(() => ID, { description: "The person's participation in the conference." })
-  participationId!: string;
-}
-
 const DismissCredentialsOfficer = mutationResult(
   "dismissCredentialsOfficer",
   "The person is not a credentials officer.",
   { participation: [Participation, "The person."] },
 );
-
-@InputType({
-  description: "Input for adding a person to a delegation. Give either `participationId` or `name`.",
-})
-export class AddDelegateInput extends RetryableInput {
-  @Field(() => ID, { description: "The delegation." })
-  delegationId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "The participation of a person who already takes part in the conference.",
-  })
-  participationId?: string | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The name of a person who is new to the conference, up to 200 characters.",
-  })
-  name?: string | null;
-
-  @Field(() => DelegateFunction, {
-    description: "The function in the delegation. HEAD is possible only while the delegation has no head.",
-  })
-  function!: DelegateFunction;
-}
 
 const AddDelegate = mutationResult(
   "addDelegate",
@@ -127,20 +63,6 @@ const AddDelegate = mutationResult(
   { delegate: [Delegate, "The delegate."] },
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
-
-@InputType({ description: "Input for enrolling delegates from a list." })
-export class EnrolDelegatesInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-
-  @Field(() => [DelegateRowInput], {
-    description: "The list, 1 to 5,000 lines. Delegates who are not on it do not change.",
-  })
-  rows!: DelegateRowInput[];
-
-  @Field(() => Boolean, { description: "True: only return what the list would change. False: apply the list." })
-  dryRun!: boolean;
-}
 
 const EnrolDelegates = mutationResult(
   "enrolDelegates",
@@ -152,29 +74,12 @@ const EnrolDelegates = mutationResult(
   [InvalidInput, InvalidState, EnrolmentHasProblems],
 );
 
-@InputType({ description: "Input for changing the function of a delegate." })
-class ChangeDelegateFunctionInput {
-  @Field(() => ID, { description: "The delegate. It must not be the head; use `handOverHead` for that." })
-  delegateId!: string;
-
-  @Field(() => DelegateFunction, {
-    description: "The new function. HEAD is possible only while the delegation has no head.",
-  })
-  function!: DelegateFunction;
-}
-
 const ChangeDelegateFunction = mutationResult(
   "changeDelegateFunction",
   "The delegate has the new function.",
   { delegate: [Delegate, "The delegate."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for choosing another head of a delegation." })
-class HandOverHeadInput {
-  @Field(() => ID, { description: "The delegate who becomes the head of the delegation." })
-  toDelegateId!: string;
-}
 
 const HandOverHead = mutationResult("handOverHead", "The delegate is the head of the delegation.", {
   delegate: [Delegate, "The new head."],

@@ -22,8 +22,8 @@ import {
   VotingRightsRestoredEvent,
   VotingRightsSuspendedEvent,
 } from "./accreditation.events.js";
-import type { AcceptCredentialsInput } from "./accept-credentials.mutations.js";
-import type { DecideCredentialsInput } from "./accreditation.mutations.js";
+import type { AcceptCredentialsInput } from "./accept-credentials.inputs.js";
+import type { DecideCredentialsInput } from "./accreditation.inputs.js";
 import { mayAcceptCredentials, mayDecideCredentials } from "./accreditation.policy.js";
 import { rulingsAfter } from "./credentials.rules.js";
 import {

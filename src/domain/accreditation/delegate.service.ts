@@ -13,7 +13,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
-import type { AddDelegateInput } from "./accreditation.mutations.js";
+import type { AddDelegateInput } from "./accreditation.inputs.js";
 import { mayChangePeople } from "./accreditation.policy.js";
 import { MOST_DELEGATES } from "./enrolment.rules.js";
 import { type DelegationAccess, lockDelegation, type Permission } from "./delegation-access.js";

@@ -14,7 +14,7 @@ import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
-import type { EnrolDelegatesInput } from "./accreditation.mutations.js";
+import type { EnrolDelegatesInput } from "./accreditation.inputs.js";
 import { requireRoomForDelegates } from "./delegate-quota.js";
 import { requireSecretariat } from "./delegation-access.js";
 import type { DelegationRoster, PlannedRow } from "./enrolment-rows.rules.js";

@@ -5,7 +5,7 @@ import { RuleSet } from "../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState } from "../refusals.js";
-import type { ExtendBallotInput } from "./ballot-schedule.mutations.js";
+import type { ExtendBallotInput } from "./ballot-schedule.inputs.js";
 import type { Ballot } from "./ballot.entity.js";
 import {
   BallotCancelledEvent,

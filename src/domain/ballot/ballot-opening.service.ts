@@ -9,10 +9,10 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { refuseInput } from "../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { Ballot } from "./ballot.entity.js";
-import type { OpenBallotInput } from "./ballot.mutations.js";
+import type { OpenBallotInput } from "./ballot.inputs.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import type { Question } from "./question.rules.js";
-import type { OpenMotionInput } from "./motions/motion.mutations.js";
+import type { OpenMotionInput } from "./motions/motion.inputs.js";
 import { motionAsSubject, type MotionRequest, requireMotion } from "./motions/motion-subject.js";
 import { createBallot, type OpenedBallot } from "./create-ballot.js";
 

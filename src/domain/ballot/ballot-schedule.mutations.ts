@@ -1,22 +1,11 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { BallotClosingService } from "./ballot-closing.service.js";
+import { ExtendBallotInput, LockBallotInput, StopCountdownInput } from "./ballot-schedule.inputs.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotClosed } from "./ballot.errors.js";
-
-@InputType({ description: "The input of lockBallot." })
-class LockBallotInput {
-  @Field(() => ID, { description: "The ballot. It must be OPEN." })
-  ballotId!: string;
-
-  @Field(() => Int, {
-    nullable: true,
-    description: "Length of the countdown in seconds, from 3 to 600. If omitted, the rule set decides.",
-  })
-  seconds?: number | null;
-}
 
 const LockBallot = mutationResult(
   "lockBallot",
@@ -25,27 +14,12 @@ const LockBallot = mutationResult(
   [InvalidInput, InvalidState, BallotClosed],
 );
 
-@InputType({ description: "The input of stopCountdown." })
-class StopCountdownInput {
-  @Field(() => ID, { description: "The ballot. If it is OPEN, nothing changes." })
-  ballotId!: string;
-}
-
 const StopCountdown = mutationResult(
   "stopCountdown",
   "The ballot is OPEN. No countdown is running.",
   { ballot: [Ballot, "The ballot in its current state."] },
   [InvalidState, BallotClosed],
 );
-
-@InputType({ description: "The input of extendBallot." })
-export class ExtendBallotInput extends RetryableInput {
-  @Field(() => ID, { description: "The ballot. It must be OPEN." })
-  ballotId!: string;
-
-  @Field(() => Int, { description: "Number of seconds to add, from 1 to 3600." })
-  seconds!: number;
-}
 
 const ExtendBallot = mutationResult(
   "extendBallot",

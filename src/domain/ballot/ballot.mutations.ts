@@ -1,7 +1,6 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { TooFewSponsors } from "../recommendation/recommendation.errors.js";
 import {
@@ -13,52 +12,18 @@ import {
 import type { BallotClosingService } from "./ballot-closing.service.js";
 import type { BallotOpeningService } from "./ballot-opening.service.js";
 import { Ballot } from "./ballot.entity.js";
-import { BallotMode, VoteChoice } from "./ballot.enums.js";
 import * as errors from "./ballot.errors.js";
+import {
+  CancelBallotInput,
+  CastVoteInput,
+  ChangeVoteInput,
+  CloseBallotInput,
+  DeclareDecisionInput,
+  OpenBallotInput,
+} from "./ballot.inputs.js";
 import { withVote } from "./ballot.loaders.js";
 import type { VoteReceipt } from "./record-votes.js";
 import type { VotingService } from "./voting.service.js";
-import { BallotTermsInput } from "./ballot-terms.types.js";
-
-@InputType({ description: "The question of a ballot in one language." })
-class TranslatedQuestionInput {
-  @Field(() => Locale, { description: "The language." })
-  locale!: Locale;
-
-  @Field(() => String, { description: "The question, up to 500 characters." })
-  text!: string;
-}
-
-@InputType({
-  description: "The input of openBallot. The rule set of the conference supplies the values that are omitted.",
-})
-export class OpenBallotInput extends BallotTermsInput {
-  @Field(() => ID, {
-    description:
-      "The recommendation. It must be PROPOSED or UNDER_CONSIDERATION, and its agenda item must be under discussion. It may be NOT_ADOPTED if `Ballot.allowsAnotherRound` is true for the last ballot on it.",
-  })
-  recommendationId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "An amendment to the recommendation, to vote on the amendment instead of the whole text. It must be IN_ORDER or PROPOSED, or REJECTED if the rule set allows another round. If it is PROPOSED, opening the ballot rules that it is in order.",
-  })
-  amendmentId?: string | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The question that is read out, up to 500 characters. If omitted, it is made from the symbol and the title, in all languages. Whatever it says, Yes adopts the text or the amendment; use `openMotion` for other questions.",
-  })
-  question?: string | null;
-
-  @Field(() => [TranslatedQuestionInput], {
-    nullable: true,
-    description: "Translations of `question`, at most one for each language.",
-  })
-  questionTranslations?: TranslatedQuestionInput[] | null;
-}
 
 const OpenBallot = mutationResult(
   "openBallot",
@@ -85,24 +50,6 @@ const OpenBallot = mutationResult(
   ],
 );
 
-@InputType()
-export abstract class VoteInput extends RetryableInput {
-  @Field(() => ID, { description: "The ballot." })
-  ballotId!: string;
-
-  @Field(() => VoteChoice, { description: "The choice." })
-  choice!: VoteChoice;
-
-  @Field(() => BallotMode, {
-    nullable: true,
-    description: "The mode that the voter was shown. If the ballot has another mode, the result is ModeMismatch.",
-  })
-  expectedMode?: BallotMode | null;
-}
-
-@InputType({ description: "The input of castVote." })
-class CastVoteInput extends VoteInput {}
-
 const CastVote = mutationResult(
   "castVote",
   "The vote is recorded and counted.",
@@ -122,9 +69,6 @@ const CastVote = mutationResult(
     IdempotencyConflict,
   ],
 );
-
-@InputType({ description: "The input of changeVote." })
-class ChangeVoteInput extends VoteInput {}
 
 const ChangeVote = mutationResult(
   "changeVote",
@@ -146,12 +90,6 @@ const ChangeVote = mutationResult(
   ],
 );
 
-@InputType({ description: "The input of closeBallot." })
-class CloseBallotInput {
-  @Field(() => ID, { description: "The ballot. It must be OPEN or LOCKING." })
-  ballotId!: string;
-}
-
 const CloseBallot = mutationResult(
   "closeBallot",
   "The ballot is closed, the votes are counted and the decision is stored.",
@@ -159,27 +97,12 @@ const CloseBallot = mutationResult(
   [InvalidState, errors.BallotClosed, errors.BallotSealFaulty],
 );
 
-@InputType({ description: "The input of cancelBallot." })
-class CancelBallotInput {
-  @Field(() => ID, { description: "The ballot. It must be OPEN or LOCKING." })
-  ballotId!: string;
-
-  @Field(() => String, { description: "The reason, shown to the round table; up to 500 characters." })
-  reason!: string;
-}
-
 const CancelBallot = mutationResult(
   "cancelBallot",
   "The ballot has ended without a count.",
   { ballot: [Ballot, "The ballot."] },
   [InvalidInput, InvalidState, errors.BallotClosed],
 );
-
-@InputType({ description: "The input of declareDecision." })
-class DeclareDecisionInput {
-  @Field(() => ID, { description: "The ballot. It must be CLOSED." })
-  ballotId!: string;
-}
 
 const DeclareDecision = mutationResult(
   "declareDecision",

@@ -22,7 +22,7 @@ import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { BALLOT_ROWS } from "./ballot.audit.js";
-import type { OpenBallotInput } from "./ballot.mutations.js";
+import type { OpenBallotInput } from "./ballot.inputs.js";
 import { requireEntitledDelegations } from "./entitled-delegations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
 import type { SealingService } from "./secret/sealing.service.js";

@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
@@ -6,8 +6,13 @@ import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ArrangementService } from "./arrangement.service.js";
 import { BilateralArrangement } from "./bilateral-arrangement.entity.js";
-import { BilateralPriority } from "./bilateral-request.entity.js";
 import { type BilateralRequestService, MAXIMUM_MUSTS, MAXIMUM_REQUESTS } from "./bilateral-request.service.js";
+import {
+  AnswerBilateralRequestInput,
+  ArrangeBilateralMeetingsInput,
+  RequestBilateralMeetingInput,
+  WithdrawBilateralRequestInput,
+} from "./bilaterals.inputs.js";
 
 const REPRESENTATIVES_ONLY = "Only heads of delegation and alternates may do this.";
 
@@ -20,47 +25,14 @@ const requestResult = (name: string, description: string) =>
     [InvalidInput, InvalidState],
   );
 
-@InputType({ description: "Input for asking a delegation for a bilateral meeting." })
-class RequestBilateralMeetingInput {
-  @Field(() => ID, { description: "The other delegation." })
-  delegationId!: string;
-
-  @Field(() => BilateralPriority, {
-    defaultValue: BilateralPriority.WISH,
-    description: "How important the meeting is. It has no effect if the other delegation has already asked.",
-  })
-  priority!: BilateralPriority;
-}
-
 const RequestBilateralMeeting = requestResult(
   "requestBilateralMeeting",
   "The request is recorded. If the other delegation had already asked, its request is accepted.",
 );
 
-@InputType({ description: "Input for answering the request of another delegation." })
-class AnswerBilateralRequestInput {
-  @Field(() => ID, { description: "The delegation that has asked." })
-  delegationId!: string;
-
-  @Field(() => Boolean, { description: "Whether the viewer's delegation accepts. Otherwise it declines." })
-  isAccepted!: boolean;
-}
-
 const AnswerBilateralRequest = requestResult("answerBilateralRequest", "The answer is recorded.");
 
-@InputType({ description: "Input for withdrawing a request for a bilateral meeting." })
-class WithdrawBilateralRequestInput {
-  @Field(() => ID, { description: "The delegation that was asked." })
-  delegationId!: string;
-}
-
 const WithdrawBilateralRequest = requestResult("withdrawBilateralRequest", "The request does not exist any more.");
-
-@InputType({ description: "Input for arranging the bilateral meetings of a conference." })
-class ArrangeBilateralMeetingsInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-}
 
 const ArrangeBilateralMeetings = mutationResult(
   "arrangeBilateralMeetings",

@@ -1,38 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
+import { ChangeBreakoutInput, CloseBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
 import type { BreakoutService } from "./breakout.service.js";
-
-@InputType()
-export abstract class BreakoutSettingsInput {
-  @Field(() => String, {
-    nullable: true,
-    description: "The question to the room, up to 200 characters. If omitted, it stays as it is.",
-  })
-  question?: string | null;
-
-  @Field(() => Locale, {
-    nullable: true,
-    description: "The language of the question; EN if omitted. The question stays as it is in the other languages.",
-  })
-  locale?: Locale | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "Whether only staff see which delegation has posted an idea. Names are shown at first. After the first idea, a change is refused.",
-  })
-  hidesNames?: boolean | null;
-}
-
-@InputType({ description: "Input for asking for ideas." })
-export class OpenBreakoutInput extends BreakoutSettingsInput {
-  @Field(() => ID, { description: "The agenda item. It must not be CLOSED or DEFERRED." })
-  agendaItemId!: string;
-}
 
 const OpenBreakout = mutationResult(
   "openBreakout",
@@ -41,24 +13,12 @@ const OpenBreakout = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for changing the settings of a breakout." })
-export class ChangeBreakoutInput extends BreakoutSettingsInput {
-  @Field(() => ID, { description: "The breakout." })
-  breakoutId!: string;
-}
-
 const ChangeBreakout = mutationResult(
   "changeBreakout",
   "The breakout has these settings.",
   { breakout: [Breakout, "The breakout."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for closing a breakout." })
-class CloseBreakoutInput {
-  @Field(() => ID, { description: "The breakout." })
-  breakoutId!: string;
-}
 
 const CloseBreakout = mutationResult(
   "closeBreakout",

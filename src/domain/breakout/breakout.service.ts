@@ -8,7 +8,7 @@ import { lockRow, requireChair, requireItemNotOver, requireNotOver } from "../ro
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { Breakout } from "./breakout.entity.js";
 import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "./breakout.events.js";
-import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.mutations.js";
+import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
 import { keysOf, lockBreakout, lockBreakoutRow } from "./lock-breakout.js";
 import { closeOpenRanking } from "./ranking.service.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";

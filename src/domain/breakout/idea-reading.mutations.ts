@@ -1,14 +1,9 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Breakout } from "./breakout.entity.js";
+import { MarkIdeasReadInput } from "./idea-reading.inputs.js";
 import type { IdeaReadingService } from "./idea-reading.service.js";
-
-@InputType({ description: "Input for marking ideas as read." })
-class MarkIdeasReadInput {
-  @Field(() => ID, { description: "The newest idea that the viewer has read." })
-  ideaId!: string;
-}
 
 const MarkIdeasRead = mutationResult("markIdeasRead", "The ideas are marked as read.", {
   breakout: [Breakout, "Their breakout."],

@@ -15,7 +15,7 @@ import * as events from "./breakout.events.js";
 import { shownIdeaById, topicById } from "./breakout.loaders.js";
 import { requireStaff } from "./breakout.policy.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
-import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.mutations.js";
+import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.inputs.js";
 import { Idea } from "./idea.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";

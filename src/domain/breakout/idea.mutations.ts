@@ -1,42 +1,11 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { ID, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { IdeaSupportService } from "./idea-support.service.js";
-import { Idea, IdeaKind } from "./idea.entity.js";
+import { Idea } from "./idea.entity.js";
+import { EditIdeaInput, PostIdeaInput, SupportIdeaInput, WithdrawIdeaInput } from "./idea.inputs.js";
 import type { IdeaService } from "./idea.service.js";
-
-@InputType({ description: "Input for posting an idea." })
-export class PostIdeaInput extends RetryableInput {
-  @Field(() => ID, { description: "The breakout. It must be open." })
-  breakoutId!: string;
-
-  @Field(() => IdeaKind, { description: "What the idea tells the round table." })
-  kind!: IdeaKind;
-
-  @Field(() => String, { description: "The text, up to 500 characters." })
-  body!: string;
-
-  @Field(() => Locale, { description: "The language of the text." })
-  locale!: Locale;
-
-  @Field(() => ID, { nullable: true, description: "Only for staff: the delegation that said the idea aloud." })
-  delegationId?: string | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "The value of `Breakout.hidesNames` that the author saw. If the chair has changed it since, the idea is refused.",
-  })
-  namesHidden?: boolean | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "The part of the own delegation's answer to a consultation from which the idea comes.",
-  })
-  answerPartId?: string | null;
-}
 
 const PostIdea = mutationResult("postIdea", "The idea was posted.", { idea: [Idea, "The idea."] }, [
   IdempotencyConflict,
@@ -44,31 +13,10 @@ const PostIdea = mutationResult("postIdea", "The idea was posted.", { idea: [Ide
   InvalidState,
 ]);
 
-@InputType({ description: "Input for changing an idea." })
-export class EditIdeaInput {
-  @Field(() => ID, { description: "The idea. Its breakout must be open." })
-  ideaId!: string;
-
-  @Field(() => IdeaKind, { description: "What the idea tells the round table." })
-  kind!: IdeaKind;
-
-  @Field(() => String, { description: "The text, up to 500 characters." })
-  body!: string;
-
-  @Field(() => Locale, { description: "The language of the text." })
-  locale!: Locale;
-}
-
 const EditIdea = mutationResult("editIdea", "The idea has this wording.", { idea: [Idea, "The idea."] }, [
   InvalidInput,
   InvalidState,
 ]);
-
-@InputType({ description: "Input for withdrawing an idea." })
-class WithdrawIdeaInput {
-  @Field(() => ID, { description: "The idea." })
-  ideaId!: string;
-}
 
 const WithdrawIdea = mutationResult(
   "withdrawIdea",
@@ -76,15 +24,6 @@ const WithdrawIdea = mutationResult(
   { ideaId: [ID, "The id of the idea."] },
   [],
 );
-
-@InputType({ description: "Input for supporting an idea." })
-class SupportIdeaInput {
-  @Field(() => ID, { description: "An idea of another delegation. Its breakout must be open." })
-  ideaId!: string;
-
-  @Field(() => Boolean, { description: "False takes the support back." })
-  isSupported!: boolean;
-}
 
 const SupportIdea = mutationResult("supportIdea", "The support was recorded.", { idea: [Idea, "The idea."] }, [
   InvalidState,

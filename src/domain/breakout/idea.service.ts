@@ -19,7 +19,7 @@ import { IdeaEditedEvent, IdeaPostedEvent, IdeaWithdrawnEvent } from "./breakout
 import { shownIdeaById, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
 import { Idea, type IdeaWording } from "./idea.entity.js";
-import type { EditIdeaInput, PostIdeaInput } from "./idea.mutations.js";
+import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
 import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 
 const MAX_BODY_LENGTH = 500;

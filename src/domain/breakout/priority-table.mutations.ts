@@ -1,34 +1,19 @@
-import { Ctx, Field, ID, InputType, Resolver } from "type-graphql";
+import { Ctx, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { loadPriorityTable } from "./breakout.loaders.js";
+import {
+  CreatePriorityRowInput,
+  DeletePriorityRowInput,
+  PlaceReportedTopicInput,
+  RenamePriorityRowInput,
+  ShowPriorityTableInput,
+} from "./priority-table.inputs.js";
 import type { PriorityTableService } from "./priority-table.service.js";
 import { PriorityTable } from "./priority-table.types.js";
-
-@InputType({ description: "Input for creating a row of the table of all regions." })
-export class CreatePriorityRowInput extends RetryableInput {
-  @Field(() => ID, { description: "The plenary." })
-  roundTableId!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The title, up to 200 characters; that of the theme if omitted.",
-  })
-  title?: string | null;
-
-  @Field(() => Locale, { nullable: true, description: "The language of the title; EN if omitted." })
-  locale?: Locale | null;
-
-  @Field(() => ID, { nullable: true, description: "The published theme of a consultation for which the row stands." })
-  themeId?: string | null;
-
-  @Field(() => [ID], { nullable: true, description: "The reported topics for the row, at most one of each report." })
-  topicIds?: string[] | null;
-}
 
 const CreatePriorityRow = mutationResult(
   "createPriorityRow",
@@ -37,30 +22,12 @@ const CreatePriorityRow = mutationResult(
   [IdempotencyConflict, InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for writing the title of a row in one language." })
-export class RenamePriorityRowInput {
-  @Field(() => ID, { description: "A row that is arranged." })
-  rowId!: string;
-
-  @Field(() => String, { description: "The title, up to 200 characters." })
-  title!: string;
-
-  @Field(() => Locale, { description: "The language of the title." })
-  locale!: Locale;
-}
-
 const RenamePriorityRow = mutationResult(
   "renamePriorityRow",
   "The row has this title.",
   { priorityTable: [PriorityTable, "The table."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for deleting a row." })
-class DeletePriorityRowInput {
-  @Field(() => ID, { description: "A row that is arranged." })
-  rowId!: string;
-}
 
 const DeletePriorityRow = mutationResult(
   "deletePriorityRow",
@@ -69,30 +36,12 @@ const DeletePriorityRow = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for putting a reported topic into a row." })
-class PlaceReportedTopicInput {
-  @Field(() => ID, { description: "The reported topic." })
-  topicId!: string;
-
-  @Field(() => ID, { nullable: true, description: "A row that is arranged; null gives the topic a row of its own." })
-  rowId?: string | null;
-}
-
 const PlaceReportedTopic = mutationResult(
   "placeReportedTopic",
   "The topic is in this row.",
   { priorityTable: [PriorityTable, "The table."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for showing the table of all regions." })
-class ShowPriorityTableInput {
-  @Field(() => ID, { description: "An agenda item of the plenary." })
-  agendaItemId!: string;
-
-  @Field(() => Boolean, { description: "False takes the table off the screens." })
-  isShown!: boolean;
-}
 
 const ShowPriorityTable = mutationResult(
   "showPriorityTable",

@@ -17,7 +17,7 @@ import { type RoundTable, RoundTableKind } from "../round-table/round-table.enti
 import { reportById, reportedTopicById } from "./breakout.loaders.js";
 import { ArrangedRow, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent, PriorityTableShownEvent } from "./priority-table.events.js";
-import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.mutations.js";
+import type { CreatePriorityRowInput, RenamePriorityRowInput } from "./priority-table.inputs.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** Arranges the plenary's table of all regions. The methods that change its rows return the id of the plenary. */

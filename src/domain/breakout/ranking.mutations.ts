@@ -1,23 +1,12 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { PriorityReport } from "./priority-report.entity.js";
 import type { PriorityReportService } from "./priority-report.service.js";
 import { Ranking } from "./ranking.entity.js";
+import { CloseRankingInput, NamePrioritiesInput, OpenRankingInput, ReportPrioritiesInput } from "./ranking.inputs.js";
 import type { RankingService } from "./ranking.service.js";
-
-@InputType({ description: "Input for asking for priorities." })
-export class OpenRankingInput extends RetryableInput {
-  @Field(() => ID, { description: "The breakout. It must be open and have at least two topics." })
-  breakoutId!: string;
-
-  @Field(() => Int, {
-    nullable: true,
-    description: "How many topics each delegation can name, from 1 to 10; 3 if omitted.",
-  })
-  priorityCount?: number | null;
-}
 
 const OpenRanking = mutationResult(
   "openRanking",
@@ -26,15 +15,6 @@ const OpenRanking = mutationResult(
   [IdempotencyConflict, InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for naming the priorities of a delegation." })
-export class NamePrioritiesInput {
-  @Field(() => ID, { description: "The ranking. It must be open." })
-  rankingId!: string;
-
-  @Field(() => [ID], { description: "At least one topic and at most `priorityCount`. Their order does not matter." })
-  topicIds!: string[];
-}
-
 const NamePriorities = mutationResult(
   "namePriorities",
   "The priorities were recorded.",
@@ -42,24 +22,12 @@ const NamePriorities = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for closing a ranking." })
-class CloseRankingInput {
-  @Field(() => ID, { description: "The ranking." })
-  rankingId!: string;
-}
-
 const CloseRanking = mutationResult(
   "closeRanking",
   "The ranking has its result.",
   { ranking: [Ranking, "The ranking."] },
   [],
 );
-
-@InputType({ description: "Input for reporting to the plenary." })
-class ReportPrioritiesInput {
-  @Field(() => ID, { description: "The latest ranking of a breakout. It must be closed." })
-  rankingId!: string;
-}
 
 const ReportPriorities = mutationResult(
   "reportPriorities",

@@ -15,7 +15,7 @@ import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from 
 import { IdeaTopic } from "./idea-topic.entity.js";
 import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
-import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.mutations.js";
+import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
 
 const MAX_PRIORITIES = 10;

@@ -1,19 +1,14 @@
-import { Args, Ctx, Field, ID, InputType, Query, Resolver } from "type-graphql";
+import { Args, Ctx, Query, Resolver } from "type-graphql";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
+import { ContinueAsSecretariatInput } from "./administration.inputs.js";
 import { type AdministrationService, summariesFor } from "./administration.service.js";
 import { ConferenceSummary } from "./administration.types.js";
 
 const ConferenceSummaryConnection = connectionOf(ConferenceSummary, "ConferenceSummary");
-
-@InputType({ description: "Input for continuing as the secretariat of a conference." })
-class ContinueAsSecretariatInput {
-  @Field(() => ID, { description: "A conference that the viewer has imported." })
-  conferenceId!: string;
-}
 
 const ContinueAsSecretariat = mutationResult("continueAsSecretariat", "The viewer can sign in as the secretariat.", {
   accessCode: [String, "A code for `signIn`. It works once, within five minutes."],

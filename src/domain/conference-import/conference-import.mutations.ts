@@ -1,10 +1,11 @@
-import { Field, ID, InputType, ObjectType, Resolver } from "type-graphql";
+import { Field, ID, ObjectType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, NotEntitled } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { ConferenceFileRejected, EditionExists } from "./conference-import.errors.js";
+import { ImportConferenceInput } from "./conference-import.inputs.js";
 import type { ConferenceImportService } from "./conference-import.service.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import type { IssuedAccess } from "./conference-loader.service.js";
@@ -42,18 +43,6 @@ export class IssuedAccessObject {
     this.accessCode = code;
     this.expiresAt = expiresAt;
   }
-}
-
-@InputType({ description: "Input for importing a conference file." })
-export class ImportConferenceInput extends RetryableInput {
-  @Field(() => String, { description: "The text of a conference file: JSON in the format rotunda-conference/1." })
-  file!: string;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description: "If true, the import is tried and rolled back. The result then has only a preview.",
-  })
-  dryRun!: boolean;
 }
 
 const ImportConference = mutationResult(

@@ -10,7 +10,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { type ConferenceFile, readConferenceFile } from "./conference-file.rules.js";
 import { ConferenceFileRejected, EditionExists } from "./conference-import.errors.js";
-import type { ImportConferenceInput } from "./conference-import.mutations.js";
+import type { ImportConferenceInput } from "./conference-import.inputs.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
 import { renamedSeries } from "./import-conference.js";

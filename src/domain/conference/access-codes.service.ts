@@ -13,7 +13,7 @@ import {
   AccessCodesRevokedEvent,
   type AccountPayload,
 } from "./conference.events.js";
-import type { IssueAccessCodesInput } from "./conference.mutations.js";
+import type { IssueAccessCodesInput } from "./conference.inputs.js";
 import { mayManage } from "./conference.policy.js";
 import { Participation } from "./participation.entity.js";
 import { requireNotAnonymised } from "./require-not-anonymised.js";

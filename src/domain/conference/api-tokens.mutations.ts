@@ -1,25 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { ApiToken } from "../identity/api-token.entity.js";
-import { ApiTokenScope } from "../identity/api-token.enums.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { CreateApiTokenInput, RevokeApiTokenInput } from "./api-tokens.inputs.js";
 import type { ConferenceApiTokenService } from "./api-tokens.service.js";
-
-@InputType({ description: "Input for creating an API token." })
-export class CreateApiTokenInput {
-  @Field(() => ID, { description: "The conference that the token opens." })
-  conferenceId!: string;
-
-  @Field(() => String, { description: "Name of the program, up to 100 characters." })
-  name!: string;
-
-  @Field(() => [ApiTokenScope], { defaultValue: [], description: "What the program may change. By default nothing." })
-  scopes!: ApiTokenScope[];
-
-  @Field(() => Date, { nullable: true, description: "When it stops working: by default in 14 days, at most in 366." })
-  expiresAt?: Date | null;
-}
 
 const CreateApiToken = mutationResult(
   "createApiToken",
@@ -30,12 +15,6 @@ const CreateApiToken = mutationResult(
   },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for revoking an API token." })
-class RevokeApiTokenInput {
-  @Field(() => ID, { description: "The API token." })
-  apiTokenId!: string;
-}
 
 const RevokeApiToken = mutationResult("revokeApiToken", "The API token no longer works.", {
   apiToken: [ApiToken, "The API token."],

@@ -9,7 +9,7 @@ import { lockOwnAccount } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseState, refuseViewer } from "../refusals.js";
 import { expiryOrDefault } from "./access-codes.service.js";
-import type { CreateApiTokenInput } from "./api-tokens.mutations.js";
+import type { CreateApiTokenInput } from "./api-tokens.inputs.js";
 import { mayManage } from "./conference.policy.js";
 import { lockConference } from "./lock-conference.js";
 import { Participation } from "./participation.entity.js";

@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Int, ObjectType, Resolver } from "type-graphql";
+import { Field, ID, Int, ObjectType, Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
@@ -6,6 +6,14 @@ import type { IssuedCode } from "../identity/access-code.service.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { BadgeCode, ConferenceAccessCodeService } from "./access-codes.service.js";
 import { Conference } from "./conference.entity.js";
+import {
+  CloseConferenceInput,
+  IssueAccessCodeInput,
+  IssueAccessCodesInput,
+  OpenConferenceInput,
+  ReissueAccessCodeInput,
+  RevokeAccessCodesInput,
+} from "./conference.inputs.js";
 import type { ConferenceService } from "./conference.service.js";
 import { Participation } from "./participation.entity.js";
 
@@ -28,12 +36,6 @@ export class IssuedAccessCode {
   }
 }
 
-@InputType({ description: "Input for opening a conference." })
-class OpenConferenceInput {
-  @Field(() => ID, { description: "The conference. It must be PLANNED." })
-  conferenceId!: string;
-}
-
 const OpenConference = mutationResult(
   "openConference",
   "The conference was opened.",
@@ -41,32 +43,12 @@ const OpenConference = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for closing a conference." })
-class CloseConferenceInput {
-  @Field(() => ID, {
-    description: "The conference. It must be IN_SESSION, and none of its round tables may be open or suspended.",
-  })
-  conferenceId!: string;
-}
-
 const CloseConference = mutationResult(
   "closeConference",
   "The conference was closed.",
   { conference: [Conference, "The conference."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for issuing an access code." })
-class IssueAccessCodeInput {
-  @Field(() => ID, { description: "The participation of the person." })
-  participationId!: string;
-
-  @Field(() => Date, {
-    nullable: true,
-    description: "When the code expires, at most 366 days from now. Defaults to 14 days from now.",
-  })
-  expiresAt?: Date | null;
-}
 
 const ISSUED_CODE = {
   accessCodeId: [ID, "Identifier of the code. It is not secret."],
@@ -81,25 +63,6 @@ const IssueAccessCode = mutationResult(
   [InvalidInput],
 );
 
-@InputType({ description: "Input for issuing access codes to several people, for example to print their badges." })
-export class IssueAccessCodesInput {
-  @Field(() => [ID], { description: "The participations of 1 to 200 people. Each may occur once." })
-  participationIds!: string[];
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description:
-      "True: the new codes replace all existing codes and identity links of these people, and their sign-ins end. If you are one of them, the sign-in that sends this request continues. False: the existing codes remain valid.",
-  })
-  replace!: boolean;
-
-  @Field(() => Date, {
-    nullable: true,
-    description: "When the codes expire, at most 366 days from now. Defaults to 14 days from now.",
-  })
-  expiresAt?: Date | null;
-}
-
 const IssueAccessCodes = mutationResult(
   "issueAccessCodes",
   "Each person received a new access code. The codes can be read only in this response.",
@@ -107,30 +70,12 @@ const IssueAccessCodes = mutationResult(
   [InvalidInput],
 );
 
-@InputType({ description: "Input for replacing all access codes of a person." })
-class ReissueAccessCodeInput {
-  @Field(() => ID, { description: "The participation of the person." })
-  participationId!: string;
-
-  @Field(() => Date, {
-    nullable: true,
-    description: "When the new code expires, at most 366 days from now. Defaults to 14 days from now.",
-  })
-  expiresAt?: Date | null;
-}
-
 const ReissueAccessCode = mutationResult(
   "reissueAccessCode",
   "A new access code replaced all earlier ones. It can be read only in this response.",
   ISSUED_CODE,
   [InvalidInput],
 );
-
-@InputType({ description: "Input for revoking all access codes of a person." })
-class RevokeAccessCodesInput {
-  @Field(() => ID, { description: "The participation of the person." })
-  participationId!: string;
-}
 
 const RevokeAccessCodes = mutationResult(
   "revokeAccessCodes",

@@ -10,7 +10,7 @@ import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js"
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { AnswerPart, type AnswerValue, BureauAnswer } from "./bureau-answer.entity.js";
-import type { SaveAnswerPartInput } from "./bureau-answer.mutations.js";
+import type { SaveAnswerPartInput } from "./bureau-answer.inputs.js";
 import { isEmpty, isEqual, isReopened, newestValue } from "./bureau-answer.rules.js";
 import { type Consultation, ConsultationQuestion, ConsultationState } from "./consultation.entity.js";
 import { answerProblem } from "./consultation.rules.js";

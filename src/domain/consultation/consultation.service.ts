@@ -21,7 +21,7 @@ import {
   ConsultationPreparedEvent,
   ThemesPublishedEvent,
 } from "./consultation.events.js";
-import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.mutations.js";
+import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.inputs.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "./consultation.rules.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 

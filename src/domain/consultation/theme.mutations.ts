@@ -1,45 +1,10 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
-import { TranslationInput } from "../../platform/graphql/translations.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Consultation } from "./consultation.entity.js";
-import { MAX_THEMES } from "./consultation.rules.js";
+import { FileThemesInput } from "./theme.inputs.js";
 import type { ThemeService } from "./theme.service.js";
-
-@InputType({ description: "A theme with the bureaus that mentioned it." })
-export class ThemeInput {
-  @Field(() => String, {
-    description:
-      "The title, up to 300 characters. Once published, everybody sees it, so it must not identify a bureau.",
-  })
-  title!: string;
-
-  @Field(() => [TranslationInput], { nullable: true, description: "The title in other languages." })
-  titleTranslations?: TranslationInput[] | null;
-
-  @Field(() => [ID], {
-    description: "The delegations of the bureaus that mentioned the theme. They must have submitted an answer.",
-  })
-  delegationIds!: string[];
-}
-
-@InputType({ description: "Input for filing the themes of a consultation." })
-export class FileThemesInput {
-  @Field(() => ID, { description: "The consultation. It must be CLOSED." })
-  consultationId!: string;
-
-  @Field(() => Int, {
-    description:
-      "`Consultation.version` as the user has seen it. If it has changed since, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => [ThemeInput], {
-    description: `All themes in their order, at most ${MAX_THEMES}. They replace the earlier ones.`,
-  })
-  themes!: ThemeInput[];
-}
 
 const FileThemes = mutationResult(
   "fileThemes",

@@ -16,7 +16,7 @@ import { publishStep, requireVersion } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
 import { Theme, ThemeMention } from "./theme.entity.js";
-import type { FileThemesInput, ThemeInput } from "./theme.mutations.js";
+import type { FileThemesInput, ThemeInput } from "./theme.inputs.js";
 
 /** The themes of a consultation. */
 export class ThemeService {

@@ -1,24 +1,13 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotAlreadyOpen, RuleSetForbids } from "../ballot/ballot.errors.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { AgendaItemNotUnderDiscussion, QuorumNotMet, RoundTableNotOpen } from "../round-table/round-table.errors.js";
+import { AgreeAmendmentInput, UndoAgreementInput } from "./agreement.inputs.js";
 import type { AgreementService } from "./agreement.service.js";
-
-@InputType({ description: "Input for agreeing an amendment." })
-export class AgreeAmendmentInput extends RetryableInput {
-  @Field(() => ID, { description: "The amendment. See `Amendment.canBeAgreed`." })
-  amendmentId!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The `wordingHash` that the chair saw. If the wording has changed since, nothing is agreed.",
-  })
-  wordingHash?: string | null;
-}
 
 const AgreeAmendment = mutationResult(
   "agreeAmendment",
@@ -35,12 +24,6 @@ const AgreeAmendment = mutationResult(
     RuleSetForbids,
   ],
 );
-
-@InputType({ description: "Input for undoing an agreement." })
-class UndoAgreementInput {
-  @Field(() => ID, { description: "The ballot of the agreement. See `Recommendation.undoableAgreement`." })
-  ballotId!: string;
-}
 
 const UndoAgreement = mutationResult(
   "undoAgreement",

@@ -20,7 +20,7 @@ import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AGREEMENT_ROWS } from "./agreement.audit.js";
 import { Agreement } from "./agreement.entity.js";
-import type { AgreeAmendmentInput } from "./agreement.mutations.js";
+import type { AgreeAmendmentInput } from "./agreement.inputs.js";
 import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
 
 /** Adopts amendments that nobody opposes, and takes that back. */

@@ -19,7 +19,7 @@ import type { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { AgreedParagraph, ParagraphFocus } from "./paragraphs.entity.js";
 import { FocusEndedEvent, ParagraphFocusedEvent, ParagraphMarkedEvent } from "./paragraphs.events.js";
-import type { FocusParagraphInput, MarkParagraphInput } from "./paragraphs.mutations.js";
+import type { FocusParagraphInput, MarkParagraphInput } from "./paragraphs.inputs.js";
 
 /** Going through a text paragraph by paragraph. All methods are safe to repeat. */
 export class ParagraphsService {

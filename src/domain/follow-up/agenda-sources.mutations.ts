@@ -1,33 +1,10 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { SetAgendaItemSourcesInput } from "./agenda-sources.inputs.js";
 import type { AgendaSourcesService } from "./agenda-sources.service.js";
-
-@InputType({
-  description: "Input for setting the themes and earlier conclusions from which an agenda item originates.",
-})
-export class SetAgendaItemSourcesInput {
-  @Field(() => ID, { description: "The agenda item." })
-  agendaItemId!: string;
-
-  @Field(() => Int, {
-    description:
-      "`RoundTable.agendaVersion` as the client knows it. If the agenda has changed since, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => [ID], { description: "The published themes. They replace the earlier ones; the list may be empty." })
-  themeIds!: string[];
-
-  @Field(() => [ID], {
-    nullable: true,
-    description:
-      "Conclusions of earlier conferences, from `Conference.earlierConclusions`. They replace the earlier ones. If omitted, these stay.",
-  })
-  conclusionIds?: string[] | null;
-}
 
 const SetAgendaItemSources = mutationResult(
   "setAgendaItemSources",

@@ -11,7 +11,7 @@ import { lockRow, requireChair, requireNotOver } from "../round-table/access.js"
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaConclusion } from "./agenda-conclusion.entity.js";
-import type { SetAgendaItemSourcesInput } from "./agenda-sources.mutations.js";
+import type { SetAgendaItemSourcesInput } from "./agenda-sources.inputs.js";
 import { earlierConclusionsOf } from "./earlier-conclusions.js";
 
 /** The themes and earlier conclusions from which agenda items originate. */

@@ -12,7 +12,7 @@ import { QUOTAS } from "../quotas.rules.js";
 import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
 import { refuseViewer, requireRoom } from "../refusals.js";
 import { Action, ActionStatus, ProgressReport } from "./action.entity.js";
-import type { ChangeActionInput, PlanActionInput, ReportProgressInput } from "./follow-up.mutations.js";
+import type { ChangeActionInput, PlanActionInput, ReportProgressInput } from "./follow-up.inputs.js";
 import { areReadable, type FollowUpViewer, followUpViewers, isRepresentative } from "./follow-up.policy.js";
 
 /** How many actions a country can have for one conclusion. */

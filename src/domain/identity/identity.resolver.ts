@@ -1,15 +1,4 @@
-import {
-  Arg,
-  createUnionType,
-  Ctx,
-  Extensions,
-  Field,
-  InputType,
-  Mutation,
-  ObjectType,
-  Query,
-  Resolver,
-} from "type-graphql";
+import { Arg, createUnionType, Ctx, Extensions, Field, Mutation, ObjectType, Query, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { successType } from "../../platform/graphql/domain-errors.js";
 import { returnDomainErrors } from "../../platform/graphql/mutation.js";
@@ -17,37 +6,13 @@ import { anyone, guard, inherited, signedIn } from "../../platform/graphql/polic
 import { readTogether } from "../../platform/graphql/read-plan.js";
 import type { SignInMethod } from "../../platform/monitoring/request-record.js";
 import { AccessCodeRejected, RefreshTokenRejected, TooManyAttempts } from "./identity.errors.js";
+import { RefreshSessionInput, SignInInput } from "./identity.inputs.js";
 import { isMailToken } from "./mail-links.js";
 import { isOneTimeCode } from "./one-time-codes.js";
 import type { NewCode } from "./open-sessions.js";
 import type { SignedIn, SignInService } from "./sign-in.service.js";
 import { viewerOf } from "./viewer.policy.js";
 import { ViewerObject } from "./viewer.types.js";
-
-@InputType({ description: "Input for signing in with a personal access code." })
-class SignInInput {
-  @Field(() => String, {
-    description:
-      "The access code from the badge or the invitation. Capitals, spaces and hyphens do not matter. Also accepts a one-time code from single sign-on, or what follows `#invitation=` in the link of a mail, exactly as it was received.",
-  })
-  accessCode!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "Only for the link of a mail, which works once: a random, secret text. If there was no response, the same key lets you try again for ten minutes.",
-  })
-  idempotencyKey?: string | null;
-}
-
-@InputType({ description: "Input for getting new tokens." })
-class RefreshSessionInput {
-  @Field(() => String, {
-    description:
-      "The refresh token from the last `signIn` or `refreshSession`. If there was no response, send the same token again.",
-  })
-  refreshToken!: string;
-}
 
 @ObjectType({
   description:

@@ -18,12 +18,16 @@ import { lockAccounts, lockContacts } from "./lock-contacts.js";
 import { MailKind, RecipientStatus } from "./mail.enums.js";
 import { InvitationQueuedEvent, RemindersQueuedEvent } from "./mail.events.js";
 import { recipientById, RECIPIENTS } from "./mail.loaders.js";
-import type { SendInvitationsInput, SendRemindersInput, SetContactInput } from "./mail.mutations.js";
+import {
+  MAXIMUM_NAMED_PEOPLE,
+  type SendInvitationsInput,
+  type SendRemindersInput,
+  type SetContactInput,
+} from "./mail.inputs.js";
 import type { MailRecipient } from "./mail.types.js";
 import { grantAccess, queueMails } from "./queue-mails.js";
 import { storeContacts } from "./store-contacts.js";
 
-export const MAXIMUM_NAMED_PEOPLE = 500;
 /** Of one person, in 24 hours. It limits what somebody who has an old link can send to its owner. */
 export const MAXIMUM_LINKS_PER_DAY = 20;
 

@@ -1,28 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
-import { TranslationInput } from "../../platform/graphql/translations.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Announcement } from "./announcement.entity.js";
+import { MakeAnnouncementInput, WithdrawAnnouncementInput } from "./announcement.inputs.js";
 import type { AnnouncementService } from "./announcement.service.js";
-
-@InputType({ description: "Input for making an announcement." })
-export class MakeAnnouncementInput extends RetryableInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "Only the people whom this round table admits get the announcement. Omit it for the whole conference.",
-  })
-  roundTableId?: string | null;
-
-  @Field(() => [TranslationInput], {
-    description:
-      "The text in one to four languages, up to 500 characters each. People whose language is missing read the first one.",
-  })
-  texts!: TranslationInput[];
-}
 
 const MakeAnnouncement = mutationResult(
   "makeAnnouncement",
@@ -30,12 +12,6 @@ const MakeAnnouncement = mutationResult(
   { announcement: [Announcement, "The announcement."] },
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
-
-@InputType({ description: "Input for withdrawing an announcement." })
-class WithdrawAnnouncementInput {
-  @Field(() => ID, { description: "The announcement to withdraw." })
-  announcementId!: string;
-}
 
 const WithdrawAnnouncement = mutationResult("withdrawAnnouncement", "The announcement was withdrawn.", {
   announcement: [Announcement, "The announcement."],

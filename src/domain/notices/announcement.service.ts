@@ -14,7 +14,7 @@ import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals
 import { findAdmission } from "../round-table/access.js";
 import { Announcement } from "./announcement.entity.js";
 import { AnnouncementMadeEvent, AnnouncementWithdrawnEvent } from "./announcement.events.js";
-import type { MakeAnnouncementInput } from "./announcement.mutations.js";
+import type { MakeAnnouncementInput } from "./announcement.inputs.js";
 import { Notice } from "./notice.entity.js";
 import { notifyAboutAnnouncement } from "./notify.js";
 

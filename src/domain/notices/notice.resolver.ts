@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Resolver, Root, Subscription } from "type-graphql";
+import { Resolver, Root, Subscription } from "type-graphql";
 import type { PolledSource } from "../../event-log/subscription.types.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
@@ -8,20 +8,9 @@ import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
 import { NoticeFeed } from "./notice-feed.service.js";
+import { MarkNoticesReadInput } from "./notice.inputs.js";
 import type { NoticeService } from "./notice.service.js";
 import { NoticeChanges } from "./notice.types.js";
-
-@InputType({ description: "Input for marking notices as read." })
-class MarkNoticesReadInput {
-  @Field(() => ID, { description: "A notice of the viewer." })
-  noticeId!: string;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description: "Also marks all older notices. Newer ones, which the viewer may not have seen yet, stay unread.",
-  })
-  includeOlder!: boolean;
-}
 
 const MarkNoticesRead = mutationResult(
   "markNoticesRead",

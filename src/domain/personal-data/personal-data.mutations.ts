@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Participation } from "../conference/participation.entity.js";
@@ -6,15 +6,7 @@ import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ErasureService } from "./erasure.service.js";
 import type { PersonService } from "./person.service.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
-
-@InputType({ description: "Input for correcting a name." })
-class CorrectNameInput {
-  @Field(() => ID, { description: "The person." })
-  participationId!: string;
-
-  @Field(() => String, { description: "The right name, up to 200 characters." })
-  name!: string;
-}
+import { AnonymisePersonInput, CorrectNameInput, EraseTextInput } from "./personal-data.inputs.js";
 
 const CorrectName = mutationResult(
   "correctName",
@@ -23,21 +15,9 @@ const CorrectName = mutationResult(
   [InvalidInput],
 );
 
-@InputType({ description: "Input for anonymising a person." })
-class AnonymisePersonInput {
-  @Field(() => ID, { description: "The person." })
-  participationId!: string;
-}
-
 const AnonymisePerson = mutationResult("anonymisePerson", "The person was anonymised.", {
   participation: [Participation, "The person, without a name."],
 });
-
-@InputType({ description: "Input for erasing a text." })
-class EraseTextInput {
-  @Field(() => ID, { description: "The id of a comment, a question from the floor, an idea or a recommendation." })
-  textId!: string;
-}
 
 const EraseText = mutationResult(
   "eraseText",

@@ -1,25 +1,16 @@
-import { type ClassType, Field, ID, InputType, Resolver } from "type-graphql";
+import { type ClassType, Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AudienceQuestion } from "./audience-question.entity.js";
+import {
+  AskQuestionInput,
+  SupportQuestionInput,
+  WithdrawQuestionInput,
+  WithdrawQuestionSupportInput,
+} from "./audience-question.inputs.js";
 import type { AudienceQuestionService } from "./audience-question.service.js";
-
-@InputType({ description: "Input for asking a question." })
-export class AskQuestionInput extends RetryableInput {
-  @Field(() => ID, { description: "The presentation. Its list of questions must be open." })
-  presentationId!: string;
-
-  @Field(() => String, { description: "The question, up to 500 characters." })
-  text!: string;
-
-  @Field(() => Boolean, {
-    description:
-      "Whether the question shows the viewer's name. If false, nobody learns who asked it, not even the chair and the secretariat.",
-  })
-  isNamed!: boolean;
-}
 
 /** Declares the result of a mutation that returns the question. */
 const questionResult = (name: string, description: string, errors: readonly ClassType[] = [InvalidState]) =>
@@ -31,30 +22,12 @@ const AskQuestion = questionResult("askQuestion", "The question is on the list."
   IdempotencyConflict,
 ]);
 
-@InputType({ description: "Input for supporting a question." })
-class SupportQuestionInput {
-  @Field(() => ID, { description: "The question. It must be OPEN." })
-  questionId!: string;
-}
-
 const SupportQuestion = questionResult("supportQuestion", "The viewer supports the question.");
-
-@InputType({ description: "Input for taking back the support of a question." })
-class WithdrawQuestionSupportInput {
-  @Field(() => ID, { description: "The question. It must be OPEN." })
-  questionId!: string;
-}
 
 const WithdrawQuestionSupport = questionResult(
   "withdrawQuestionSupport",
   "The viewer does not support the question any more.",
 );
-
-@InputType({ description: "Input for withdrawing a question." })
-class WithdrawQuestionInput {
-  @Field(() => ID, { description: "The question. It must be OPEN or MERGED." })
-  questionId!: string;
-}
 
 const WithdrawQuestion = questionResult(
   "withdrawQuestion",

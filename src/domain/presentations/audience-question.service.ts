@@ -13,7 +13,7 @@ import type { Admission } from "../round-table/admission.policy.js";
 import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { AUDIENCE_QUESTION_ROWS } from "./audience-question.audit.js";
 import { AudienceQuestion, AudienceQuestionState, QuestionSupport } from "./audience-question.entity.js";
-import type { AskQuestionInput } from "./audience-question.mutations.js";
+import type { AskQuestionInput } from "./audience-question.inputs.js";
 import type { CountPublisher } from "./count-publisher.service.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Presentation } from "./presentation.entity.js";

@@ -8,7 +8,7 @@ import { refuseInput } from "../refusals.js";
 import type { CountPublisher } from "./count-publisher.service.js";
 import { CrowdQueue } from "./crowd-queue.js";
 import { Poll, type PollAnswer, PollKind, PollState } from "./poll.entity.js";
-import type { AnswerPollInput } from "./poll.mutations.js";
+import type { AnswerPollInput } from "./poll.inputs.js";
 import { pollState } from "./poll.service.js";
 
 const MAX_WORDS = 3;

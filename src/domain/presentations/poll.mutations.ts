@@ -1,40 +1,23 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { confidential } from "../../platform/monitoring/operation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { PollAnswerService } from "./poll-answer.service.js";
-import { Poll, PollKind } from "./poll.entity.js";
+import { Poll } from "./poll.entity.js";
+import {
+  AnswerPollInput,
+  ClosePollInput,
+  DeletePollInput,
+  OpenPollInput,
+  PreparePollInput,
+  ShowPollResultsInput,
+} from "./poll.inputs.js";
 import type { PollService } from "./poll.service.js";
 import { PollAnswerObject } from "./poll.types.js";
 import { Presentation } from "./presentation.entity.js";
 
 const RUNNERS = "Only the speakers of the presentation, the facilitator, a vice-chair or the secretariat may do this.";
-
-@InputType({ description: "Input for preparing a poll." })
-export class PreparePollInput extends RetryableInput {
-  @Field(() => ID, { description: "The presentation." })
-  presentationId!: string;
-
-  @Field(() => PollKind, { description: "How people answer." })
-  kind!: PollKind;
-
-  @Field(() => String, { description: "The question, up to 300 characters." })
-  question!: string;
-
-  @Field(() => [String], {
-    nullable: true,
-    description:
-      "For CHOICE, 2 to 10 options. For SCALE, the labels of 1 and 5. Omit it for WORDS. Each has up to 100 characters.",
-  })
-  options?: string[] | null;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description: "For CHOICE: whether an answer can contain several options; false if omitted.",
-  })
-  allowsSeveral?: boolean | null;
-}
 
 const PreparePoll = mutationResult(
   "preparePoll",
@@ -43,12 +26,6 @@ const PreparePoll = mutationResult(
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
 
-@InputType({ description: "Input for deleting a prepared poll." })
-class DeletePollInput {
-  @Field(() => ID, { description: "The poll. It must be PREPARED." })
-  pollId!: string;
-}
-
 const DeletePoll = mutationResult(
   "deletePoll",
   "The poll was deleted.",
@@ -56,21 +33,9 @@ const DeletePoll = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for opening a poll." })
-class OpenPollInput {
-  @Field(() => ID, { description: "The poll. It must be PREPARED." })
-  pollId!: string;
-}
-
 const OpenPoll = mutationResult("openPoll", "The poll is open, and people can answer.", { poll: [Poll, "The poll."] }, [
   InvalidState,
 ]);
-
-@InputType({ description: "Input for closing a poll." })
-class ClosePollInput {
-  @Field(() => ID, { description: "The poll. It must be OPEN." })
-  pollId!: string;
-}
 
 const ClosePoll = mutationResult(
   "closePoll",
@@ -79,33 +44,12 @@ const ClosePoll = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for showing the results of a poll." })
-class ShowPollResultsInput {
-  @Field(() => ID, { description: "The poll. It must be CLOSED." })
-  pollId!: string;
-}
-
 const ShowPollResults = mutationResult(
   "showPollResults",
   "Everybody at the round table sees the results.",
   { poll: [Poll, "The poll."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for answering a poll." })
-export class AnswerPollInput {
-  @Field(() => ID, { description: "The poll. It must be OPEN." })
-  pollId!: string;
-
-  @Field(() => [Int], {
-    nullable: true,
-    description: "For CHOICE, the numbers of the chosen options, starting at 1. For SCALE, one number from 1 to 5.",
-  })
-  choices?: number[] | null;
-
-  @Field(() => [String], { nullable: true, description: "For WORDS, one to three words of up to 30 characters." })
-  words?: string[] | null;
-}
 
 const AnswerPoll = mutationResult(
   "answerPoll",

@@ -11,7 +11,7 @@ import { refuseInput, refuseState } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { countAnswers, MIN_ANSWERS } from "./count-answers.js";
 import { Poll, PollAnswer, PollKind, PollState } from "./poll.entity.js";
-import type { PreparePollInput } from "./poll.mutations.js";
+import type { PreparePollInput } from "./poll.inputs.js";
 import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
 import { PollClosedEvent, PollOpenedEvent, PollResultsShownEvent } from "./presentation.events.js";
 import { mayRun, requireMayRun } from "./presentation.policy.js";

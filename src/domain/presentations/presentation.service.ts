@@ -15,7 +15,7 @@ import { requirePerson } from "../round-table/hall-screen.service.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
 import { Presentation, PresentationSpeaker } from "./presentation.entity.js";
 import { PresentationChangedEvent } from "./presentation.events.js";
-import type { PresentationSpeakerInput, SetPresentationInput } from "./presentation.mutations.js";
+import type { PresentationSpeakerInput, SetPresentationInput } from "./presentation.inputs.js";
 
 const MAX_SPEAKERS = 20;
 

@@ -1,8 +1,16 @@
-import { type ClassType, Field, ID, InputType, Resolver } from "type-graphql";
+import { type ClassType, Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AudienceQuestion } from "./audience-question.entity.js";
+import {
+  HideQuestionInput,
+  MarkQuestionAnsweredInput,
+  MergeQuestionInput,
+  ReopenQuestionInput,
+  SetQuestionAsideInput,
+  ShowQuestionInput,
+} from "./question-list.inputs.js";
 import type { QuestionListService } from "./question-list.service.js";
 
 const CHAIR = "Only the facilitator, a vice-chair or the secretariat may do this.";
@@ -11,61 +19,19 @@ const CHAIR = "Only the facilitator, a vice-chair or the secretariat may do this
 const questionResult = (name: string, description: string, errors: readonly ClassType[] = [InvalidState]) =>
   mutationResult(name, description, { question: [AudienceQuestion, "The question."] }, errors);
 
-@InputType({ description: "Input for showing a question on the hall screen." })
-class ShowQuestionInput {
-  @Field(() => ID, { description: "The question. It must be OPEN." })
-  questionId!: string;
-}
-
 const ShowQuestion = questionResult("showQuestion", "The hall screen shows the question.");
-
-@InputType({ description: "Input for removing a question from the hall screen." })
-class HideQuestionInput {
-  @Field(() => ID, { description: "The question." })
-  questionId!: string;
-}
 
 const HideQuestion = questionResult("hideQuestion", "The hall screen does not show the question any more.", []);
 
-@InputType({ description: "Input for marking a question as answered." })
-class MarkQuestionAnsweredInput {
-  @Field(() => ID, { description: "The question. It must be OPEN." })
-  questionId!: string;
-}
-
 const MarkQuestionAnswered = questionResult("markQuestionAnswered", "The question is ANSWERED.");
 
-@InputType({ description: "Input for merging a question into another one." })
-class MergeQuestionInput {
-  @Field(() => ID, { description: "The question that is merged. It must be OPEN." })
-  questionId!: string;
-
-  @Field(() => ID, { description: "The question that stays on the list. It must be OPEN." })
-  intoQuestionId!: string;
-}
-
 const MergeQuestion = questionResult("mergeQuestion", "The question is MERGED.", [InvalidInput, InvalidState]);
-
-@InputType({ description: "Input for setting a question aside." })
-class SetQuestionAsideInput {
-  @Field(() => ID, { description: "The question. It must be OPEN or SET_ASIDE." })
-  questionId!: string;
-
-  @Field(() => String, { description: "The reason, up to 500 characters. The author sees it." })
-  reason!: string;
-}
 
 const SetQuestionAside = questionResult(
   "setQuestionAside",
   "The question is SET_ASIDE. Only its author and the staff of the round table see it.",
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for putting a question back on the list." })
-class ReopenQuestionInput {
-  @Field(() => ID, { description: "The question. It must be ANSWERED, MERGED or SET_ASIDE." })
-  questionId!: string;
-}
 
 const ReopenQuestion = questionResult("reopenQuestion", "The question is OPEN again.");
 

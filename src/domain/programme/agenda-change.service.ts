@@ -14,7 +14,7 @@ import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaChangedEvent } from "./programme.events.js";
-import type { AgendaItemInput, ChangeAgendaInput } from "./programme.mutations.js";
+import type { AgendaItemInput, ChangeAgendaInput } from "./programme.inputs.js";
 import { Sitting } from "./sitting.entity.js";
 
 const MAXIMUM_ITEMS = 100;

@@ -1,21 +1,12 @@
-import { Ctx, Field, FieldResolver, ID, InputType, Resolver } from "type-graphql";
+import { Ctx, FieldResolver, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { ViewerObject } from "../identity/viewer.types.js";
+import { CreateCalendarInput, DeleteCalendarInput } from "./calendar.inputs.js";
 import type { CalendarService } from "./calendar.service.js";
 import { calendarByAccount } from "./programme.loaders.js";
-
-@InputType({ description: "Input for creating a calendar." })
-class CreateCalendarInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-
-  @Field(() => Locale, { description: "The language of the titles." })
-  locale!: Locale;
-}
 
 const CreateCalendar = mutationResult(
   "createCalendar",
@@ -28,12 +19,6 @@ const CreateCalendar = mutationResult(
   },
   { only: [NotFound] },
 );
-
-@InputType({ description: "Input for deleting a calendar." })
-class DeleteCalendarInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-}
 
 const DeleteCalendar = mutationResult("deleteCalendar", "The viewer has no calendar any more.", {
   viewer: [ViewerObject, "The viewer."],

@@ -16,13 +16,8 @@ import { clashesIn } from "./clashes.js";
 import { canBeAccepted, type Clash } from "./clashes.rules.js";
 import { SittingsClash } from "./programme.errors.js";
 import { ProgrammeChangedEvent } from "./programme.events.js";
-import type { ChangeProgrammeInput, SittingInput } from "./programme.mutations.js";
+import { MAXIMUM_SITTINGS, MAXIMUM_TABLES, type ChangeProgrammeInput, type SittingInput } from "./programme.inputs.js";
 import { Sitting, SittingKind } from "./sitting.entity.js";
-
-/** Maximum number of sittings of a conference, with the cancelled ones. */
-export const MAXIMUM_SITTINGS = 500;
-/** Maximum number of tables for bilateral meetings in a sitting. */
-export const MAXIMUM_TABLES = 200;
 
 export interface ChangedProgramme {
   readonly conference: Conference;

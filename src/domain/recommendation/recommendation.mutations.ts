@@ -1,4 +1,4 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
@@ -7,12 +7,16 @@ import type { ProposalService } from "./proposal.service.js";
 import { ReadingNote } from "./reading/reading.types.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TooFewSponsors } from "./recommendation.errors.js";
-import type { RecommendationService } from "./recommendation.service.js";
 import {
-  NewRecommendationInput,
-  ProposeRecommendationInput,
-  ReviseRecommendationInput,
-} from "./recommendation.types.js";
+  DraftRecommendationInput,
+  ProposeDraftInput,
+  SponsorRecommendationInput,
+  TakeUpRecommendationInput,
+  WithdrawRecommendationInput,
+  WithdrawSponsorshipInput,
+} from "./recommendation.inputs.js";
+import type { RecommendationService } from "./recommendation.service.js";
+import { ProposeRecommendationInput, ReviseRecommendationInput } from "./recommendation.types.js";
 import type { SponsorshipService } from "./sponsorship.service.js";
 import { ConcurrentEdit } from "./concurrent-edit.errors.js";
 
@@ -38,12 +42,6 @@ const ReviseRecommendation = mutationResult(
   [InvalidInput, InvalidState, StaleVersion, ConcurrentEdit],
 );
 
-@InputType({ description: "Input for withdrawing a recommendation." })
-class WithdrawRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
-
 const WithdrawRecommendation = mutationResult(
   "withdrawRecommendation",
   "The recommendation was withdrawn.",
@@ -51,20 +49,11 @@ const WithdrawRecommendation = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for creating a draft of a recommendation." })
-class DraftRecommendationInput extends NewRecommendationInput {}
-
 const DraftRecommendation = mutationResult("draftRecommendation", "The draft was created.", SUBMITTED_TEXT, [
   InvalidInput,
   InvalidState,
   IdempotencyConflict,
 ]);
-
-@InputType({ description: "Input for proposing a draft." })
-class ProposeDraftInput {
-  @Field(() => ID, { description: "The draft." })
-  recommendationId!: string;
-}
 
 const ProposeDraft = mutationResult(
   "proposeDraft",
@@ -73,12 +62,6 @@ const ProposeDraft = mutationResult(
   [InvalidState, RoundTableNotOpen, TooFewSponsors],
 );
 
-@InputType({ description: "Input for proposing a withdrawn recommendation again." })
-class TakeUpRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
-
 const TakeUpRecommendation = mutationResult(
   "takeUpRecommendation",
   "The recommendation was proposed to the round table again.",
@@ -86,24 +69,12 @@ const TakeUpRecommendation = mutationResult(
   [InvalidState, RoundTableNotOpen],
 );
 
-@InputType({ description: "Input for sponsoring a recommendation." })
-class SponsorRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
-
 const SponsorRecommendation = mutationResult(
   "sponsorRecommendation",
   "The delegation is one of the sponsors.",
   { recommendation: [Recommendation, "The recommendation."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for no longer sponsoring a recommendation." })
-class WithdrawSponsorshipInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
 
 const WithdrawSponsorship = mutationResult(
   "withdrawSponsorship",

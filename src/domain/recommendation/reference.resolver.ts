@@ -1,5 +1,5 @@
 import type { GraphQLResolveInfo } from "graphql";
-import { Ctx, Field, FieldResolver, ID, Info, InputType, Int, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Info, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
@@ -7,36 +7,10 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RecommendationVersion } from "./recommendation-version.entity.js";
 import { Recommendation } from "./recommendation.entity.js";
+import { CorrectReferencesInput } from "./reference.inputs.js";
 import type { ReferenceService } from "./reference.service.js";
 import { EditorialChange, ShiftedReferenceObject } from "./reference.types.js";
 import { REFERENCE_ROWS, shiftedIn } from "./shifted-references.js";
-
-@InputType({ description: "What happens to one shifted reference. With only its id, it gets the number `corrected`." })
-export class ReferenceCorrectionInput {
-  @Field(() => ID, { description: "The reference: `ShiftedReference.referenceId` in the current version." })
-  referenceId!: string;
-
-  @Field(() => ID, { nullable: true, description: "Another paragraph, on the same level, to which it is to lead." })
-  targetParagraphId?: string | null;
-
-  @Field(() => Boolean, { nullable: true, description: "True if the number stays as it is written." })
-  isKept?: boolean | null;
-}
-
-@InputType({ description: "Input for correcting the numbers in references." })
-export class CorrectReferencesInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The version that the chair has seen. If it is no longer current, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => [ReferenceCorrectionInput], { description: "Some or all of the version's `shiftedReferences`." })
-  corrections!: ReferenceCorrectionInput[];
-}
 
 const CorrectReferences = mutationResult(
   "correctReferences",

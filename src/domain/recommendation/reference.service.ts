@@ -14,7 +14,7 @@ import { findReferences } from "./find-references.rules.js";
 import type { Paragraph } from "./paragraphs.rules.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { RecommendationRevisedEvent, ReferencesCorrectedEvent } from "./recommendation.events.js";
-import type { CorrectReferencesInput, ReferenceCorrectionInput } from "./reference.resolver.js";
+import type { CorrectReferencesInput, ReferenceCorrectionInput } from "./reference.inputs.js";
 import {
   type CitingText,
   keyOf,

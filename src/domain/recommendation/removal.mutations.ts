@@ -1,15 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import type { RecommendationService } from "./recommendation.service.js";
-
-@InputType({ description: "Input for removing a recommendation." })
-class RemoveRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
+import { RemoveRecommendationInput } from "./removal.inputs.js";
 
 const RemoveRecommendation = mutationResult(
   "removeRecommendation",

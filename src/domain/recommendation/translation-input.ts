@@ -5,7 +5,7 @@ import { joinText } from "./paragraphs.rules.js";
 import { readTranslation, withoutTypedNumbers } from "./reading/read-paragraphs.rules.js";
 import type { Structured } from "./structure.rules.js";
 import { requireParagraphText, requirePastedText } from "./text-input.js";
-import type { FileTranslationInput } from "./translation.mutations.js";
+import type { FileTranslationInput } from "./translation.inputs.js";
 
 /** A paragraph and its stored translation; null if it has none yet. */
 export interface FiledParagraph extends Structured {

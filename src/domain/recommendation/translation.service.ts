@@ -25,7 +25,7 @@ import {
   requireTypedText,
   type SubmittedText,
 } from "./translation-input.js";
-import type { FileTranslationInput } from "./translation.mutations.js";
+import type { FileTranslationInput } from "./translation.inputs.js";
 
 /** Lets the secretariat file translations. Voting can start only when all required translations are conformed. */
 export class TranslationService {

@@ -1,4 +1,4 @@
-import { Ctx, Field, FieldResolver, ID, InputType, Int, Query, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { InvalidInput, InvalidState, NotEntitled } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
@@ -7,29 +7,9 @@ import { Conference } from "../conference/conference.entity.js";
 import { conferenceById } from "../conference/conference.loaders.js";
 import { currentViewer, type Viewer, viewerOf } from "../identity/viewer.policy.js";
 import { RehearsalUnavailable } from "./rehearsal.errors.js";
+import { StartRehearsalInput, StopRehearsalInput } from "./rehearsal.inputs.js";
 import type { RehearsalService } from "./rehearsal.service.js";
 import { Rehearsal } from "./rehearsal.types.js";
-
-@InputType({ description: "Input for starting a simulated conference." })
-class StartRehearsalInput {
-  @Field(() => Int, { defaultValue: 50, description: "Number of delegations, 5 to 196." })
-  delegationCount!: number;
-
-  @Field(() => Int, {
-    defaultValue: 10,
-    description: "How many times faster than a real conference the simulation runs, 1 to 50.",
-  })
-  speed!: number;
-
-  @Field(() => Int, {
-    defaultValue: 1,
-    description: "Seed for random decisions, 0 or greater. The same seed gives the same simulation.",
-  })
-  seed!: number;
-
-  @Field(() => Int, { defaultValue: 3, description: "Number of agenda items of each regional round table, 1 to 8." })
-  agendaItemsPerRoundTable!: number;
-}
 
 const StartRehearsal = mutationResult(
   "startRehearsal",
@@ -37,12 +17,6 @@ const StartRehearsal = mutationResult(
   { rehearsal: [Rehearsal, "The simulated conference."] },
   { only: [NotEntitled, InvalidInput, InvalidState, RehearsalUnavailable] },
 );
-
-@InputType({ description: "Input for stopping a simulated conference." })
-class StopRehearsalInput {
-  @Field(() => ID, { description: "The simulated conference. It must be RUNNING." })
-  rehearsalId!: string;
-}
 
 const StopRehearsal = mutationResult(
   "stopRehearsal",

@@ -1,16 +1,17 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "./agenda-item.entity.js";
+import {
+  CloseAgendaItemInput,
+  DeferAgendaItemInput,
+  ReopenAgendaItemInput,
+  SuspendAgendaItemInput,
+  TakeUpAgendaItemInput,
+} from "./agenda.inputs.js";
 import type { AgendaService } from "./agenda.service.js";
 import { FloorTaken, RoundTableNotOpen } from "./round-table.errors.js";
-
-@InputType({ description: "Input for starting the discussion of an agenda item." })
-class TakeUpAgendaItemInput {
-  @Field(() => ID, { description: "The agenda item. It must be PENDING." })
-  agendaItemId!: string;
-}
 
 const TakeUpAgendaItem = mutationResult(
   "takeUpAgendaItem",
@@ -19,24 +20,12 @@ const TakeUpAgendaItem = mutationResult(
   [RoundTableNotOpen, InvalidState],
 );
 
-@InputType({ description: "Input for closing an agenda item." })
-class CloseAgendaItemInput {
-  @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
-  agendaItemId!: string;
-}
-
 const CloseAgendaItem = mutationResult(
   "closeAgendaItem",
   "The agenda item is closed.",
   { agendaItem: [AgendaItem, "The agenda item, in its new state."] },
   [RoundTableNotOpen, InvalidState],
 );
-
-@InputType({ description: "Input for deferring an agenda item." })
-class DeferAgendaItemInput {
-  @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
-  agendaItemId!: string;
-}
 
 const DeferAgendaItem = mutationResult(
   "deferAgendaItem",
@@ -45,24 +34,12 @@ const DeferAgendaItem = mutationResult(
   [RoundTableNotOpen, InvalidState],
 );
 
-@InputType({ description: "Input for suspending the discussion of an agenda item." })
-class SuspendAgendaItemInput {
-  @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
-  agendaItemId!: string;
-}
-
 const SuspendAgendaItem = mutationResult(
   "suspendAgendaItem",
   "The agenda item is PENDING. No item is under discussion.",
   { agendaItem: [AgendaItem, "The agenda item, in its new state."] },
   [RoundTableNotOpen, InvalidState],
 );
-
-@InputType({ description: "Input for reopening an agenda item." })
-class ReopenAgendaItemInput {
-  @Field(() => ID, { description: "The agenda item. It must be CLOSED or DEFERRED." })
-  agendaItemId!: string;
-}
 
 const ReopenAgendaItem = mutationResult(
   "reopenAgendaItem",

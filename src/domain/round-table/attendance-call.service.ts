@@ -10,7 +10,7 @@ import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import type { Admission } from "./admission.policy.js";
 import { lockRoundTable, requireChair, requireNotOver } from "./access.js";
-import type { CallAttendanceInput } from "./chair.mutations.js";
+import type { CallAttendanceInput } from "./chair.inputs.js";
 import { type QuorumStatus, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords } from "./record-presence.js";
 import { presenceChanges, type RosteredDelegate } from "./attendance-call.rules.js";

@@ -1,29 +1,12 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { CallAttendanceInput, HandOverChairInput, TakeChairInput } from "./chair.inputs.js";
 import type { ChairService } from "./chair.service.js";
 import { AttendanceCall } from "./attendance-call.entity.js";
 import type { AttendanceCallService } from "./attendance-call.service.js";
 import { RoundTable } from "./round-table.entity.js";
-
-@InputType({ description: "The result of an attendance call for one delegation." })
-class AttendanceEntryInput {
-  @Field(() => ID, { description: "The delegation. It must have a seat at the round table." })
-  delegationId!: string;
-
-  @Field(() => Boolean, { description: "Whether the delegation is present." })
-  isPresent!: boolean;
-
-  @Field(() => String, { nullable: true, description: "An optional remark, up to 200 characters." })
-  note?: string | null;
-}
-
-@InputType({ description: "Input for taking the chair of a round table." })
-class TakeChairInput {
-  @Field(() => ID, { description: "The round table. It must have no open ballot." })
-  roundTableId!: string;
-}
 
 const TakeChair = mutationResult(
   "takeChair",
@@ -32,36 +15,12 @@ const TakeChair = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for handing over the chair of a round table." })
-class HandOverChairInput {
-  @Field(() => ID, { description: "The round table. It must have no open ballot." })
-  roundTableId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The appointment, as facilitator or vice-chair, of the person who receives the chair. If omitted, the facilitator receives it, or nobody if there is no facilitator.",
-  })
-  appointmentId?: string | null;
-}
-
 const HandOverChair = mutationResult(
   "handOverChair",
   "The chair was handed over.",
   { roundTable: [RoundTable, "The round table."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for recording an attendance call." })
-export class CallAttendanceInput extends RetryableInput {
-  @Field(() => ID, { description: "The round table." })
-  roundTableId!: string;
-
-  @Field(() => [AttendanceEntryInput], {
-    description: "The delegations that were called, 1 to 400. The presence of all other delegations does not change.",
-  })
-  entries!: AttendanceEntryInput[];
-}
 
 const CallAttendance = mutationResult(
   "callAttendance",

@@ -1,22 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { OpenHallScreenInput } from "./hall-screen.inputs.js";
 import type { HallScreenService } from "./hall-screen.service.js";
 import { RoundTable } from "./round-table.entity.js";
-
-@InputType({ description: "Input for creating an access code for a hall screen." })
-class OpenHallScreenInput {
-  @Field(() => ID, { description: "The round table that the screen shows." })
-  roundTableId!: string;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description:
-      "True: earlier codes for this round table's hall screens stop working, and screens that signed in with them are signed out. False: earlier screens keep working.",
-  })
-  replace!: boolean;
-}
 
 const OpenHallScreen = mutationResult(
   "openHallScreen",

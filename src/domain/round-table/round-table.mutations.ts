@@ -1,21 +1,28 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
-import { Appointment, AppointmentRole } from "./appointment.entity.js";
+import { Appointment } from "./appointment.entity.js";
 import type { AppointmentService } from "./appointment.service.js";
 import type { PresenceService } from "./presence.service.js";
 import { RoundTable } from "./round-table.entity.js";
 import { QuorumNotMet } from "./round-table.errors.js";
+import {
+  AppointInput,
+  CancelRoundTableInput,
+  CheckInInput,
+  CheckOutInput,
+  CloseRoundTableInput,
+  EndAppointmentInput,
+  OpenRoundTableInput,
+  ResumeRoundTableInput,
+  SuspendRoundTableInput,
+  UndoRoundTableOpeningInput,
+  WithdrawDelegateInput,
+} from "./round-table.inputs.js";
 import { Seat } from "./seat.entity.js";
 import type { SittingService } from "./sitting.service.js";
-
-@InputType({ description: "Input for opening a round table." })
-class OpenRoundTableInput {
-  @Field(() => ID, { description: "The round table. It must be SCHEDULED." })
-  roundTableId!: string;
-}
 
 const OpenRoundTable = mutationResult(
   "openRoundTable",
@@ -24,38 +31,12 @@ const OpenRoundTable = mutationResult(
   [InvalidState, QuorumNotMet],
 );
 
-@InputType({ description: "Input for undoing the opening of a round table." })
-class UndoRoundTableOpeningInput {
-  @Field(() => ID, { description: "The round table. It must be OPEN." })
-  roundTableId!: string;
-}
-
 const UndoRoundTableOpening = mutationResult(
   "undoRoundTableOpening",
   "The round table is SCHEDULED again.",
   { roundTable: [RoundTable, "The round table, in its new state."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for suspending a round table." })
-class SuspendRoundTableInput {
-  @Field(() => ID, { description: "The round table. It must be OPEN and have no open ballot." })
-  roundTableId!: string;
-
-  @Field(() => Date, {
-    nullable: true,
-    description:
-      "When the sitting is expected to resume, at most 30 days ahead. Everybody sees this time, but the chair resumes the sitting.",
-  })
-  resumesAt?: Date | null;
-
-  @Field(() => Boolean, {
-    defaultValue: false,
-    description:
-      "Whether the sitting ends, and not only for a break. Everybody is then checked out, and people check in again for the next sitting.",
-  })
-  endsSitting!: boolean;
-}
 
 const SuspendRoundTable = mutationResult(
   "suspendRoundTable",
@@ -64,24 +45,12 @@ const SuspendRoundTable = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for resuming a round table." })
-class ResumeRoundTableInput {
-  @Field(() => ID, { description: "The round table. It must be SUSPENDED." })
-  roundTableId!: string;
-}
-
 const ResumeRoundTable = mutationResult(
   "resumeRoundTable",
   "The round table is open again.",
   { roundTable: [RoundTable, "The round table, in its new state."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for closing a round table." })
-class CloseRoundTableInput {
-  @Field(() => ID, { description: "The round table. It must be OPEN and have no open ballot." })
-  roundTableId!: string;
-}
 
 const CloseRoundTable = mutationResult(
   "closeRoundTable",
@@ -90,27 +59,12 @@ const CloseRoundTable = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for cancelling a round table." })
-class CancelRoundTableInput {
-  @Field(() => ID, { description: "The round table. It must be SCHEDULED." })
-  roundTableId!: string;
-
-  @Field(() => String, { description: "The reason, which participants can read. Up to 500 characters." })
-  reason!: string;
-}
-
 const CancelRoundTable = mutationResult(
   "cancelRoundTable",
   "The round table is cancelled.",
   { roundTable: [RoundTable, "The round table, in its new state."] },
   [InvalidState, InvalidInput],
 );
-
-@InputType({ description: "Input for checking in at a round table." })
-class CheckInInput {
-  @Field(() => ID, { description: "The round table." })
-  roundTableId!: string;
-}
 
 const CheckIn = mutationResult(
   "checkIn",
@@ -119,30 +73,12 @@ const CheckIn = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for checking out of a round table." })
-class CheckOutInput {
-  @Field(() => ID, { description: "The round table." })
-  roundTableId!: string;
-}
-
 const CheckOut = mutationResult(
   "checkOut",
   "The viewer is checked out.",
   { seat: [Seat, "The seat of the viewer's delegation."] },
   [InvalidState],
 );
-
-@InputType({ description: "Input for appointing a person to a function at a round table." })
-class AppointInput {
-  @Field(() => ID, { description: "The round table." })
-  roundTableId!: string;
-
-  @Field(() => ID, { description: "The person's participation in the same conference." })
-  participationId!: string;
-
-  @Field(() => AppointmentRole, { description: "The function." })
-  role!: AppointmentRole;
-}
 
 const Appoint = mutationResult(
   "appoint",
@@ -151,21 +87,9 @@ const Appoint = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for ending an appointment." })
-class EndAppointmentInput {
-  @Field(() => ID, { description: "The appointment." })
-  appointmentId!: string;
-}
-
 const EndAppointment = mutationResult("endAppointment", "The appointment has ended.", {
   appointment: [Appointment, "The appointment."],
 });
-
-@InputType({ description: "Input for removing a person from a delegation." })
-class WithdrawDelegateInput {
-  @Field(() => ID, { description: "The delegate." })
-  delegateId!: string;
-}
 
 const WithdrawDelegate = mutationResult("withdrawDelegate", "The person has left the delegation.", {
   delegate: [Delegate, "The delegate."],

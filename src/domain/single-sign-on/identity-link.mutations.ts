@@ -1,41 +1,10 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Int, Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Participation } from "../conference/participation.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { LinkIdentitiesInput, UnlinkIdentityInput } from "./identity-link.inputs.js";
 import type { IdentityLinkService } from "./identity-link.service.js";
-
-@InputType({ description: "A participant and either an email address or a subject at the identity provider." })
-class IdentityLinkInput {
-  @Field(() => ID, { description: "The participation of the person." })
-  participationId!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "An email address that the provider has verified. The link belongs to the first subject that signs in with this address.",
-  })
-  email?: string | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The claim `sub` of the provider, or the claim that the operator has set with OIDC_SUBJECT_CLAIM. Capitals matter.",
-  })
-  subject?: string | null;
-}
-
-@InputType({ description: "Input for letting participants use single sign-on." })
-export class LinkIdentitiesInput {
-  @Field(() => [IdentityLinkInput], { description: "1 to 500 people. Each may occur once." })
-  links!: IdentityLinkInput[];
-
-  @Field(() => Date, {
-    nullable: true,
-    description: "When new links expire, at most 366 days from now. Defaults to 365 days from now.",
-  })
-  expiresAt?: Date | null;
-}
 
 const LinkIdentities = mutationResult(
   "linkIdentities",
@@ -43,12 +12,6 @@ const LinkIdentities = mutationResult(
   { linkedCount: [Int, "The number of new links. Those that existed already are unchanged."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for ending the single sign-on of a participant." })
-class UnlinkIdentityInput {
-  @Field(() => ID, { description: "The participation of the person." })
-  participationId!: string;
-}
 
 const UnlinkIdentity = mutationResult("unlinkIdentity", "The person has no identity link.", {
   participation: [Participation, "The participation of the person."],

@@ -14,7 +14,7 @@ import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { requirePerson } from "../round-table/hall-screen.service.js";
 import { IdentityLinkedEvent, IdentityUnlinkedEvent } from "./identity-link.events.js";
 import { ACTIVE_LINK } from "./identity-link.loaders.js";
-import type { LinkIdentitiesInput } from "./identity-link.mutations.js";
+import type { LinkIdentitiesInput } from "./identity-link.inputs.js";
 import { type IdentityName, namesLink, requireIdentityName } from "./identity-name.js";
 
 const MAXIMUM_LINKS = 500;

@@ -14,7 +14,7 @@ import { requireCheckedIn } from "../round-table/presence.service.js";
 import { AgendaItemNotUnderDiscussion } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
 import { FloorRequestedEvent, FloorRequestWithdrawnEvent, PointOfOrderRaisedEvent } from "./speakers-list.events.js";
-import type { RequestFloorInput } from "./speakers-list.mutations.js";
+import type { RequestFloorInput } from "./speakers-list.inputs.js";
 import { settingsOf } from "./speakers-queue.js";
 import {
   floorHolderIn,

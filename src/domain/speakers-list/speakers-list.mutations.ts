@@ -1,27 +1,19 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { AgendaItemNotUnderDiscussion, NotPresent, RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import type { FloorRequestService } from "./floor-request.service.js";
 import { Intervention } from "./intervention.entity.js";
-import { InterventionKind } from "./speakers-list.enums.js";
 import { PointOfOrderPending, SpeakersListClosed } from "./speakers-list.errors.js";
+import {
+  CloseSpeakersListInput,
+  OpenSpeakersListInput,
+  RequestFloorInput,
+  WithdrawRequestInput,
+} from "./speakers-list.inputs.js";
 import type { SpeakersListService } from "./speakers-list.service.js";
-
-@InputType({ description: "Input for opening a speakers' list." })
-class OpenSpeakersListInput {
-  @Field(() => ID, { description: "The agenda item." })
-  agendaItemId!: string;
-
-  @Field(() => Int, {
-    nullable: true,
-    description:
-      "Time limit for a statement or question in seconds, 1 to 3600. If omitted, the list keeps its previous limit, or gets that of the rule set when it is opened for the first time.",
-  })
-  seconds?: number | null;
-}
 
 const OpenSpeakersList = mutationResult(
   "openSpeakersList",
@@ -30,37 +22,9 @@ const OpenSpeakersList = mutationResult(
   [InvalidInput, RoundTableNotOpen, AgendaItemNotUnderDiscussion],
 );
 
-@InputType({ description: "Input for closing a speakers' list." })
-class CloseSpeakersListInput {
-  @Field(() => ID, { description: "The agenda item." })
-  agendaItemId!: string;
-}
-
 const CloseSpeakersList = mutationResult("closeSpeakersList", "The speakers' list is closed for requests.", {
   agendaItem: [AgendaItem, "The agenda item with its speakers' list."],
 });
-
-@InputType({ description: "Input for requesting the floor." })
-export class RequestFloorInput extends RetryableInput {
-  @Field(() => ID, { description: "The agenda item to speak on." })
-  agendaItemId!: string;
-
-  @Field(() => InterventionKind, { description: "The kind of intervention." })
-  kind!: InterventionKind;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The recommendation to be voted on. Required for EXPLANATION_OF_VOTE_BEFORE and not allowed for other kinds.",
-  })
-  recommendationId?: string | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description: "The ballot. Required for EXPLANATION_OF_VOTE_AFTER, and for POINT_OF_ORDER while a ballot is open.",
-  })
-  ballotId?: string | null;
-}
 
 const RequestFloor = mutationResult(
   "requestFloor",
@@ -77,14 +41,6 @@ const RequestFloor = mutationResult(
     IdempotencyConflict,
   ],
 );
-
-@InputType({ description: "Input for withdrawing a request for the floor." })
-class WithdrawRequestInput {
-  @Field(() => ID, {
-    description: "The intervention. It must be QUEUED or CALLED, or be a point of order without a ruling.",
-  })
-  interventionId!: string;
-}
 
 const WithdrawRequest = mutationResult(
   "withdrawRequest",

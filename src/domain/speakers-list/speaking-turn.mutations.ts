@@ -1,24 +1,21 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { AgendaItemNotUnderDiscussion, FloorTaken, RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import { Intervention } from "./intervention.entity.js";
 import { PointOfOrderPending } from "./speakers-list.errors.js";
+import {
+  CallSpeakerInput,
+  EndSpeechInput,
+  ExtendTimeInput,
+  PauseSpeakerInput,
+  ResumeSpeakerInput,
+  RuleOnPointOfOrderInput,
+  SkipSpeakerInput,
+  StartSpeakingInput,
+} from "./speaking-turn.inputs.js";
 import type { SpeakingTurnService } from "./speaking-turn.service.js";
-
-@InputType({ description: "Input for calling a speaker." })
-export class CallSpeakerInput extends RetryableInput {
-  @Field(() => ID, { description: "The agenda item. It must be UNDER_DISCUSSION." })
-  agendaItemId!: string;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The intervention to call. If omitted, the next one on the list is called whose delegation is present. With this id, the chair can also call an absent delegation, which may be in the meeting room without having checked in.",
-  })
-  interventionId?: string | null;
-}
 
 const CallSpeaker = mutationResult(
   "callSpeaker",
@@ -35,24 +32,12 @@ const CallSpeaker = mutationResult(
   ],
 );
 
-@InputType({ description: "Input for starting the speaking time of a delegation." })
-class StartSpeakingInput {
-  @Field(() => ID, { description: "The intervention. It must be CALLED." })
-  interventionId!: string;
-}
-
 const StartSpeaking = mutationResult(
   "startSpeaking",
   "The delegation is speaking and its time is running.",
   { intervention: [Intervention, "The intervention, in its new state."] },
   [InvalidState, RoundTableNotOpen, PointOfOrderPending],
 );
-
-@InputType({ description: "Input for pausing a speaker." })
-class PauseSpeakerInput {
-  @Field(() => ID, { description: "The intervention. It must be SPEAKING." })
-  interventionId!: string;
-}
 
 const PauseSpeaker = mutationResult(
   "pauseSpeaker",
@@ -61,24 +46,12 @@ const PauseSpeaker = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for letting a paused speaker continue." })
-class ResumeSpeakerInput {
-  @Field(() => ID, { description: "The intervention. It must be PAUSED." })
-  interventionId!: string;
-}
-
 const ResumeSpeaker = mutationResult(
   "resumeSpeaker",
   "The speaker continues and the time is running again.",
   { intervention: [Intervention, "The intervention, in its new state."] },
   [InvalidState, RoundTableNotOpen, PointOfOrderPending],
 );
-
-@InputType({ description: "Input for ending the turn of a speaker." })
-class EndSpeechInput {
-  @Field(() => ID, { description: "The intervention. It must be SPEAKING or PAUSED." })
-  interventionId!: string;
-}
 
 const EndSpeech = mutationResult(
   "endSpeech",
@@ -87,12 +60,6 @@ const EndSpeech = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for skipping a speaker." })
-class SkipSpeakerInput {
-  @Field(() => ID, { description: "The intervention. It must be QUEUED or CALLED." })
-  interventionId!: string;
-}
-
 const SkipSpeaker = mutationResult(
   "skipSpeaker",
   "The delegation was skipped.",
@@ -100,33 +67,12 @@ const SkipSpeaker = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for extending the time limit of an intervention." })
-class ExtendTimeInput extends RetryableInput {
-  @Field(() => ID, { description: "The intervention. It must have a time limit and must not have ended." })
-  interventionId!: string;
-
-  @Field(() => Int, { description: "Number of additional seconds, 1 to 3600." })
-  seconds!: number;
-}
-
 const ExtendTime = mutationResult(
   "extendTime",
   "The time limit was extended.",
   { intervention: [Intervention, "The intervention, in its new state."] },
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
-
-@InputType({ description: "Input for ruling on a point of order." })
-class RuleOnPointOfOrderInput {
-  @Field(() => ID, { description: "The point of order." })
-  interventionId!: string;
-
-  @Field(() => Boolean, { description: "Whether it is upheld." })
-  isUpheld!: boolean;
-
-  @Field(() => String, { description: "The ruling, up to 1,000 characters." })
-  ruling!: string;
-}
 
 const RuleOnPointOfOrder = mutationResult(
   "ruleOnPointOfOrder",

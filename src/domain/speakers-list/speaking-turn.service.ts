@@ -37,7 +37,7 @@ import { applyTransition, stageOf, type Transition, TRANSITIONS } from "./speake
 import { MOST_SECONDS } from "./speakers-list.service.js";
 import { InterventionKind, InterventionState } from "./speakers-list.enums.js";
 import { ErrorReason } from "../error-reason.enums.js";
-import type { CallSpeakerInput } from "./speaking-turn.mutations.js";
+import type { CallSpeakerInput } from "./speaking-turn.inputs.js";
 
 const { POINT_OF_ORDER } = InterventionKind;
 

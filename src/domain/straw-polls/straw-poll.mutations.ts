@@ -1,54 +1,11 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { Locale } from "../../platform/graphql/locale.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import { StrawPoll } from "./straw-poll.entity.js";
+import { AnswerStrawPollInput, CloseStrawPollInput, OpenStrawPollInput } from "./straw-poll.inputs.js";
 import type { StrawPollService } from "./straw-poll.service.js";
-
-@InputType({ description: "The paragraph that a straw poll is about." })
-export class StrawPollParagraphInput {
-  @Field(() => ID, { description: "A text under the agenda item." })
-  recommendationId!: string;
-
-  @Field(() => Int, { description: "The number of the version that the chair sees. It must be the current one." })
-  expectedVersion!: number;
-
-  @Field(() => ID, { description: "The paragraph." })
-  paragraphId!: string;
-}
-
-@InputType({ description: "Input for asking the room." })
-export class OpenStrawPollInput extends RetryableInput {
-  @Field(() => ID, {
-    description: "The agenda item. It must not be CLOSED or DEFERRED, and the round table must be open.",
-  })
-  agendaItemId!: string;
-
-  @Field(() => StrawPollParagraphInput, {
-    nullable: true,
-    description: "The paragraph; omit it to ask about the item.",
-  })
-  paragraph?: StrawPollParagraphInput | null;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The question, up to 300 characters. If omitted, each reader is asked in their language who can live with the wording or proposal.",
-  })
-  question?: string | null;
-
-  @Field(() => [String], {
-    nullable: true,
-    description:
-      "2 to 6 options of up to 100 characters. If omitted, they are Yes, No and Undecided, in each language.",
-  })
-  options?: string[] | null;
-
-  @Field(() => Locale, { nullable: true, description: "The language of `question` and `options`; EN if omitted." })
-  locale?: Locale | null;
-}
 
 const OpenStrawPoll = mutationResult(
   "openStrawPoll",
@@ -57,27 +14,12 @@ const OpenStrawPoll = mutationResult(
   [IdempotencyConflict, InvalidInput, InvalidState, RoundTableNotOpen, StaleVersion],
 );
 
-@InputType({ description: "Input for answering a straw poll." })
-class AnswerStrawPollInput {
-  @Field(() => ID, { description: "The straw poll. It must be open." })
-  strawPollId!: string;
-
-  @Field(() => Int, { description: "The number of the option, starting at 1." })
-  option!: number;
-}
-
 const AnswerStrawPoll = mutationResult(
   "answerStrawPoll",
   "The answer was recorded.",
   { strawPoll: [StrawPoll, "The straw poll."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for closing a straw poll." })
-class CloseStrawPollInput {
-  @Field(() => ID, { description: "The straw poll." })
-  strawPollId!: string;
-}
 
 const CloseStrawPoll = mutationResult(
   "closeStrawPoll",

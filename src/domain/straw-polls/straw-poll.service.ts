@@ -21,7 +21,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { StrawPoll } from "./straw-poll.entity.js";
 import { StrawPollAnsweredEvent, StrawPollClosedEvent, StrawPollOpenedEvent } from "./straw-poll.events.js";
 import { strawPollById } from "./straw-poll.loaders.js";
-import type { OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.mutations.js";
+import type { OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
 import { optionsOf } from "./straw-poll.rules.js";
 
 const MAX_QUESTION_LENGTH = 300;

@@ -1,38 +1,11 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Webhook, WebhookDelivery } from "./webhook.entity.js";
-import { WebhookEventType } from "./webhook.enums.js";
+import { CreateWebhookInput, DeleteWebhookInput, RedeliverWebhookInput } from "./webhook.inputs.js";
 import { MAXIMUM_WEBHOOKS, type WebhookService } from "./webhook.service.js";
-
-@InputType({ description: "Input for creating a webhook." })
-export class CreateWebhookInput extends RetryableInput {
-  @Field(() => ID, { description: "The conference. The webhook receives events of all its round tables." })
-  conferenceId!: string;
-
-  @Field(() => String, {
-    description:
-      "The URL of the receiver, up to 2,000 characters. It needs HTTPS and a public address, unless the operator has allowed its network.",
-  })
-  url!: string;
-
-  @Field(() => [WebhookEventType], { description: "The events to send; at least one." })
-  eventTypes!: WebhookEventType[];
-}
-
-@InputType({ description: "Input for deleting a webhook." })
-class DeleteWebhookInput {
-  @Field(() => ID, { description: "The webhook." })
-  webhookId!: string;
-}
-
-@InputType({ description: "Input for sending a delivery again." })
-class RedeliverWebhookInput {
-  @Field(() => ID, { description: "The delivery." })
-  deliveryId!: string;
-}
 
 const CreateWebhook = mutationResult(
   "createWebhook",

@@ -20,7 +20,7 @@ import { Webhook, WebhookDelivery } from "./webhook.entity.js";
 import { WebhookDeliveryState, type WebhookEventType } from "./webhook.enums.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
 import { WebhookCreatedEvent, WebhookDeletedEvent, webhookPayload, type WebhookPayload } from "./webhook.events.js";
-import type { CreateWebhookInput } from "./webhook.mutations.js";
+import type { CreateWebhookInput } from "./webhook.inputs.js";
 
 export const MAXIMUM_WEBHOOKS = 10;
 

@@ -1,32 +1,34 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import {
   IdempotencyConflict,
   InvalidInput,
   InvalidState,
   StaleVersion,
 } from "../../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { NotPresent, RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import { Ballot } from "../ballot.entity.js";
-import { VoteChoice } from "../ballot.enums.js";
 import * as errors from "../ballot.errors.js";
 import type { AnnulmentService } from "./annulment.service.js";
 import type { ConsensusService } from "./consensus.service.js";
 import { ReadIn } from "./procedure.entity.js";
 import { SecondPersonNeeded } from "./procedure.errors.js";
+import {
+  AdmitToBallotInput,
+  CallNextDelegationInput,
+  ConfirmAnnulmentInput,
+  ConfirmReadInInput,
+  ObjectToConsensusInput,
+  ProposeAnnulmentInput,
+  ProposeReadInInput,
+  RecordVoteIntentionInput,
+  RejectReadInInput,
+  WithdrawAnnulmentInput,
+} from "./procedure.inputs.js";
 import type { ReadInVoteService } from "./read-in-vote.service.js";
 import type { RollCallVoteService } from "./roll-call-vote.service.js";
 import type { VoteIntentionService } from "./vote-intention.service.js";
-
-@InputType({ description: "The input of objectToConsensus." })
-class ObjectToConsensusInput {
-  @Field(() => ID, { description: "The ballot. Its mode must be CONSENSUS." })
-  ballotId!: string;
-
-  @Field(() => String, { nullable: true, description: "The reason, for the record; up to 2,000 characters." })
-  reason?: string | null;
-}
 
 const ObjectToConsensus = mutationResult(
   "objectToConsensus",
@@ -35,26 +37,6 @@ const ObjectToConsensus = mutationResult(
   [InvalidInput, InvalidState, errors.BallotClosed, NotPresent],
 );
 
-@InputType({ description: "The input of callNextDelegation." })
-class CallNextDelegationInput extends RetryableInput {
-  @Field(() => ID, { description: "The ballot. Its mode must be ROLL_CALL." })
-  ballotId!: string;
-
-  @Field(() => Int, {
-    nullable: true,
-    description:
-      "Number of the latest call that the chair was shown; 0 before the first call. If another delegation has been called since, the result is StaleVersion. So a request that is sent twice calls only one delegation.",
-  })
-  lastCall?: number | null;
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The delegation to call; by default the next one. The chair may call any eligible delegation in this way, also one that has voted and wants to change its vote, or one that is in the meeting room but not checked in. To vote, a delegate must check in first.",
-  })
-  delegationId?: string | null;
-}
-
 const CallNextDelegation = mutationResult(
   "callNextDelegation",
   "The next delegation is called. If only absent delegations were left, they are marked and nobody is called.",
@@ -62,33 +44,12 @@ const CallNextDelegation = mutationResult(
   [StaleVersion, InvalidInput, InvalidState, errors.BallotClosed, IdempotencyConflict],
 );
 
-@InputType({ description: "The input of admitToBallot." })
-class AdmitToBallotInput {
-  @Field(() => ID, { description: "The ballot. It must be OPEN or LOCKING." })
-  ballotId!: string;
-
-  @Field(() => ID, { description: "The delegation. It must have a seat at the round table." })
-  delegationId!: string;
-}
-
 const AdmitToBallot = mutationResult(
   "admitToBallot",
   "The delegation is on the list of eligible delegations and may vote.",
   { ballot: [Ballot, "The ballot in its current state."] },
   [InvalidState, errors.BallotClosed, errors.RuleSetForbids],
 );
-
-@InputType({ description: "The input of proposeReadIn." })
-export class ProposeReadInInput extends RetryableInput {
-  @Field(() => ID, { description: "The ballot. It must accept votes, in mode RECORDED or ROLL_CALL." })
-  ballotId!: string;
-
-  @Field(() => ID, { description: "The delegate who said the vote aloud. The delegate must be checked in." })
-  delegateId!: string;
-
-  @Field(() => VoteChoice, { description: "The choice that the delegate said." })
-  choice!: VoteChoice;
-}
 
 const ProposeReadIn = mutationResult(
   "proposeReadIn",
@@ -107,12 +68,6 @@ const ProposeReadIn = mutationResult(
   ],
 );
 
-@InputType({ description: "The input of confirmReadIn." })
-class ConfirmReadInInput {
-  @Field(() => ID, { description: "The read-in vote." })
-  readInId!: string;
-}
-
 const ConfirmReadIn = mutationResult(
   "confirmReadIn",
   "The vote is recorded and counted.",
@@ -129,32 +84,12 @@ const ConfirmReadIn = mutationResult(
   ],
 );
 
-@InputType({ description: "The input of rejectReadIn." })
-class RejectReadInInput {
-  @Field(() => ID, { description: "The read-in vote." })
-  readInId!: string;
-}
-
 const RejectReadIn = mutationResult(
   "rejectReadIn",
   "The read-in vote is rejected and is not counted.",
   { ballot: [Ballot, "The ballot in its current state."] },
   [InvalidState],
 );
-
-@InputType({ description: "The input of recordVoteIntention." })
-class RecordVoteIntentionInput {
-  @Field(() => ID, {
-    description: "The ballot. It must be CLOSED or DECLARED, and its mode must be RECORDED or ROLL_CALL.",
-  })
-  ballotId!: string;
-
-  @Field(() => VoteChoice, { description: "How the delegation intended to vote." })
-  choice!: VoteChoice;
-
-  @Field(() => String, { nullable: true, description: "A statement of the delegation; up to 2,000 characters." })
-  statement?: string | null;
-}
 
 const RecordVoteIntention = mutationResult(
   "recordVoteIntention",
@@ -163,15 +98,6 @@ const RecordVoteIntention = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "The input of proposeAnnulment." })
-class ProposeAnnulmentInput {
-  @Field(() => ID, { description: "The ballot. It must be CLOSED or DECLARED." })
-  ballotId!: string;
-
-  @Field(() => String, { description: "The reason, shown to the round table; up to 500 characters." })
-  reason!: string;
-}
-
 const ProposeAnnulment = mutationResult(
   "proposeAnnulment",
   "The annulment is proposed. Another person must confirm it.",
@@ -179,24 +105,12 @@ const ProposeAnnulment = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "The input of confirmAnnulment." })
-class ConfirmAnnulmentInput {
-  @Field(() => ID, { description: "The ballot. Its annulment must have been proposed." })
-  ballotId!: string;
-}
-
 const ConfirmAnnulment = mutationResult(
   "confirmAnnulment",
   "The ballot is annulled.",
   { ballot: [Ballot, "The ballot in its current state."] },
   [InvalidState, SecondPersonNeeded],
 );
-
-@InputType({ description: "The input of withdrawAnnulment." })
-class WithdrawAnnulmentInput {
-  @Field(() => ID, { description: "The ballot. Its annulment must have been proposed." })
-  ballotId!: string;
-}
 
 const WithdrawAnnulment = mutationResult(
   "withdrawAnnulment",

@@ -27,7 +27,7 @@ import { countBallot } from "../ballot-counts.js";
 import { addToCounts, insertVotes, publishVote } from "../record-votes.js";
 import { Vote } from "../vote.entity.js";
 import { ReadInProposedEvent, ReadInRejectedEvent } from "./procedure.events.js";
-import type { ProposeReadInInput } from "./procedure.mutations.js";
+import type { ProposeReadInInput } from "./procedure.inputs.js";
 import { isEligible } from "./voter-checks.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
 

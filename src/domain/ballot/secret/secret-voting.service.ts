@@ -21,7 +21,7 @@ import { coarseTurnout } from "../turnout.rules.js";
 import { requireMayVote, requireMayVoteNow } from "../voting-checks.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { TurnoutChangedEvent } from "./secret.events.js";
-import type { CastSecretVoteInput } from "./secret.resolver.js";
+import type { CastSecretVoteInput } from "./secret.inputs.js";
 import { signReceipt } from "./sign-receipt.js";
 import type { SealingService } from "./sealing.service.js";
 import { BallotSeal } from "./secret.entity.js";

@@ -1,4 +1,4 @@
-import { Ctx, Field, FieldResolver, ID, InputType, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Keys } from "../../../platform/auth/keys.js";
 import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
@@ -20,27 +20,9 @@ import { CHOICES, type SealingService } from "./sealing.service.js";
 import type { SecretVotingService } from "./secret-voting.service.js";
 import { BallotSeal } from "./secret.entity.js";
 import { SealState } from "./secret.enums.js";
+import { CastSecretVoteInput } from "./secret.inputs.js";
 import { BallotOption, Disclosure, SealedBox } from "./secret.types.js";
 import { signReceipt } from "./sign-receipt.js";
-
-@InputType({ description: "The input of castSecretVote." })
-export class CastSecretVoteInput {
-  @Field(() => ID, { description: "The ballot. Its mode must be SECRET." })
-  ballotId!: string;
-
-  @Field(() => ID, {
-    description:
-      "The id of one of Ballot.options. All ids have the same length, so that the length of a request does not reveal the choice.",
-  })
-  optionId!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "Random idempotency key. A retry with the same key returns the same receipt, even if the option differs. Never put the choice into the key.",
-  })
-  idempotencyKey?: string | null;
-}
 
 const CastSecretVote = mutationResult(
   "castSecretVote",

@@ -1,28 +1,10 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
-import { TranslationInput } from "../../../platform/graphql/translations.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
+import { RemoveEmblemInput, SetOrganisationNameInput } from "./masthead.inputs.js";
 import type { MastheadService } from "./masthead.service.js";
-
-@InputType({ description: "The input of setOrganisationName." })
-export class SetOrganisationNameInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-
-  @Field(() => [TranslationInput], {
-    description:
-      "The name in up to four languages, each one line of at most 200 characters. It replaces all earlier names, so an empty list removes them.",
-  })
-  names!: TranslationInput[];
-}
-
-@InputType({ description: "The input of removeEmblem." })
-class RemoveEmblemInput {
-  @Field(() => ID, { description: "The conference." })
-  conferenceId!: string;
-}
 
 const SetOrganisationName = mutationResult(
   "setOrganisationName",

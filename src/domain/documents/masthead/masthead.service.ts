@@ -8,7 +8,7 @@ import type { Viewer } from "../../identity/viewer.policy.js";
 import type { Renderer } from "../formats/renderer.js";
 import { Emblem } from "./emblem.entity.js";
 import { emblemError, MAX_EMBLEM_BYTES, sizeOfPng, signatureProblem } from "./emblem-problems.js";
-import type { SetOrganisationNameInput } from "./masthead.mutations.js";
+import type { SetOrganisationNameInput } from "./masthead.inputs.js";
 
 /** Enough for the largest file with 300 kbit/s. */
 export const EMBLEM_UPLOAD_MS = 60_000;

@@ -1,31 +1,10 @@
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { Locale } from "../../../platform/graphql/locale.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
+import { SaveSummaryNoteInput } from "./summary-note.inputs.js";
 import type { SummaryNoteService } from "./summary-note.service.js";
-
-@InputType({ description: "Input for adding prose to a section of the summary record." })
-export class SaveSummaryNoteInput {
-  @Field(() => ID, { description: "The round table." })
-  roundTableId!: string;
-
-  @Field(() => ID, { nullable: true, description: "The agenda item of the section. Omit it for the first section." })
-  agendaItemId?: string | null;
-
-  @Field(() => Locale, { description: "The language of the text. A section has one note in each language." })
-  locale!: Locale;
-
-  @Field(() => String, { description: "Plain text of at most 10,000 characters. An empty text removes the note." })
-  text!: string;
-
-  @Field(() => Int, {
-    description:
-      "`SummarySection.noteVersion` in this language as the client knows it. If the note has changed since, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-}
 
 const SaveSummaryNote = mutationResult(
   "saveSummaryNote",

@@ -8,7 +8,7 @@ import { lockRoundTable } from "../../round-table/access.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { SummaryNote } from "./summary-note.entity.js";
-import type { SaveSummaryNoteInput } from "./summary-note.mutations.js";
+import type { SaveSummaryNoteInput } from "./summary-note.inputs.js";
 import { mayWriteNotes } from "./summary-note.policy.js";
 
 export class SummaryNoteService {

@@ -1,26 +1,11 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
-import { input, mutation, mutationResult, RetryableInput } from "../../../platform/graphql/mutation.js";
+import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
+import { FormDraftingGroupInput, ReturnFromDraftingGroupInput } from "./drafting-group.inputs.js";
 import type { DraftingGroupService } from "./drafting-group.service.js";
-
-@InputType({ description: "Input for forming a drafting group." })
-export class FormDraftingGroupInput extends RetryableInput {
-  @Field(() => ID, { description: "A proposed text without a decision. No ballot on it may be open." })
-  recommendationId!: string;
-
-  @Field(() => [ID], { description: "At least two member delegations with a seat at its round table." })
-  delegationIds!: string[];
-
-  @Field(() => ID, {
-    nullable: true,
-    description:
-      "The participation of a delegate of a member who chairs the group, and so cannot vote in it. If omitted, the person who presides at the round table does.",
-  })
-  chairId?: string | null;
-}
 
 const FormDraftingGroup = mutationResult(
   "formDraftingGroup",
@@ -28,12 +13,6 @@ const FormDraftingGroup = mutationResult(
   { draftingGroup: [DraftingGroup, "The group."] },
   [IdempotencyConflict, InvalidInput, InvalidState, RoundTableNotOpen],
 );
-
-@InputType({ description: "Input for giving a text back from a drafting group." })
-export class ReturnFromDraftingGroupInput extends RetryableInput {
-  @Field(() => ID, { description: "The text that the group has taken, or the group's copy." })
-  recommendationId!: string;
-}
 
 const ReturnFromDraftingGroup = mutationResult(
   "returnFromDraftingGroup",

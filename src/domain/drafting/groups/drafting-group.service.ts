@@ -23,7 +23,7 @@ import { copyText, takeWordingBack } from "./copy-text.js";
 import { createGroupTable } from "./create-group-table.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
 import { DraftingGroupFormedEvent, DraftingGroupReturnedEvent } from "./drafting-group.events.js";
-import type { FormDraftingGroupInput, ReturnFromDraftingGroupInput } from "./drafting-group.mutations.js";
+import type { FormDraftingGroupInput, ReturnFromDraftingGroupInput } from "./drafting-group.inputs.js";
 
 const MEMBERS = { minimum: 2, maximum: 500 };
 

@@ -5,7 +5,7 @@ import { ParagraphKind, type ParagraphLevel } from "../paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../paragraphs.rules.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
 import { AmendmentKind } from "./amendment.enums.js";
-import type { AmendmentChangeInput, ProposeAmendmentInput } from "./propose-amendment.mutations.js";
+import type { AmendmentChangeInput, ProposeAmendmentInput } from "./propose-amendment.inputs.js";
 
 const MAX_CHANGES = 50;
 

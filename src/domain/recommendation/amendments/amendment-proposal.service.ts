@@ -25,7 +25,7 @@ import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
 import { startPositions } from "./positions/stored-positions.js";
-import type { ProposeAmendmentInput } from "./propose-amendment.mutations.js";
+import type { ProposeAmendmentInput } from "./propose-amendment.inputs.js";
 import { unsettledAmendments } from "./settle-amendments.js";
 import { checkAgainstText } from "./check-against-text.js";
 

@@ -16,7 +16,7 @@ import { readCurrentText } from "../text-versions.js";
 import { AmendmentText } from "./amendment-text.entity.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentTranslatedEvent, idsOf } from "./amendment.events.js";
-import type { FileAmendmentTranslationInput } from "./amendment.mutations.js";
+import type { FileAmendmentTranslationInput } from "./amendment.inputs.js";
 import { lockAmendment } from "./lock-amendment.js";
 import { isUnsettled } from "./amendment.rules.js";
 import { type AmendmentChange, changesOf, paragraphsWrittenBy } from "./change.rules.js";

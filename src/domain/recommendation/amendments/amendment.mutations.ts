@@ -1,28 +1,19 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState, StaleVersion } from "../../../platform/graphql/domain-errors.js";
-import { Locale } from "../../../platform/graphql/locale.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import type { AmendmentTranslationService } from "./amendment-translation.service.js";
 import { Amendment } from "./amendment.entity.js";
-import { ContradictionRuling } from "./amendment.enums.js";
+import {
+  AcceptAmendmentInput,
+  FileAmendmentTranslationInput,
+  RuleOnAlternativesInput,
+  RuleOnAmendmentInput,
+  RuleOnContradictionInput,
+  WithdrawAmendmentInput,
+} from "./amendment.inputs.js";
 import type { AmendmentService } from "./amendment.service.js";
-
-@InputType({ description: "Input for ruling on an amendment." })
-export class RuleOnAmendmentInput {
-  @Field(() => ID, { description: "The amendment." })
-  amendmentId!: string;
-
-  @Field(() => Boolean, { description: "Whether the amendment is in order." })
-  isInOrder!: boolean;
-
-  @Field(() => String, {
-    nullable: true,
-    description: "The reason, up to 500 characters. Required if the amendment is not in order.",
-  })
-  reason?: string | null;
-}
 
 const RuleOnAmendment = mutationResult(
   "ruleOnAmendment",
@@ -31,37 +22,12 @@ const RuleOnAmendment = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for ruling on an amendment that adopted amendments contradict." })
-class RuleOnContradictionInput {
-  @Field(() => ID, { description: "The contradicted amendment." })
-  amendmentId!: string;
-
-  @Field(() => ContradictionRuling, { description: "What happens to it." })
-  ruling!: ContradictionRuling;
-}
-
 const RuleOnContradiction = mutationResult(
   "ruleOnContradiction",
   "The chair ruled on the contradiction.",
   { amendment: [Amendment, "The amendment."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for ruling whether two amendments are alternatives." })
-export class RuleOnAlternativesInput {
-  @Field(() => ID, { description: "An amendment that has not been decided." })
-  amendmentId!: string;
-
-  @Field(() => ID, {
-    description: "The other amendment, which inserts words at the same place. It may be part of the text already.",
-  })
-  alternativeId!: string;
-
-  @Field(() => Boolean, {
-    description: "True if only one of them can apply. With false, the chair takes back an earlier ruling.",
-  })
-  areAlternatives!: boolean;
-}
 
 const RuleOnAlternatives = mutationResult(
   "ruleOnAlternatives",
@@ -70,12 +36,6 @@ const RuleOnAlternatives = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for accepting an amendment." })
-class AcceptAmendmentInput {
-  @Field(() => ID, { description: "The amendment." })
-  amendmentId!: string;
-}
-
 const AcceptAmendment = mutationResult(
   "acceptAmendment",
   "The delegation accepted the amendment. `amendment.state` is ACCEPTED_BY_SPONSORS when all sponsors have accepted it.",
@@ -83,43 +43,12 @@ const AcceptAmendment = mutationResult(
   [InvalidState, RoundTableNotOpen],
 );
 
-@InputType({ description: "Input for filing a translation of an amendment." })
-export class FileAmendmentTranslationInput {
-  @Field(() => ID, { description: "The amendment." })
-  amendmentId!: string;
-
-  @Field(() => Locale, {
-    description:
-      "The language of the translation: a working language of the conference, but not the language of the original.",
-  })
-  locale!: Locale;
-
-  @Field(() => String, {
-    description:
-      "The whole new text in this language, up to 300,000 characters. It must have as many paragraphs, separated by blank lines, as `Amendment.text`. For REPLACE, it must differ from the current translation in the same way as in the original language.",
-  })
-  text!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "The filed translation that the user has seen, or an empty text if there was none. If another one has been filed since, the mutation returns `StaleVersion`. If omitted, it is replaced.",
-  })
-  expectedText?: string | null;
-}
-
 const FileAmendmentTranslation = mutationResult(
   "fileAmendmentTranslation",
   "The translation was filed.",
   { amendment: [Amendment, "The amendment."] },
   [InvalidInput, InvalidState, StaleVersion],
 );
-
-@InputType({ description: "Input for withdrawing an amendment." })
-class WithdrawAmendmentInput {
-  @Field(() => ID, { description: "The amendment." })
-  amendmentId!: string;
-}
 
 const WithdrawAmendment = mutationResult(
   "withdrawAmendment",

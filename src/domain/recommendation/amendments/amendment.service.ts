@@ -16,7 +16,7 @@ import {
   AmendmentWithdrawnEvent,
   idsOf,
 } from "./amendment.events.js";
-import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.mutations.js";
+import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.inputs.js";
 import { handOverOpposition } from "./positions/stored-positions.js";
 import { requireApplicable } from "./require-applicable.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";

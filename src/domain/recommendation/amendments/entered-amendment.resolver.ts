@@ -1,4 +1,4 @@
-import { Ctx, Field, FieldResolver, ID, InputType, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
@@ -8,12 +8,7 @@ import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Amendment } from "./amendment.entity.js";
 import { disownedAmendmentById } from "./amendment.loaders.js";
 import type { AmendmentService } from "./amendment.service.js";
-
-@InputType({ description: "Input for disowning an amendment." })
-class DisownAmendmentInput {
-  @Field(() => ID, { description: "An amendment that staff entered for the viewer's delegation." })
-  amendmentId!: string;
-}
+import { DisownAmendmentInput } from "./entered-amendment.inputs.js";
 
 const DisownAmendment = mutationResult(
   "disownAmendment",

@@ -1,19 +1,16 @@
-import { Field, ID, InputType, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import { InvalidInput, InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation.entity.js";
+import {
+  MarkCommentsReadInput,
+  ReopenCommentInput,
+  ResolveCommentInput,
+  SupportCommentInput,
+} from "./comment-reaction.inputs.js";
 import type { CommentReactionService } from "./comment-reaction.service.js";
 import { Comment } from "./comment.entity.js";
-
-@InputType({ description: "Input for supporting a comment." })
-class SupportCommentInput {
-  @Field(() => ID, { description: "The comment." })
-  commentId!: string;
-
-  @Field(() => Boolean, { description: "True to support the comment, false to take the support back." })
-  isSupported!: boolean;
-}
 
 const SupportComment = mutationResult(
   "supportComment",
@@ -22,12 +19,6 @@ const SupportComment = mutationResult(
   [InvalidState],
 );
 
-@InputType({ description: "Input for resolving a thread." })
-class ResolveCommentInput {
-  @Field(() => ID, { description: "The first comment of the thread." })
-  commentId!: string;
-}
-
 const ResolveComment = mutationResult(
   "resolveComment",
   "The thread is resolved.",
@@ -35,24 +26,12 @@ const ResolveComment = mutationResult(
   [InvalidInput, InvalidState],
 );
 
-@InputType({ description: "Input for reopening a thread." })
-class ReopenCommentInput {
-  @Field(() => ID, { description: "The first comment of the thread." })
-  commentId!: string;
-}
-
 const ReopenComment = mutationResult(
   "reopenComment",
   "The thread is open.",
   { comment: [Comment, "The first comment of the thread."] },
   [InvalidInput, InvalidState],
 );
-
-@InputType({ description: "Input for marking comments as read." })
-class MarkCommentsReadInput {
-  @Field(() => ID, { description: "The newest comment that the viewer has read." })
-  commentId!: string;
-}
 
 const MarkCommentsRead = mutationResult("markCommentsRead", "The comments are marked as read.", {
   recommendation: [Recommendation, "The recommendation that they are about."],

@@ -3,7 +3,7 @@ import type { EntityManager } from "typeorm";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { refuseInput } from "../../refusals.js";
-import type { PostCommentInput } from "./comment.mutations.js";
+import type { PostCommentInput } from "./comment.inputs.js";
 import type { CommentMention } from "./comment.types.js";
 import { findMentions, type NamedDelegation } from "./mentions.rules.js";
 

@@ -17,7 +17,7 @@ import { limitRate } from "../../round-table/limit-rate.js";
 import { Comment, CommentAudience } from "./comment.entity.js";
 import { aboutComment, CommentEditedEvent, CommentPostedEvent, CommentWithdrawnEvent } from "./comment.events.js";
 import { latestEditOf } from "./comment.loaders.js";
-import type { EditCommentInput, PostCommentInput } from "./comment.mutations.js";
+import type { EditCommentInput, PostCommentInput } from "./comment.inputs.js";
 import { mayComment, mayEditComment, mayReadComment, mayWithdrawComment } from "./comment.policy.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "./comment.audit.js";
 import { authorsInThread, checkAnchor, delegationIdsIn, readAnchor, readMentions } from "./comment-references.js";

@@ -15,7 +15,7 @@ import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity
 import { Conclusions } from "./conclusions.entity.js";
 import { ConclusionsArrangedEvent, ConclusionsPublishedEvent } from "./conclusions.events.js";
 import { type ArrangedConclusions, documentOf } from "./conclusions.loaders.js";
-import type { ArrangeConclusionsInput, PublishConclusionsInput } from "./conclusions.mutations.js";
+import type { ArrangeConclusionsInput, PublishConclusionsInput } from "./conclusions.inputs.js";
 import { documentHash } from "./conclusions.rules.js";
 import { ErrorReason } from "../../error-reason.enums.js";
 

@@ -22,7 +22,7 @@ import { findPlenaryId, lockWithPlenary } from "../../round-table/lock-with-plen
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { allParagraphs, assemble } from "./assemble-text.rules.js";
 import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./forwarding.events.js";
-import type { ForwardRecommendationInput } from "./forwarding.mutations.js";
+import type { ForwardRecommendationInput } from "./forwarding.inputs.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 

@@ -27,7 +27,7 @@ import {
   unreliableIn,
 } from "./assemble-text.rules.js";
 import { RecommendationsMergedEvent } from "./forwarding.events.js";
-import type { MergeRecommendationsInput } from "./forwarding.mutations.js";
+import type { MergeRecommendationsInput } from "./forwarding.inputs.js";
 import { LineageRelation } from "./lineage.enums.js";
 import { createText, readSource } from "./create-text.js";
 import { isChairsText } from "../chairs-text.js";

@@ -1,4 +1,4 @@
-import { Ctx, Field, FieldResolver, ID, InputType, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../../platform/graphql/mutation.js";
@@ -9,12 +9,7 @@ import { delegationById } from "../../conference/delegations/delegation.loaders.
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation.entity.js";
 import type { RecommendationService } from "../recommendation.service.js";
-
-@InputType({ description: "Input for disowning a recommendation." })
-class DisownRecommendationInput {
-  @Field(() => ID, { description: "The recommendation." })
-  recommendationId!: string;
-}
+import { DisownRecommendationInput } from "./authorship.inputs.js";
 
 const DisownRecommendation = mutationResult(
   "disownRecommendation",

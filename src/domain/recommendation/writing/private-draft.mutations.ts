@@ -1,5 +1,5 @@
 import { GraphQLID } from "graphql";
-import { Field, ID, InputType, Int, Resolver } from "type-graphql";
+import { Resolver } from "type-graphql";
 import {
   IdempotencyConflict,
   InvalidInput,
@@ -10,13 +10,15 @@ import { input, mutation, mutationResult } from "../../../platform/graphql/mutat
 import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
 import { Recommendation } from "../recommendation.entity.js";
-import { NewRecommendationInput, RevisionInput } from "../recommendation.types.js";
 import { ConcurrentEdit } from "../concurrent-edit.errors.js";
 import { PrivateDraft } from "./private-draft.entity.js";
+import {
+  CreatePrivateDraftInput,
+  DiscardPrivateDraftInput,
+  ProposePrivateDraftInput,
+  RevisePrivateDraftInput,
+} from "./private-draft.inputs.js";
 import type { PrivateDraftService } from "./private-draft.service.js";
-
-@InputType({ description: "Input for creating a private draft. Without `text` and `paragraphs`, it is empty." })
-export class CreatePrivateDraftInput extends NewRecommendationInput {}
 
 const CreatePrivateDraft = mutationResult(
   "createPrivateDraft",
@@ -25,20 +27,6 @@ const CreatePrivateDraft = mutationResult(
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
 
-@InputType({
-  description: "Input for saving a private draft. Without `text` and `paragraphs`, only the title changes.",
-})
-export class RevisePrivateDraftInput extends RevisionInput {
-  @Field(() => ID, { description: "The draft." })
-  draftId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The number of the version on which the edit is based. If it is not among the latest 100, the mutation returns `StaleVersion`.",
-  })
-  baseVersion!: number;
-}
-
 const RevisePrivateDraft = mutationResult(
   "revisePrivateDraft",
   "The edit is part of the draft.",
@@ -46,43 +34,12 @@ const RevisePrivateDraft = mutationResult(
   [InvalidInput, InvalidState, StaleVersion, ConcurrentEdit],
 );
 
-@InputType({ description: "Input for proposing a private draft." })
-export class ProposePrivateDraftInput {
-  @Field(() => ID, { description: "The draft." })
-  draftId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The version that the viewer has read. If it is no longer current, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-
-  @Field(() => Boolean, {
-    nullable: true,
-    description:
-      "If true, the text becomes a DRAFT, which everybody at the round table can see and sponsor. The round table need not be open for that.",
-  })
-  asDraft?: boolean | null;
-}
-
 const ProposePrivateDraft = mutationResult(
   "proposePrivateDraft",
   "The draft has become a recommendation.",
   { recommendation: [Recommendation, "The recommendation."] },
   [InvalidState, RoundTableNotOpen, StaleVersion],
 );
-
-@InputType({ description: "Input for discarding a private draft." })
-export class DiscardPrivateDraftInput {
-  @Field(() => ID, { description: "The draft." })
-  draftId!: string;
-
-  @Field(() => Int, {
-    description:
-      "The version that the viewer has read. If it is no longer current, the mutation returns `StaleVersion`.",
-  })
-  expectedVersion!: number;
-}
 
 const DiscardPrivateDraft = mutationResult(
   "discardPrivateDraft",

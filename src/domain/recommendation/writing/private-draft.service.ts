@@ -20,7 +20,7 @@ import { Recommendation, RecommendationState } from "../recommendation.entity.js
 import { MAX_TITLE_LENGTH, requireParagraphs, type TextInput } from "../text-input.js";
 import { isSameWording, type Wording } from "./merge-edits.rules.js";
 import { PrivateDraft, PrivateDraftVersion } from "./private-draft.entity.js";
-import type * as inputs from "./private-draft.mutations.js";
+import type * as inputs from "./private-draft.inputs.js";
 import { isOwnDraft } from "./private-draft.policy.js";
 import { requireChoices, requireMerged } from "./require-merged.js";
 

@@ -14,7 +14,7 @@ import type { Amendment } from "../amendment.entity.js";
 import { shownAmendmentById } from "../amendment.loaders.js";
 import { isWithdrawable } from "../amendment.rules.js";
 import { PositionTakenEvent } from "./position.events.js";
-import type { TakePositionInput } from "./position.mutations.js";
+import type { TakePositionInput } from "./position.inputs.js";
 import { readSharedWordings, requireWording, writePosition } from "./stored-positions.js";
 
 const LOCK_TEXT = "SELECT FROM recommendation WHERE id = $1 FOR SHARE";

@@ -1,0 +1,35 @@
+import { Field, ID, InputType, Int } from "type-graphql";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
+
+@InputType({ description: "Input for asking for priorities." })
+export class OpenRankingInput extends RetryableInput {
+  @Field(() => ID, { description: "The breakout. It must be open and have at least two topics." })
+  breakoutId!: string;
+
+  @Field(() => Int, {
+    nullable: true,
+    description: "How many topics each delegation can name, from 1 to 10; 3 if omitted.",
+  })
+  priorityCount?: number | null;
+}
+
+@InputType({ description: "Input for naming the priorities of a delegation." })
+export class NamePrioritiesInput {
+  @Field(() => ID, { description: "The ranking. It must be open." })
+  rankingId!: string;
+
+  @Field(() => [ID], { description: "At least one topic and at most `priorityCount`. Their order does not matter." })
+  topicIds!: string[];
+}
+
+@InputType({ description: "Input for closing a ranking." })
+export class CloseRankingInput {
+  @Field(() => ID, { description: "The ranking." })
+  rankingId!: string;
+}
+
+@InputType({ description: "Input for reporting to the plenary." })
+export class ReportPrioritiesInput {
+  @Field(() => ID, { description: "The latest ranking of a breakout. It must be closed." })
+  rankingId!: string;
+}

@@ -1,0 +1,27 @@
+import { Field, ID, InputType } from "type-graphql";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
+import { TranslationInput } from "../../platform/graphql/translations.js";
+
+@InputType({ description: "Input for making an announcement." })
+export class MakeAnnouncementInput extends RetryableInput {
+  @Field(() => ID, { description: "The conference." })
+  conferenceId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "Only the people whom this round table admits get the announcement. Omit it for the whole conference.",
+  })
+  roundTableId?: string | null;
+
+  @Field(() => [TranslationInput], {
+    description:
+      "The text in one to four languages, up to 500 characters each. People whose language is missing read the first one.",
+  })
+  texts!: TranslationInput[];
+}
+
+@InputType({ description: "Input for withdrawing an announcement." })
+export class WithdrawAnnouncementInput {
+  @Field(() => ID, { description: "The announcement to withdraw." })
+  announcementId!: string;
+}

@@ -1,0 +1,22 @@
+import { Field, ID, InputType } from "type-graphql";
+
+@InputType({ description: "Input for correcting a name." })
+export class CorrectNameInput {
+  @Field(() => ID, { description: "The person." })
+  participationId!: string;
+
+  @Field(() => String, { description: "The right name, up to 200 characters." })
+  name!: string;
+}
+
+@InputType({ description: "Input for anonymising a person." })
+export class AnonymisePersonInput {
+  @Field(() => ID, { description: "The person." })
+  participationId!: string;
+}
+
+@InputType({ description: "Input for erasing a text." })
+export class EraseTextInput {
+  @Field(() => ID, { description: "The id of a comment, a question from the floor, an idea or a recommendation." })
+  textId!: string;
+}

@@ -1,0 +1,28 @@
+import { Field, ID, InputType } from "type-graphql";
+
+@InputType({ description: "Input for supporting a comment." })
+export class SupportCommentInput {
+  @Field(() => ID, { description: "The comment." })
+  commentId!: string;
+
+  @Field(() => Boolean, { description: "True to support the comment, false to take the support back." })
+  isSupported!: boolean;
+}
+
+@InputType({ description: "Input for resolving a thread." })
+export class ResolveCommentInput {
+  @Field(() => ID, { description: "The first comment of the thread." })
+  commentId!: string;
+}
+
+@InputType({ description: "Input for reopening a thread." })
+export class ReopenCommentInput {
+  @Field(() => ID, { description: "The first comment of the thread." })
+  commentId!: string;
+}
+
+@InputType({ description: "Input for marking comments as read." })
+export class MarkCommentsReadInput {
+  @Field(() => ID, { description: "The newest comment that the viewer has read." })
+  commentId!: string;
+}

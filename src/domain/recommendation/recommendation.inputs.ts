@@ -1,0 +1,35 @@
+import { Field, ID, InputType } from "type-graphql";
+import { NewRecommendationInput } from "./recommendation.types.js";
+
+@InputType({ description: "Input for withdrawing a recommendation." })
+export class WithdrawRecommendationInput {
+  @Field(() => ID, { description: "The recommendation." })
+  recommendationId!: string;
+}
+
+@InputType({ description: "Input for creating a draft of a recommendation." })
+export class DraftRecommendationInput extends NewRecommendationInput {}
+
+@InputType({ description: "Input for proposing a draft." })
+export class ProposeDraftInput {
+  @Field(() => ID, { description: "The draft." })
+  recommendationId!: string;
+}
+
+@InputType({ description: "Input for proposing a withdrawn recommendation again." })
+export class TakeUpRecommendationInput {
+  @Field(() => ID, { description: "The recommendation." })
+  recommendationId!: string;
+}
+
+@InputType({ description: "Input for sponsoring a recommendation." })
+export class SponsorRecommendationInput {
+  @Field(() => ID, { description: "The recommendation." })
+  recommendationId!: string;
+}
+
+@InputType({ description: "Input for no longer sponsoring a recommendation." })
+export class WithdrawSponsorshipInput {
+  @Field(() => ID, { description: "The recommendation." })
+  recommendationId!: string;
+}

@@ -1,0 +1,44 @@
+import { Field, ID, InputType } from "type-graphql";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
+
+@InputType({ description: "The result of an attendance call for one delegation." })
+class AttendanceEntryInput {
+  @Field(() => ID, { description: "The delegation. It must have a seat at the round table." })
+  delegationId!: string;
+
+  @Field(() => Boolean, { description: "Whether the delegation is present." })
+  isPresent!: boolean;
+
+  @Field(() => String, { nullable: true, description: "An optional remark, up to 200 characters." })
+  note?: string | null;
+}
+
+@InputType({ description: "Input for taking the chair of a round table." })
+export class TakeChairInput {
+  @Field(() => ID, { description: "The round table. It must have no open ballot." })
+  roundTableId!: string;
+}
+
+@InputType({ description: "Input for handing over the chair of a round table." })
+export class HandOverChairInput {
+  @Field(() => ID, { description: "The round table. It must have no open ballot." })
+  roundTableId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The appointment, as facilitator or vice-chair, of the person who receives the chair. If omitted, the facilitator receives it, or nobody if there is no facilitator.",
+  })
+  appointmentId?: string | null;
+}
+
+@InputType({ description: "Input for recording an attendance call." })
+export class CallAttendanceInput extends RetryableInput {
+  @Field(() => ID, { description: "The round table." })
+  roundTableId!: string;
+
+  @Field(() => [AttendanceEntryInput], {
+    description: "The delegations that were called, 1 to 400. The presence of all other delegations does not change.",
+  })
+  entries!: AttendanceEntryInput[];
+}

@@ -1,0 +1,52 @@
+import { Field, ID, InputType, Int } from "type-graphql";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
+import { InterventionKind } from "./speakers-list.enums.js";
+
+@InputType({ description: "Input for opening a speakers' list." })
+export class OpenSpeakersListInput {
+  @Field(() => ID, { description: "The agenda item." })
+  agendaItemId!: string;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "Time limit for a statement or question in seconds, 1 to 3600. If omitted, the list keeps its previous limit, or gets that of the rule set when it is opened for the first time.",
+  })
+  seconds?: number | null;
+}
+
+@InputType({ description: "Input for closing a speakers' list." })
+export class CloseSpeakersListInput {
+  @Field(() => ID, { description: "The agenda item." })
+  agendaItemId!: string;
+}
+
+@InputType({ description: "Input for requesting the floor." })
+export class RequestFloorInput extends RetryableInput {
+  @Field(() => ID, { description: "The agenda item to speak on." })
+  agendaItemId!: string;
+
+  @Field(() => InterventionKind, { description: "The kind of intervention." })
+  kind!: InterventionKind;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The recommendation to be voted on. Required for EXPLANATION_OF_VOTE_BEFORE and not allowed for other kinds.",
+  })
+  recommendationId?: string | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "The ballot. Required for EXPLANATION_OF_VOTE_AFTER, and for POINT_OF_ORDER while a ballot is open.",
+  })
+  ballotId?: string | null;
+}
+
+@InputType({ description: "Input for withdrawing a request for the floor." })
+export class WithdrawRequestInput {
+  @Field(() => ID, {
+    description: "The intervention. It must be QUEUED or CALLED, or be a point of order without a ruling.",
+  })
+  interventionId!: string;
+}
