@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type pg from "pg";
-import { readConferenceFile } from "../src/domain/conference-import/conference-file.rules.js";
+import { readConferenceFile } from "../src/domain/conference-import/file/conference-file.rules.js";
 import { ConferenceLoader } from "../src/domain/conference-import/conference-loader.service.js";
 import type { Infrastructure } from "../src/server/infrastructure.js";
 import { packageRoot } from "../src/platform/package-root.js";

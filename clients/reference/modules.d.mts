@@ -8,3 +8,5 @@ export function readModules(
   readonly id: string;
   readonly operations: readonly { readonly kind: string; readonly field: { readonly name: string } }[];
 }[];
+
+export function readGroups(domainDirectory: string): ReadonlyMap<string, string>;

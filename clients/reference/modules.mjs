@@ -1,15 +1,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 
-/** The title and summary of each folder of src/domain, in the order of the menu. */
+/** The title and summary of each folder of src/domain. */
 const TITLES = {
   identity: ["Sign-in and tokens", "Sessions, the signed-in person and API tokens for programs."],
   conference: ["Conferences", "Conferences with their participants and delegations."],
   "round-table": ["Round tables", "Sittings, presence, the chair and the agenda."],
   recommendation: [
-    "Texts and comments",
-    "Recommendations from draft to conclusion: amendments, translations, comments.",
+    "Texts and amendments",
+    "Drafts and recommendations with their sponsors, translations and amendments.",
   ],
+  comments: ["Comments", "Threads on a text or a paragraph, with mentions and reactions."],
+  forwarding: ["Forwarding", "Taking the texts of the regions to the plenary, and merging them."],
+  conclusions: ["Conclusions", "Arranging and publishing what the plenary has adopted."],
   breakout: [
     "Ideas and priorities",
     "Ideas on an agenda item, their topics, the ranking and the report to the plenary.",
@@ -46,28 +49,42 @@ const DECLARATION = /^ {2}@(query|mutation|subscription)\((?:[^\n]*\n {4}name: "
  * ever left out: those of a folder without a title, or whose declaration is not found, come last as "Other". A test
  * expects that there are none.
  *
- * @returns {{ id: string, title: string, summary: string, operations: { kind: string, field: object }[] }[]}
+ * @returns {{ id: string, group: string, title: string, summary: string, operations: { kind: string, field: object }[] }[]}
  */
 export function readModules(schema, domainDirectory) {
+  const groups = readGroups(domainDirectory);
   const folders = readFolders(domainDirectory);
   const operations = operationsOf(schema).filter(({ field }) => !field.deprecationReason);
   const moduleOf = ({ kind, field }) => {
     const folder = folders.get(`${kind} ${field.name}`);
-    return folder in TITLES ? folder : "other";
+    return folder in TITLES && groups.has(folder) ? folder : "other";
   };
-  return Object.entries({ ...TITLES, other: ["Other", "Further operations."] })
-    .map(([id, [title, summary]]) => ({
-      id,
-      title,
-      summary,
-      operations: operations.filter((operation) => moduleOf(operation) === id),
-    }))
+  return [...groups, ["other", "Other"]]
+    .map(([id, group]) => {
+      const [title, summary] = TITLES[id] ?? ["Other", "Further operations."];
+      return { id, group, title, summary, operations: operations.filter((operation) => moduleOf(operation) === id) };
+    })
     .filter((module) => module.operations.length > 0);
 }
 
 export function operationsOf(schema) {
   return ["query", "mutation", "subscription"].flatMap((kind) =>
     Object.values(schema.getRootType(kind).getFields()).map((field) => ({ kind, field })),
+  );
+}
+
+/**
+ * Returns the heading under which modules.ts lists each folder, in the order of that list.
+ *
+ * @param {string} directory
+ * @returns {Map<string, string>}
+ */
+export function readGroups(directory) {
+  const groups = readFileSync(join(directory, "modules.ts"), "utf8").matchAll(/\/\/ (.+)((?:\s+\w+Module,)+)/g);
+  return new Map(
+    [...groups].flatMap(([, group, list]) =>
+      list.match(/\w+(?=Module,)/g).map((name) => [name.replace(/[A-Z]/g, "-$&").toLowerCase(), group]),
+    ),
   );
 }
 

@@ -22,19 +22,31 @@ export function renderReference({ schema, modules, examples, introduction }) {
   for (const entry of types) pages[`type/${entry.type.name}`] = typePage(entry, schema);
   const menu = [
     link("", "Introduction"),
-    ...modules.map(moduleLink),
+    ...groupsOf(modules).map(([group, members]) => `<strong>${group}</strong>${list(members.map(moduleLink))}`),
     link("types", "All types"),
     link("deprecated", "Deprecated names"),
   ];
-  return { navigation: `<ul><li>${menu.join("</li><li>")}</li></ul>`, pages, names: namesOf(operations, types) };
+  return { navigation: list(menu), pages, names: namesOf(operations, types) };
 }
 
 const pathOf = ({ kind, field }) => `${kind}/${field.name}`;
 const moduleLink = ({ id, title }) => link(`module/${id}`, title);
 
+/** @type {(items: string[]) => string} */
+const list = (items) => `<ul><li>${items.join("</li><li>")}</li></ul>`;
+
+/** @type {<Module extends { group: string }>(modules: Module[]) => [group: string, members: Module[]][]} */
+const groupsOf = (modules) =>
+  [...new Set(modules.map(({ group }) => group))].map((name) => [name, modules.filter(({ group }) => group === name)]);
+
 function introductionPage(template, { modules, operations, examples }) {
   const parts = {
-    modules: () => definitions(modules.map((module) => [moduleLink(module), module.summary])),
+    modules: () =>
+      groupsOf(modules)
+        .map(
+          ([group, members]) => `<h3>${group}</h3>${definitions(members.map((one) => [moduleLink(one), one.summary]))}`,
+        )
+        .join(""),
     subscriptions: () => operationList(operations, "subscription"),
     example: (wanted) => codeBlock(examples.find(({ name }) => name === wanted).query),
   };

@@ -4,6 +4,8 @@ import { auditTrailModule } from "./audit-trail/module.js";
 import { ballotModule } from "./ballot/module.js";
 import { bilateralsModule } from "./bilaterals/module.js";
 import { breakoutModule } from "./breakout/module.js";
+import { commentsModule } from "./comments/module.js";
+import { conclusionsModule } from "./conclusions/module.js";
 import { conferenceModule } from "./conference/module.js";
 import { conferenceImportModule } from "./conference-import/module.js";
 import { consultationModule } from "./consultation/module.js";
@@ -12,6 +14,7 @@ import type { DomainModule } from "./domain-module.js";
 import { draftingModule } from "./drafting/module.js";
 import { feedModule } from "./feed/module.js";
 import { followUpModule } from "./follow-up/module.js";
+import { forwardingModule } from "./forwarding/module.js";
 import { identityModule } from "./identity/module.js";
 import { mailModule } from "./mail/module.js";
 import { nodesModule } from "./nodes/module.js";
@@ -28,32 +31,49 @@ import { speakersListModule } from "./speakers-list/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
 import { webhooksModule } from "./webhooks/module.js";
 
-/** Each module may import only those before it. .dependency-cruiser.cjs reads this list. */
+/**
+ * Each module may import only those before it. Hooks run from the last to the first. .dependency-cruiser.cjs reads this
+ * list as text, and so does the API reference, which takes its headings from the comments.
+ */
 export const MODULES: readonly DomainModule[] = [
+  // People and rooms
   identityModule,
   conferenceModule,
   roundTableModule,
   noticesModule,
+
+  // Preparation
   programmeModule,
-  presentationsModule,
   consultationModule,
   bilateralsModule,
   mailModule,
   accreditationModule,
   singleSignOnModule,
+
+  // Texts
   recommendationModule,
+  commentsModule,
+  forwardingModule,
+  conclusionsModule,
+
+  // The sitting
+  presentationsModule,
   breakoutModule,
   strawPollsModule,
-  followUpModule,
-  searchModule,
-  conferenceImportModule,
   ballotModule,
   draftingModule,
   speakersListModule,
+
+  // Results
+  followUpModule,
+  searchModule,
   documentsModule,
-  webhooksModule,
   auditTrailModule,
   personalDataModule,
+
+  // Ways in and out
+  conferenceImportModule,
+  webhooksModule,
   rehearsalModule,
   feedModule,
   nodesModule,

@@ -5,7 +5,7 @@ import type { Logger } from "pino";
 import { type Config, isLoopback } from "../config.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
-import { hasDemo } from "../domain/conference-import/demo-data.js";
+import { hasDemo } from "../domain/rehearsal/demo/demo-data.js";
 import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
 import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";

@@ -23,6 +23,15 @@ describe("the API reference", () => {
     expect(namesIn("other")).toEqual([]);
     expect(namesIn("ballot")).toEqual(expect.arrayContaining(["ballot", "castVote", "castSecretVote"]));
     expect(namesIn("feed")).toContain("roundTableEvents");
+    expect(namesIn("comments")).toContain("postComment");
+  });
+
+  it("shows the six groups of src/domain/modules.ts in its menu and its introduction", () => {
+    const groups = ["People and rooms", "Preparation", "Texts", "The sitting", "Results", "Ways in and out"];
+    expect(navigation.match(/(?<=<strong>)[^<]+/g)).toEqual(groups);
+    expect(pages[""]!.split("Operations by topic")[1]!.match(/(?<=<h3>)[^<]+/g)).toEqual(groups);
+    const texts = navigation.split("<strong>")[3]!.match(/(?<=module\/)[\w-]+/g);
+    expect(texts).toEqual(["recommendation", "comments", "forwarding", "conclusions"]);
   });
 
   it("has no link to a page or field that does not exist", () => {

@@ -6,7 +6,7 @@ import { readOptions, UsageError } from "../../clients/rehearsal/options.js";
 import { MAX_DELEGATIONS, REGIONS, regionSizes } from "../../clients/rehearsal/regions.js";
 import { scriptFingerprint, type ScriptOptions, writeScript } from "../../clients/rehearsal/script.js";
 import type { RoundTableScript, Script } from "../../clients/rehearsal/script-types.js";
-import { readConferenceFile } from "../../src/domain/conference-import/conference-file.rules.js";
+import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
 
 const SOME: ScriptOptions = { seed: 7, delegations: 40, rounds: 3 };
 const script = (change: Partial<ScriptOptions> = {}): Script => writeScript({ ...SOME, ...change });

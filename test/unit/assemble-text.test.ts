@@ -5,7 +5,7 @@ import {
   groupIdentical,
   type Source,
   unreliableIn,
-} from "../../src/domain/recommendation/forwarding/assemble-text.rules.js";
+} from "../../src/domain/forwarding/assemble-text.rules.js";
 import { ParagraphKind } from "../../src/domain/recommendation/paragraph.enums.js";
 
 const { PREAMBULAR, OPERATIVE } = ParagraphKind;

@@ -1,5 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { type ConferenceFile, seatedDelegations } from "../../src/domain/conference-import/conference-file.rules.js";
+import {
+  type ConferenceFile,
+  seatedDelegations,
+} from "../../src/domain/conference-import/file/conference-file.rules.js";
 import { EXAMPLE, fileOf, source } from "./conference-file.example.js";
 
 /** A round table with its agenda items and their texts. */

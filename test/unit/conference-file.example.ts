@@ -3,7 +3,7 @@ import {
   type ConferenceFile,
   type Problem,
   readConferenceFile,
-} from "../../src/domain/conference-import/conference-file.rules.js";
+} from "../../src/domain/conference-import/file/conference-file.rules.js";
 
 const root = new URL("../../", import.meta.url);
 export const source = (path: string) => readFileSync(new URL(path, root), "utf8");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { readConferenceFile } from "../../src/domain/conference-import/conference-file.rules.js";
-import { scanJson } from "../../src/domain/conference-import/json-source.rules.js";
+import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
+import { scanJson } from "../../src/domain/conference-import/file/json-source.rules.js";
 import fc from "../support/fast-check.js";
 import { EXAMPLE, exampleWith, problemsOf } from "./conference-file.example.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { countryNames } from "../../src/domain/conference/country-names.rules.js";
-import { findMentions } from "../../src/domain/recommendation/comments/mentions.rules.js";
+import { findMentions } from "../../src/domain/comments/mentions.rules.js";
 
 const seats = (codes: string) => [
   ...codes.split(" ").map((id) => ({ id, countryCode: id, countryNames: countryNames(id), organisation: null })),

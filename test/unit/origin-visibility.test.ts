@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
-import { maySeeDerived, maySeeOrigin } from "../../src/domain/recommendation/forwarding/lineage.policy.js";
-import { LineageRelation } from "../../src/domain/recommendation/forwarding/lineage.enums.js";
+import { maySeeDerived, maySeeOrigin } from "../../src/domain/forwarding/lineage.policy.js";
+import { LineageRelation } from "../../src/domain/forwarding/lineage.enums.js";
 
 const { FORWARDED, MERGED } = LineageRelation;
 

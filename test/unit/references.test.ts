@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { findReferences } from "../../src/domain/recommendation/find-references.rules.js";
-import { mergedReferences } from "../../src/domain/recommendation/forwarding/merged-references.rules.js";
+import { mergedReferences } from "../../src/domain/forwarding/merged-references.rules.js";
 import {
   bindingsOf,
   carryReferences,

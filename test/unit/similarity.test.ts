@@ -1,9 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import {
-  jaccardSimilarity,
-  mostSimilar,
-  shinglesOf,
-} from "../../src/domain/recommendation/forwarding/similarity.rules.js";
+import { jaccardSimilarity, mostSimilar, shinglesOf } from "../../src/domain/forwarding/similarity.rules.js";
 import fc from "../support/fast-check.js";
 
 const compare = (left: string, right: string): number => jaccardSimilarity(shinglesOf(left), shinglesOf(right));

@@ -9,7 +9,7 @@ import {
   swap,
   toggle,
 } from "../../clients/web/src/pages/texts/merge.js";
-import { mergeKeys } from "../../src/domain/recommendation/forwarding/merge-keys.rules.js";
+import { mergeKeys } from "../../src/domain/forwarding/merge-keys.rules.js";
 import type { ParagraphContent } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { structured } from "../support/structured-text.js";
 

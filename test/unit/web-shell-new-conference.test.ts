@@ -15,7 +15,7 @@ import {
 } from "../../clients/web/src/pages/new-conference/conference-draft.js";
 import { withOffset } from "../../clients/web/src/parts/dates.js";
 import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/new-conference/template.js";
-import { readConferenceFile } from "../../src/domain/conference-import/conference-file.rules.js";
+import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));
 const STAFF = { secretariat: "Secretariat", credentialsOfficer: "Officer", facilitator: "Facilitator" };

@@ -82,7 +82,7 @@ describeInBrowser("the API reference in a browser", () => {
     await page.goto(at("/reference/"));
     await expectNoSidewaysScroll(page, "the introduction");
     await page.getByText("Contents").click();
-    await page.getByRole("navigation").getByRole("link", { name: "Texts and comments" }).click();
+    await page.getByRole("navigation").getByRole("link", { name: "Comments" }).click();
     await page.getByRole("link", { name: "postComment" }).click();
     await expectTitle("postComment");
     await expectNoSidewaysScroll(page, "a mutation");

@@ -2,7 +2,7 @@ import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import type { Reader } from "../../platform/database/database.js";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, joinKey, orderByKey, splitKeys } from "../../platform/graphql/context.js";
-import { unreadComments } from "../recommendation/comments/unread-comments.fields.js";
+import { unreadComments } from "../comments/unread-comments.fields.js";
 import { recommendationsOfItem } from "../recommendation/recommendation.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";

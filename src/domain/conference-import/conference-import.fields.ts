@@ -1,6 +1,4 @@
-import type { GraphQLResolveInfo } from "graphql";
-import { Arg, Ctx, Info, Query, Resolver } from "type-graphql";
-import type { Transactions } from "../../event-log/transactions.js";
+import { Arg, Ctx, Query, Resolver } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
@@ -8,17 +6,11 @@ import { alpha3, COUNTRY_CODES, countryNames } from "../conference/country-names
 import { Country } from "../conference/country.types.js";
 import { viewerOf } from "../identity/viewer.policy.js";
 import { ListedCountry } from "./conference-import.types.js";
-import { lastEditions } from "./last-editions.js";
 import { MAX_LIST_LENGTH, MAX_LIST_PARTS, readCountryList } from "./read-country-list.rules.js";
-
-/** How many rows `lastEditions` counts for the limit of an operation. It loads the seats and agendas of several conferences. */
-const EDITIONS_ROWS = 5_000;
 
 /** What a person needs who writes a conference file. */
 @Resolver()
 export class ConferenceImportResolver {
-  constructor(private readonly transactions: Transactions) {}
-
   @guard(signedIn)
   @Query(() => [Country], {
     description: "All countries that a conference file can name, with their official short names, sorted by code.",
@@ -40,17 +32,5 @@ export class ConferenceImportResolver {
     if (!viewerOf(context).isAdmin) return null;
     const limits = `a list can have ${MAX_LIST_LENGTH} characters and ${MAX_LIST_PARTS} names.`;
     return readCountryList(text) ?? rejectArgument("text", limits);
-  }
-
-  @guard(signedIn)
-  @Query(() => [String], {
-    nullable: true,
-    description:
-      "A conference file for the next edition of each series that has a closed conference, the latest first. At most 5. The files can be imported as they are. They have the next number, dates in the future on the same weekdays, and the delegations, rules, regional round tables and plenary of the last closed edition, but no people and no texts. The agendas also have an item for each conclusion that a country has not finished, and for each published theme that no agenda item named. Only for administrators of the server; null for others.",
-  })
-  async lastEditions(@Ctx() context: Context, @Info() info: GraphQLResolveInfo): Promise<string[] | null> {
-    if (!viewerOf(context).isAdmin) return null;
-    context.rows.charge(EDITIONS_ROWS, info);
-    return this.transactions.read(lastEditions);
   }
 }

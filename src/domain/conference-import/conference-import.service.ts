@@ -8,14 +8,14 @@ import { Series } from "../conference/series.entity.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
-import { type ConferenceFile, readConferenceFile } from "./conference-file.rules.js";
+import { type ConferenceFile, readConferenceFile } from "./file/conference-file.rules.js";
 import { ConferenceFileRejected, EditionExists } from "./conference-import.errors.js";
 import type { ImportConferenceInput } from "./conference-import.inputs.js";
 import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
-import { renamedSeries } from "./import-conference.js";
-import { accessCodeExpiry } from "./import-warnings.rules.js";
-import { pointerTo } from "./problem.rules.js";
+import { renamedSeries } from "./loading/import-conference.js";
+import { accessCodeExpiry } from "./file/import-warnings.rules.js";
+import { pointerTo } from "./file/problem.rules.js";
 
 /** The imported conference. `access` is empty if an earlier request with the same idempotency key imported it. */
 export interface ImportResult {

@@ -3,9 +3,9 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Day } from "../../platform/graphql/scalars.js";
 import { ConferenceState } from "../conference/conference.entity.js";
-import type { ConferenceFile } from "./conference-file.rules.js";
-import { ImportWarningKind } from "./import-warning.enums.js";
-import { agendaItemsOf, importWarnings, recommendationsOf, type Warning } from "./import-warnings.rules.js";
+import type { ConferenceFile } from "./file/conference-file.rules.js";
+import { ImportWarningKind } from "./file/import-warning.enums.js";
+import { agendaItemsOf, importWarnings, recommendationsOf, type Warning } from "./file/import-warnings.rules.js";
 
 @ObjectType({ description: "One name in a pasted list of countries." })
 @guard(inherited)

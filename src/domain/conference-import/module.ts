@@ -5,12 +5,14 @@ import { ConferenceImportResolver } from "./conference-import.fields.js";
 import { ConferenceImportMutations } from "./conference-import.mutations.js";
 import { ConferenceImportService } from "./conference-import.service.js";
 import { ConferenceLoader } from "./conference-loader.service.js";
+import { EditionsResolver } from "./editions/editions.fields.js";
 
 export const conferenceImportModule: DomainModule = {
   create: ({ transactions, codes, keys }) => ({
     resolvers: [
       new AdministrationResolver(new AdministrationService(transactions, keys)),
-      new ConferenceImportResolver(transactions),
+      new ConferenceImportResolver(),
+      new EditionsResolver(transactions),
       new ConferenceImportMutations(
         new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes)),
       ),

@@ -5,8 +5,8 @@ import type { Database } from "../../platform/database/database.js";
 import { RequestError } from "../../platform/graphql/errors.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
 import { isUuid } from "../../platform/kernel/ids.js";
-import type { CommentAudience } from "../recommendation/comments/comment.entity.js";
-import { mayReadComment } from "../recommendation/comments/comment.policy.js";
+import type { CommentAudience } from "../comments/comment.entity.js";
+import { mayReadComment } from "../comments/comment.policy.js";
 import type { ViewerRole } from "../round-table/admission.policy.js";
 import { MAX_FILTER_IDS, type RoundTableEventFilter, storedKindsOf } from "./event-filter.types.js";
 

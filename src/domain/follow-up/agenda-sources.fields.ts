@@ -5,7 +5,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { Conference } from "../conference/conference.entity.js";
 import { sourcesOf, themeById } from "../consultation/consultation.loaders.js";
 import { Theme } from "../consultation/theme.entity.js";
-import { Conclusion } from "../recommendation/conclusions/conclusions.fields.js";
+import { Conclusion } from "../conclusions/conclusions.fields.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";

@@ -1,5 +1,5 @@
 import type { Reader } from "../../platform/database/database.js";
-import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { editionsUpTo } from "./follow-up.loaders.js";
 

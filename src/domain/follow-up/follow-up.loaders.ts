@@ -5,7 +5,7 @@ import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { conferenceById } from "../conference/conference.loaders.js";
 import type { Conference } from "../conference/conference.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import { Action, ProgressReport } from "./action.entity.js";
 import { READABLE_ACTIONS, READABLE_REPORTS } from "./follow-up.policy.js";
 

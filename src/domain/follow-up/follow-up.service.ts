@@ -9,7 +9,7 @@ import { ErrorReason } from "../error-reason.enums.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import { refuseViewer, requireRoom } from "../refusals.js";
 import { Action, ActionStatus, ProgressReport } from "./action.entity.js";
 import type { ChangeActionInput, PlanActionInput, ReportProgressInput } from "./follow-up.inputs.js";

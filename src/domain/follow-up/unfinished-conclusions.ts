@@ -1,5 +1,5 @@
 import { type EntityManager, In } from "typeorm";
-import { conclusionsOf } from "../recommendation/conclusions/conclusions.loaders.js";
+import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Action, ActionStatus } from "./action.entity.js";
 

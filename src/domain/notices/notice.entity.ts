@@ -4,7 +4,7 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
-import { Comment } from "../recommendation/comments/comment.entity.js";
+import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Announcement } from "./announcement.entity.js";
 

@@ -9,7 +9,7 @@ import { ViewerObject } from "../identity/viewer.types.js";
 import { Sitting } from "../programme/sitting.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
-import { Comment } from "../recommendation/comments/comment.entity.js";
+import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";

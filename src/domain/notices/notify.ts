@@ -6,7 +6,7 @@ import type { EntityManager } from "typeorm";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { QUOTAS } from "../quotas.rules.js";
 import type { Amendment } from "../recommendation/amendments/amendment.entity.js";
-import type { CommentAudience } from "../recommendation/comments/comment.entity.js";
+import type { CommentAudience } from "../comments/comment.entity.js";
 import type { Announcement } from "./announcement.entity.js";
 import { type Notice, NoticeKind } from "./notice.entity.js";
 import { IS_PERSON, PEOPLE, readsComment } from "./notice.policy.js";

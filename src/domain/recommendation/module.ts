@@ -19,32 +19,7 @@ import { PositionMutations } from "./amendments/positions/position.mutations.js"
 import { PositionService } from "./amendments/positions/position.service.js";
 import { ProposeAmendmentMutations } from "./amendments/propose-amendment.mutations.js";
 import { NegotiatingTextResolver } from "./brackets/negotiating-text.fields.js";
-import { CommentEdit } from "./comments/comment-edit.entity.js";
-import { CommentReactionMutations } from "./comments/comment-reaction.mutations.js";
-import { CommentReactionService } from "./comments/comment-reaction.service.js";
-import { Comment } from "./comments/comment.entity.js";
-import { CommentResolver, RecommendationCommentsResolver } from "./comments/comment.fields.js";
-import { CommentMutations } from "./comments/comment.mutations.js";
-import { CommentService } from "./comments/comment.service.js";
-import { UnreadCommentsResolver } from "./comments/unread-comments.fields.js";
-import { ConclusionItem, ConclusionPreamble, Conclusions } from "./conclusions/conclusions.entity.js";
-import {
-  AgendaItemConclusionsResolver,
-  RecommendationConclusionsResolver,
-  ConclusionResolver,
-  ConclusionsItemResolver,
-  ConclusionsResolver,
-  ConferenceConclusionsResolver,
-} from "./conclusions/conclusions.fields.js";
-import { ConclusionsMutations } from "./conclusions/conclusions.mutations.js";
-import { ConclusionsService } from "./conclusions/conclusions.service.js";
-import { ForwardingTargetsResolver, MergeKeysResolver } from "./forwarding/forwarding.fields.js";
 import { NumberingResolver } from "./numbering.fields.js";
-import { ForwardingMutations } from "./forwarding/forwarding.mutations.js";
-import { ForwardingService } from "./forwarding/forwarding.service.js";
-import { ParagraphOrigin, RecommendationOrigin } from "./forwarding/lineage.entity.js";
-import { ParagraphLineageResolver, RecommendationLineageResolver } from "./forwarding/lineage.fields.js";
-import { MergeService } from "./forwarding/merge.service.js";
 import { ParagraphText, RecommendationParagraph } from "./paragraph.entity.js";
 import {
   OutdatedTranslationResolver,
@@ -78,9 +53,6 @@ import { PrivateDraftResolver } from "./writing/private-draft.fields.js";
 import { PrivateDraftMutations } from "./writing/private-draft.mutations.js";
 import { PrivateDraftService } from "./writing/private-draft.service.js";
 import * as amendmentEvents from "./amendments/amendment.events.js";
-import * as commentEvents from "./comments/comment.events.js";
-import * as conclusionsEvents from "./conclusions/conclusions.events.js";
-import * as forwardingEvents from "./forwarding/forwarding.events.js";
 import * as recommendationEvents from "./recommendation.events.js";
 import { RemovalMutations } from "./removal.mutations.js";
 
@@ -99,16 +71,9 @@ export const recommendationModule: DomainModule = {
     AmendmentText,
     AmendmentPosition,
     DisownedAmendment,
-    RecommendationOrigin,
-    ParagraphOrigin,
-    Conclusions,
-    ConclusionPreamble,
-    ConclusionItem,
-    Comment,
-    CommentEdit,
   ],
-  events: [amendmentEvents, commentEvents, conclusionsEvents, forwardingEvents, positionEvents, recommendationEvents],
-  create: ({ transactions, commentRate }) => ({
+  events: [amendmentEvents, positionEvents, recommendationEvents],
+  create: ({ transactions }) => ({
     resolvers: [
       new RecommendationMutations(
         new ProposalService(transactions),
@@ -142,25 +107,8 @@ export const recommendationModule: DomainModule = {
       new AmendmentPositionsResolver(),
       new AmendmentPositionResolver(),
       new RecommendationAmendmentsResolver(),
-      new ForwardingMutations(new ForwardingService(transactions), new MergeService(transactions)),
-      new RecommendationLineageResolver(),
-      new ParagraphLineageResolver(),
-      new ForwardingTargetsResolver(),
-      new MergeKeysResolver(),
       new NumberingResolver(),
       new NegotiatingTextResolver(),
-      new ConclusionsMutations(new ConclusionsService(transactions)),
-      new ConclusionResolver(),
-      new ConclusionsResolver(),
-      new ConclusionsItemResolver(),
-      new ConferenceConclusionsResolver(),
-      new AgendaItemConclusionsResolver(),
-      new RecommendationConclusionsResolver(),
-      new CommentMutations(new CommentService(transactions, commentRate)),
-      new CommentReactionMutations(new CommentReactionService(transactions)),
-      new UnreadCommentsResolver(),
-      new CommentResolver(),
-      new RecommendationCommentsResolver(),
     ],
   }),
 };

@@ -3,7 +3,7 @@ import type { EventClass } from "../../event-log/declared-event.js";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId } from "../../platform/graphql/input.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { Conclusions } from "../recommendation/conclusions/conclusions.entity.js";
+import { Conclusions } from "../conclusions/conclusions.entity.js";
 import { refuseState } from "../refusals.js";
 import { AgendaItem, AgendaItemState } from "./agenda-item.entity.js";
 import {

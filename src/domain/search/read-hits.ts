@@ -6,7 +6,7 @@ import { languageTag, Locale } from "../../platform/graphql/locale.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { wordingOf } from "../breakout/breakout.loaders.js";
 import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/amendment.loaders.js";
-import { commentById, latestEditOf } from "../recommendation/comments/comment.loaders.js";
+import { commentById, latestEditOf } from "../comments/comment.loaders.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
 import { candidatesIn, excerptOf, wordsOf } from "./excerpt.rules.js";

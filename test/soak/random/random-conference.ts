@@ -11,7 +11,7 @@ import { VoteIntentionService } from "../../../src/domain/ballot/procedure/vote-
 import { ReadInVoteService } from "../../../src/domain/ballot/procedure/read-in-vote.service.js";
 import { RollCallVoteService } from "../../../src/domain/ballot/procedure/roll-call-vote.service.js";
 import type { Viewer } from "../../../src/domain/identity/viewer.policy.js";
-import { readConferenceFile } from "../../../src/domain/conference-import/conference-file.rules.js";
+import { readConferenceFile } from "../../../src/domain/conference-import/file/conference-file.rules.js";
 import { ConferenceLoader } from "../../../src/domain/conference-import/conference-loader.service.js";
 import { ProposalService } from "../../../src/domain/recommendation/proposal.service.js";
 import { RecommendationService } from "../../../src/domain/recommendation/recommendation.service.js";

@@ -3,7 +3,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { returnDomainErrors } from "../../../platform/graphql/mutation.js";
 import { guard, signedIn } from "../../../platform/graphql/policy.js";
 import { viewerOf } from "../../identity/viewer.policy.js";
-import { ReadDelegateListInput } from "./delegate-list-input.types.js";
+import { ReadDelegateListInput } from "./delegate-list.inputs.js";
 import { ReadDelegateList } from "./delegate-list.types.js";
 import type { DelegateListService } from "./delegate-list.service.js";
 

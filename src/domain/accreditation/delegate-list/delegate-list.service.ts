@@ -6,7 +6,7 @@ import { refuseInput } from "../../refusals.js";
 import { requireSecretariat } from "../delegation-access.js";
 import { delegationsOf } from "../delegation-rosters.js";
 import { MOST_ROWS } from "../enrolment.rules.js";
-import type { ReadDelegateListInput } from "./delegate-list-input.types.js";
+import type { ReadDelegateListInput } from "./delegate-list.inputs.js";
 import { type ListAnswers, readDelegateList } from "./delegate-list.rules.js";
 import { DelegateList } from "./delegate-list.types.js";
 import { readInProcess } from "./workbook/read-in-process.js";

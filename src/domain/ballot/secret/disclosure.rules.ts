@@ -1,6 +1,6 @@
 import type { Tally } from "../majority.rules.js";
 import type { DisclosureRule } from "../../conference/rule-set.rules.js";
-import { countCommon } from "../../recommendation/forwarding/similarity.rules.js";
+import { countCommon } from "../../forwarding/similarity.rules.js";
 
 /**
  * Maximum number of ballots on one question whose counts are published. With three, sums and differences could reveal

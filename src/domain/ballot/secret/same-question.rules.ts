@@ -1,5 +1,5 @@
 import unhomoglyph from "unhomoglyph";
-import { countCommon, shinglesOf } from "../../recommendation/forwarding/similarity.rules.js";
+import { countCommon, shinglesOf } from "../../forwarding/similarity.rules.js";
 
 /** What a ballot is about. */
 export interface Question {

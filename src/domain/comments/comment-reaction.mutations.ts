@@ -1,0 +1,81 @@
+import { Resolver } from "type-graphql";
+import { InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import {
+  MarkCommentsReadInput,
+  ReopenCommentInput,
+  ResolveCommentInput,
+  SupportCommentInput,
+} from "./comment-reaction.inputs.js";
+import type { CommentReactionService } from "./comment-reaction.service.js";
+import { Comment } from "./comment.entity.js";
+
+const SupportComment = mutationResult(
+  "supportComment",
+  "The support was given or taken back.",
+  { comment: [Comment, "The comment."] },
+  [InvalidState],
+);
+
+const ResolveComment = mutationResult(
+  "resolveComment",
+  "The thread is resolved.",
+  { comment: [Comment, "The first comment of the thread."] },
+  [InvalidInput, InvalidState],
+);
+
+const ReopenComment = mutationResult(
+  "reopenComment",
+  "The thread is open.",
+  { comment: [Comment, "The first comment of the thread."] },
+  [InvalidInput, InvalidState],
+);
+
+const MarkCommentsRead = mutationResult("markCommentsRead", "The comments are marked as read.", {
+  recommendation: [Recommendation, "The recommendation that they are about."],
+});
+
+@Resolver()
+export class CommentReactionMutations {
+  constructor(private readonly reactions: CommentReactionService) {}
+
+  @mutation(
+    SupportComment,
+    "Supports a comment of another delegation or of staff, or takes the support back. Any person of a member delegation may do this, and the delegation counts once. Safe to repeat.",
+  )
+  async supportComment(
+    @input(SupportCommentInput) { commentId, isSupported }: SupportCommentInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return SupportComment.success({ comment: await this.reactions.support(viewer, commentId, isSupported) });
+  }
+
+  @mutation(
+    ResolveComment,
+    "Marks a thread as resolved. Replies stay possible. Only staff and the person who began the thread may do this. Safe to repeat.",
+  )
+  async resolveComment(@input(ResolveCommentInput) { commentId }: ResolveCommentInput, @currentViewer viewer: Viewer) {
+    return ResolveComment.success({ comment: await this.reactions.setResolved(viewer, commentId, true) });
+  }
+
+  @mutation(
+    ReopenComment,
+    "Reopens a resolved thread. Only staff and the person who began the thread may do this. Safe to repeat.",
+  )
+  async reopenComment(@input(ReopenCommentInput) { commentId }: ReopenCommentInput, @currentViewer viewer: Viewer) {
+    return ReopenComment.success({ comment: await this.reactions.setResolved(viewer, commentId, false) });
+  }
+
+  @mutation(
+    MarkCommentsRead,
+    "Marks a comment and all earlier ones on its recommendation as read by the viewer. The mark only moves forward. It is private and causes no event. Safe to repeat.",
+  )
+  async markCommentsRead(
+    @input(MarkCommentsReadInput) { commentId }: MarkCommentsReadInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return MarkCommentsRead.success({ recommendation: await this.reactions.markRead(viewer, commentId) });
+  }
+}

@@ -1,0 +1,99 @@
+import type { Reader } from "../../platform/database/database.js";
+import type { PageRequest } from "../../platform/graphql/connection.js";
+import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { CommentEdit } from "./comment-edit.entity.js";
+import { Comment } from "./comment.entity.js";
+import { CommentAnchorState } from "./comment.types.js";
+
+export const commentById = rowBy(Comment, "id");
+
+/** The edit with the current wording of each comment; null if it was never edited. */
+export const latestEditOf = rowBy(CommentEdit, "commentId", {
+  where: "number = (SELECT max(e.number) FROM comment_edit e WHERE e.comment_id = comment_edit.comment_id)",
+});
+
+/** Whether the current version still has the paragraph and the words of each comment that names a paragraph. */
+export async function anchorStates(reader: Reader, ids: readonly string[]): Promise<CommentAnchorState[]> {
+  const rows: { id: string; hasWords: boolean }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT c.id, c.quote IS NULL OR coalesce(strpos(t.text, c.quote) > 0, false) AS "hasWords"
+       FROM comment c JOIN recommendation r ON r.id = c.recommendation_id
+       JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
+       JOIN recommendation_paragraph p ON p.version_id = v.id AND p.paragraph_id = c.paragraph_id
+       LEFT JOIN paragraph_text t ON t.version_id = v.id AND t.paragraph_id = c.paragraph_id AND t.locale = c.quote_locale
+       WHERE c.id = ANY($1)`,
+      [ids],
+    ),
+  );
+  const { PRESENT, WORDS_GONE, PARAGRAPH_GONE } = CommentAnchorState;
+  const states = new Map(rows.map(({ id, hasWords }) => [id, hasWords ? PRESENT : WORDS_GONE]));
+  return ids.map((id) => states.get(id) ?? PARAGRAPH_GONE);
+}
+
+interface CommentPageKey extends PageRequest {
+  readonly recommendationId: string;
+  readonly publicOnly: boolean;
+}
+
+/** Returns a page of comments for each key, oldest first. One query reads all pages. */
+export const firstComments = (reader: Reader, keys: readonly CommentPageKey[]): Promise<Comment[][]> =>
+  commentPages(reader, keys, "ASC");
+/** The same from the end of the list, newest first. */
+export const lastComments = (reader: Reader, keys: readonly CommentPageKey[]): Promise<Comment[][]> =>
+  commentPages(reader, keys, "DESC");
+
+async function commentPages(
+  reader: Reader,
+  keys: readonly CommentPageKey[],
+  direction: "ASC" | "DESC",
+): Promise<Comment[][]> {
+  const rows: { page: number; id: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT k.page::int, c.id
+       FROM unnest($1::uuid[], $2::int[], $3::uuid[], $4::uuid[], $5::boolean[])
+         WITH ORDINALITY AS k(recommendation_id, page_size, after, before, public_only, page)
+       CROSS JOIN LATERAL (
+         SELECT id FROM comment
+         WHERE recommendation_id = k.recommendation_id
+           AND (k.after IS NULL OR id > k.after)
+           AND (k.before IS NULL OR id < k.before)
+           AND (NOT k.public_only OR audience = 'PUBLIC')
+         ORDER BY id ${direction} LIMIT k.page_size
+       ) c
+       ORDER BY k.page, c.id ${direction}`,
+      [
+        keys.map((key) => key.recommendationId),
+        keys.map((key) => key.limit),
+        keys.map((key) => key.after),
+        keys.map((key) => key.before),
+        keys.map((key) => key.publicOnly),
+      ],
+    ),
+  );
+  const comments = await commentById(
+    reader,
+    rows.map((row) => row.id),
+  );
+  return keys.map(
+    (_, index) => comments.filter((comment, row) => comment !== null && rows[row]!.page === index + 1) as Comment[],
+  );
+}
+
+/** The number of comments on each recommendation. */
+export const commentCounts = (reader: Reader, ids: readonly string[]): Promise<number[]> =>
+  countComments(reader, ids, "true");
+/** The same without the comments that observers cannot read. */
+export const publicCommentCounts = (reader: Reader, ids: readonly string[]): Promise<number[]> =>
+  countComments(reader, ids, "audience = 'PUBLIC'");
+
+async function countComments(reader: Reader, ids: readonly string[], condition: string): Promise<number[]> {
+  const rows: { id: string; count: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT recommendation_id AS id, count(*)::int AS count FROM comment
+       WHERE recommendation_id = ANY($1) AND ${condition} GROUP BY recommendation_id`,
+      [ids],
+    ),
+  );
+  const counts = new Map(rows.map(({ id, count }) => [id, count]));
+  return ids.map((id) => counts.get(id) ?? 0);
+}

@@ -1,0 +1,117 @@
+import { In } from "typeorm";
+import type { Reader } from "../../platform/database/database.js";
+import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
+import type { Locale } from "../../platform/graphql/locale.js";
+import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { lineageOf } from "../forwarding/lineage.loaders.js";
+import type { Recommendation } from "../recommendation/recommendation.entity.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { Conclusions } from "./conclusions.entity.js";
+import type { ConclusionsDocument, DocumentItem, LocalizedText } from "./conclusions.rules.js";
+
+export interface ArrangedConclusion extends DocumentItem {
+  readonly recommendationId: string;
+  readonly versionId: string;
+  readonly originalLocale: Locale;
+}
+
+/** A draft or published document with its database row. */
+export interface ArrangedConclusions extends ConclusionsDocument {
+  readonly conclusions: Conclusions;
+  readonly items: readonly ArrangedConclusion[];
+}
+
+type ItemRow = Omit<ArrangedConclusion, "origins"> & { readonly conferenceId: string };
+
+const ITEMS = `
+  SELECT i.conference_id AS "conferenceId", i.position AS number, r.id AS "recommendationId", r.symbol, v.title, v.id AS "versionId", v.original_locale AS "originalLocale",
+    (SELECT json_agg(json_build_object('locale', x.locale, 'text', x.text) ORDER BY x.locale COLLATE "C")
+     FROM recommendation_text x WHERE x.version_id = v.id AND x.conformity <> 'DRAFT') AS texts,
+    (SELECT json_agg(json_build_object('locale', x.locale, 'text', t.title) ORDER BY x.locale COLLATE "C")
+     FROM recommendation_text x,
+       LATERAL (SELECT CASE x.locale WHEN v.original_locale THEN v.title ELSE r.title_translations ->> lower(x.locale) END AS title) t
+     WHERE x.version_id = v.id AND x.conformity <> 'DRAFT' AND t.title IS NOT NULL) AS titles
+  FROM conclusion_item i JOIN recommendation r ON r.id = i.recommendation_id
+  JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
+  WHERE i.conference_id = ANY($1) ORDER BY i.position`;
+
+export const conclusionsByConference = rowBy(Conclusions, "conferenceId");
+
+/** Returns the document of each conference; null if there is none. The caller must apply conclusions.policy.ts. */
+export async function documentOf(
+  reader: Reader,
+  conferenceIds: readonly string[],
+): Promise<(ArrangedConclusions | null)[]> {
+  const [drafts, editions, preambles, rows] = await reader.read(async (tx) => [
+    await tx.findBy(Conclusions, { conferenceId: In([...conferenceIds]) }),
+    (await tx.query(
+      "SELECT c.id, s.code AS series, c.number, c.title FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)",
+      [conferenceIds],
+    )) as { id: string; series: string; number: number; title: string }[],
+    (await tx.query(
+      `SELECT conference_id AS "conferenceId", locale, text FROM conclusion_preamble WHERE conference_id = ANY($1) ORDER BY locale COLLATE "C"`,
+      [conferenceIds],
+    )) as (LocalizedText & { conferenceId: string })[],
+    (await tx.query(ITEMS, [conferenceIds])) as ItemRow[],
+  ]);
+  const lineages = await lineageOf(
+    reader,
+    rows.map((row) => row.recommendationId),
+  );
+  const items = rows.map((row, index) => ({
+    ...row,
+    origins: lineages[index]!.ancestors.map((step) => step.symbol),
+  }));
+  const [byConference, preambleOf] = [
+    groupByKey(conferenceIds, items, (row) => row.conferenceId),
+    groupByKey(conferenceIds, preambles, (row) => row.conferenceId),
+  ];
+  const edition = orderByKey(conferenceIds, editions, (row) => row.id);
+  return orderByKey(conferenceIds, drafts, (row) => row.conferenceId).map((conclusions, index) => {
+    if (!conclusions) return null;
+    const { series, number, title } = edition[index]!;
+    return { conclusions, series, number, title, preamble: preambleOf[index]!, items: byConference[index]! };
+  });
+}
+
+/**
+ * Returns the endorsed recommendations of each conference that all participants may see. These are the published ones
+ * or, if nothing was published, all of them once the conference is closed.
+ */
+export async function conclusionsOf(reader: Reader, conferenceIds: readonly string[]): Promise<Recommendation[][]> {
+  const rows: { id: string; conference_id: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT r.id, t.conference_id FROM recommendation r JOIN round_table t ON t.id = r.round_table_id JOIN conference c ON c.id = t.conference_id
+       LEFT JOIN conclusions d ON d.conference_id = c.id LEFT JOIN conclusion_item i ON i.recommendation_id = r.id
+       WHERE c.id = ANY($1) AND t.kind = 'PLENARY'
+         AND CASE WHEN d.published_at IS NOT NULL THEN i.position IS NOT NULL ELSE c.state = 'CLOSED' AND r.state = 'ADOPTED' END
+       ORDER BY i.position NULLS LAST, r.number`,
+      [conferenceIds],
+    ),
+  );
+  const recommendations = await recommendationById(
+    reader,
+    rows.map((row) => row.id),
+  );
+  return conferenceIds.map(
+    (id) =>
+      recommendations.filter((row, index) => row !== null && rows[index]!.conference_id === id) as Recommendation[],
+  );
+}
+
+/** Returns the texts of each conference that could still become conclusions. Only the secretariat may see all of them. */
+export async function undecidedOf(reader: Reader, conferenceIds: readonly string[]): Promise<Recommendation[][]> {
+  const rows: { id: string; conferenceId: string }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT r.id, t.conference_id AS "conferenceId" FROM recommendation r JOIN round_table t ON t.id = r.round_table_id
+       WHERE t.conference_id = ANY($1) AND r.removed_at IS NULL
+         AND (r.state IN ('PROPOSED', 'UNDER_CONSIDERATION') OR r.state = 'ADOPTED' AND t.kind <> 'PLENARY')
+       ORDER BY t.kind <> 'PLENARY', t.code, r.number`,
+      [conferenceIds],
+    ),
+  );
+  const ids = rows.map((row) => row.id);
+  const texts = await recommendationById(reader, ids);
+  const found = rows.map((row, index) => ({ ...row, text: texts[index]! }));
+  return groupByKey(conferenceIds, found, (row) => row.conferenceId).map((group) => group.map(({ text }) => text));
+}

@@ -1,0 +1,152 @@
+import { type EntityManager, In, Not } from "typeorm";
+import { Conference } from "../../conference/conference.entity.js";
+import { countryName } from "../../conference/country-names.rules.js";
+import { CHAIR_POSITION, Delegation } from "../../conference/delegations/delegation.entity.js";
+import { Region } from "../../conference/region.entity.js";
+import { Series } from "../../conference/series.entity.js";
+import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
+import { Seat } from "../../round-table/seat.entity.js";
+import { nextAgendas, titlesIn, toLine } from "./next-agendas.js";
+import { addDays, dayOf, nextTitle, sameTimeLater } from "./next-edition.rules.js";
+
+/** Maximum number of series. A server has one, or a few. */
+const MAX_SERIES = 5;
+
+/**
+ * Returns a conference file for the next edition of each series, that with the latest conference first. It can be imported as it is.
+ * It takes over what the last closed edition had, with only the first sitting of each round table. An administrator is admitted to no
+ * round table, so nothing comes from a conference that has not ended. People, texts, abstracts, decisions on credentials, and panels and
+ * drafting groups, which may be confidential, are left out.
+ */
+export async function lastEditions(tx: EntityManager): Promise<string[]> {
+  const rows: { id: string; next: number }[] = await tx.query(
+    `SELECT id, (SELECT max(number) + 1 FROM conference WHERE series_id = last.series_id) AS next
+     FROM (SELECT DISTINCT ON (series_id) id, series_id, starts_on FROM conference WHERE state = 'CLOSED'
+           ORDER BY series_id, number DESC) last
+     ORDER BY starts_on DESC, id DESC LIMIT ${MAX_SERIES}`,
+  );
+  const files: string[] = [];
+  for (const { id, next } of rows) files.push(JSON.stringify(await fileOf(tx, id, next)));
+  return files;
+}
+
+async function fileOf(tx: EntityManager, conferenceId: string, number: number): Promise<object> {
+  const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
+  const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });
+  // The entity adds defaults to the rules, so the stored rules are read without it.
+  const [ruleSet]: { code: string; title: string; citation: string; rules: object }[] = await tx.query(
+    "SELECT code, title, citation, rules FROM rule_set WHERE id = $1",
+    [conference.ruleSetId],
+  );
+  const { rules, ...aboutRules } = ruleSet!;
+  const days = await daysToNext(tx, conference);
+  const regions = await tx.find(Region, { where: { conferenceId }, order: { id: "ASC" } });
+  const regionCodes = new Map(regions.map(({ id, code }) => [id, code]));
+  const delegations = await tx.find(Delegation, {
+    where: { conferenceId, position: Not(CHAIR_POSITION) },
+    order: { position: "ASC" },
+  });
+  return {
+    format: "rotunda-conference/1",
+    series: { code: series.code, title: series.title },
+    conference: {
+      number,
+      title: nextTitle(conference.title, conference.number, number),
+      city: conference.city,
+      startsOn: addDays(conference.startsOn, days),
+      endsOn: addDays(conference.endsOn, days),
+      timeZone: conference.timeZone,
+      workingLanguages: conference.workingLanguages.map((locale) => locale.toLowerCase()),
+      ...(!conference.requiresCredentials && { requiresCredentials: false }),
+    },
+    ruleSet: { ...aboutRules, ...rules },
+    regions: regions.map(({ code, names }) => ({ code, names })),
+    delegations: delegations.map((one) => delegationOf(one, regionCodes)),
+    // Without a secretariat, nobody could issue access codes.
+    staff: [{ ref: "secretariat", name: "Secretariat", roles: [{ role: "SECRETARIAT" }] }],
+    roundTables: await roundTablesOf(tx, conference, days, delegations, regionCodes),
+  };
+}
+
+/** Returns by how many days the dates move: 52 weeks, or as many times 52 weeks as are needed to be in the future. */
+async function daysToNext(tx: EntityManager, { startsOn }: Conference): Promise<number> {
+  const [row]: { days: number }[] = await tx.query(
+    "SELECT 364 * greatest(1, (now()::date - $1::date) / 364 + 1) AS days",
+    [startsOn],
+  );
+  return row!.days;
+}
+
+/** Returns the ref of a delegation in the file. */
+const refOf = ({ countryCode, position }: Delegation): string =>
+  countryCode?.toLowerCase() ?? `organisation-${position}`;
+
+function delegationOf(delegation: Delegation, regionCodes: ReadonlyMap<string, string>): object {
+  const { countryCode, countryNames, organisation, kind, regionId, bureau } = delegation;
+  const ownNames = Object.entries(countryNames ?? {}).filter(([tag, name]) => name !== countryName(countryCode!, tag));
+  return {
+    ref: refOf(delegation),
+    ...(countryCode === null ? { organisation } : { country: countryCode }),
+    ...(ownNames.length > 0 && { names: Object.fromEntries(ownNames) }),
+    kind,
+    ...(regionId !== null && { region: regionCodes.get(regionId) }),
+    ...(bureau !== null && { bureau }),
+    delegates: [],
+  };
+}
+
+async function roundTablesOf(
+  tx: EntityManager,
+  conference: Conference,
+  days: number,
+  delegations: readonly Delegation[],
+  regionCodes: ReadonlyMap<string, string>,
+): Promise<object[]> {
+  const { id: conferenceId } = conference;
+  const kind = In([RoundTableKind.REGIONAL, RoundTableKind.PLENARY]);
+  const roundTables = await tx.find(RoundTable, { where: { conferenceId, kind }, order: { position: "ASC" } });
+  const seats = await tx.find(Seat, { where: { roundTableId: In(roundTables.map(({ id }) => id)) } });
+  const sittings = await firstSittings(tx, conference, days);
+  const agendas = await nextAgendas(tx, conference, roundTables);
+  return roundTables.map((roundTable) => {
+    const { room = null, startsAt = null } = sittings.get(roundTable.id) ?? {};
+    const seated = new Set(seats.flatMap((seat) => (seat.roundTableId === roundTable.id ? [seat.delegationId] : [])));
+    return {
+      ref: roundTable.code.toLowerCase(),
+      code: roundTable.code,
+      kind: roundTable.kind,
+      ...(roundTable.regionId !== null && { region: regionCodes.get(roundTable.regionId) }),
+      ...titlesIn(conference, roundTable),
+      ...(room !== null && { room: toLine(room) }),
+      ...(startsAt !== null && { startsAt: startsAt.toISOString() }),
+      seats: delegations.filter(({ id }) => seated.has(id)).map(refOf),
+      agenda: agendas.get(roundTable.id) ?? [],
+    };
+  });
+}
+
+interface FirstSitting {
+  readonly room: string | null;
+  readonly startsAt: Date | null;
+}
+
+/**
+ * Returns the first sitting of each round table. It begins at the same time of day in the time zone of the conference, also if the
+ * clocks change in between. A time that is not on a day of the conference is left out.
+ */
+async function firstSittings(
+  tx: EntityManager,
+  { id: conferenceId, startsOn, endsOn, timeZone }: Conference,
+  days: number,
+): Promise<ReadonlyMap<string, FirstSitting>> {
+  const rows: (FirstSitting & { id: string })[] = await tx.query(
+    `SELECT DISTINCT ON (round_table_id) round_table_id AS id, room, starts_at AS "startsAt" FROM sitting
+     WHERE conference_id = $1 AND round_table_id IS NOT NULL AND NOT is_cancelled ORDER BY round_table_id, starts_at`,
+    [conferenceId],
+  );
+  const moved = (time: Date): Date | null => {
+    const day = dayOf(time, timeZone);
+    return day >= startsOn && day <= endsOn ? sameTimeLater(time, days, timeZone) : null;
+  };
+  return new Map(rows.map(({ id, room, startsAt }) => [id, { room, startsAt: startsAt && moved(startsAt) }]));
+}

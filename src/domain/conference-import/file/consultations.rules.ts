@@ -1,0 +1,89 @@
+import { answerProblem, optionsProblem } from "../../consultation/consultation.rules.js";
+import type { LooseFile } from "./format.rules.js";
+import { checkLanguages, checkUnique, readableItems } from "./references.rules.js";
+import { isObserver } from "./seats.rules.js";
+import type { Findings, Path } from "./problem.rules.js";
+
+type Consultation = NonNullable<NonNullable<LooseFile["consultations"]>[number]>;
+type Answer = NonNullable<NonNullable<Consultation["answers"]>[number]>;
+
+/** Checks the consultations: their questions, and that the answers and themes fit the questions, the delegations and the state. */
+export function checkConsultations(found: Findings, file: LooseFile): void {
+  for (const [index, consultation] of readableItems(file.consultations)) {
+    const path = ["consultations", index];
+    checkLanguages(found, [...path, "titles"], consultation.titles ?? {}, file);
+    checkQuestions(found, path, consultation, file);
+    checkAnswers(found, path, consultation, file);
+    checkThemes(found, path, consultation, file);
+  }
+}
+
+function checkQuestions(found: Findings, path: Path, { questions }: Consultation, file: LooseFile): void {
+  const checkText = (at: Path, texts: object): void => {
+    if (Object.keys(texts).length === 0) found.add(at, "Write this text in at least one language.");
+    checkLanguages(found, at, texts, file);
+  };
+  for (const [index, { kind, text, options = [] }] of readableItems(questions)) {
+    const at = [...path, "questions", index];
+    if (text) checkText([...at, "text"], text);
+    for (const [nth, option] of readableItems(options)) checkText([...at, "options", nth], option);
+    const problem = kind && optionsProblem({ kind, options });
+    if (problem) found.add([...at, "options"], problem);
+  }
+}
+
+function checkAnswers(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
+  const answers = readableItems(consultation.answers);
+  if (answers.length > 0 && isIn(consultation, ["PREPARED"]))
+    found.add([...path, "answers"], "Bureaus cannot answer a consultation that is PREPARED. Set its state.");
+  const places = answers.map(
+    ([index, { delegation }]) => [[...path, "answers", index, "delegation"], delegation] as const,
+  );
+  checkUnique(found, places, "This delegation already has an answer.");
+  for (const [place, ref] of places) {
+    const delegation = file.delegations?.find((one) => one?.ref === ref);
+    if (ref === undefined || !file.delegations) continue;
+    if (!delegation) found.add(place, "The file has no delegation with this ref.");
+    else if (isObserver(delegation)) found.add(place, "Only member delegations can answer.");
+  }
+  for (const [index, answer] of answers) checkParts(found, [...path, "answers", index, "parts"], answer, consultation);
+}
+
+function checkParts(found: Findings, path: Path, { parts }: Answer, { questions }: Consultation): void {
+  checkUnique(
+    found,
+    readableItems(parts).map(([index, { question }]) => [[...path, index, "question"], question?.toString()]),
+    "The answer to this question is already listed.",
+  );
+  for (const [index, part] of readableItems(parts)) {
+    const { question: number, text = "", choices = [] } = part;
+    if (number === undefined || !questions) continue;
+    if (!("text" in part) && !("choices" in part)) found.add([...path, index], "An answer needs a text or choices.");
+    if (number > questions.length) found.add([...path, index, "question"], "The consultation has fewer questions.");
+    const { kind, options = [] } = questions[number - 1] ?? {};
+    if (!kind || choices.includes(undefined)) continue;
+    const problem = answerProblem({ kind, options }, { text, choices: choices as number[] });
+    if (problem) found.add([...path, index, problem.field], problem.message);
+  }
+}
+
+function checkThemes(found: Findings, path: Path, consultation: Consultation, file: LooseFile): void {
+  const themes = readableItems(consultation.themes);
+  if (themes.length > 0 && isIn(consultation, ["PREPARED", "OPEN"]))
+    found.add([...path, "themes"], "Only a consultation that is CLOSED or PUBLISHED has themes.");
+  const answered = new Set(readableItems(consultation.answers).map(([, { delegation }]) => delegation));
+  for (const [index, { titles = {}, delegations }] of themes) {
+    checkLanguages(found, [...path, "themes", index, "titles"], titles, file);
+    const places = readableItems(delegations).map(
+      ([nth, ref]) => [[...path, "themes", index, "delegations", nth], ref] as const,
+    );
+    checkUnique(found, places, "This delegation is already listed.");
+    for (const [place, ref] of places)
+      if (!answered.has(ref)) found.add(place, "This delegation has no answer to the consultation.");
+  }
+}
+
+/** An invalid state is undefined, and a missing one is PREPARED. */
+function isIn(consultation: Consultation, states: readonly Consultation["state"][]): boolean {
+  return states.includes("state" in consultation ? consultation.state : "PREPARED");
+}

@@ -1,0 +1,223 @@
+import { z } from "zod";
+import { COUNTRY_CODES, LANGUAGES } from "../../conference/country-names.rules.js";
+import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../consultation/consultation.rules.js";
+import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
+import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";
+import { list } from "./list.rules.js";
+import { code, line, prose, ref } from "./plain-text.rules.js";
+import { BODY_KINDS, ruleSet } from "./rule-set.rules.js";
+import { GENERIC_RULE_SET } from "./shipped-rule-sets.rules.js";
+
+export const FORMAT = "rotunda-conference/1";
+
+const REGION_CODE = code(
+  /^[A-Z][A-Z0-9_]{1,39}$/,
+  "2 to 40 capital letters, digits and underscores, starting with a letter",
+);
+const language = z.enum(LANGUAGES);
+const DAY = "This must be a date such as 2019-04-09.";
+// There is no year 0, and PostgreSQL does not store it.
+const day = z.iso.date(DAY).refine((value) => !value.startsWith("0000"), DAY);
+const moment = z.iso.datetime({
+  offset: true,
+  error: "This must be a date and time with a UTC offset, such as 2019-04-09T09:00:00+02:00.",
+});
+const timeZone = z.string().refine(isTimeZone, "This is not an IANA time zone such as Europe/Paris.");
+const country = z
+  .string()
+  .refine((value) => COUNTRY_CODES.includes(value), "This is not an ISO 3166-1 alpha-2 code such as ZM.");
+const headcount = z.int().min(0).max(1_000_000);
+
+/**
+ * One text per language. Which languages are required depends on the conference, see
+ * conference.rules.ts.
+ */
+const perLanguage = (text: z.ZodString) =>
+  z.strictObject({
+    ar: z.exactOptional(text),
+    en: z.exactOptional(text),
+    fr: z.exactOptional(text),
+    es: z.exactOptional(text),
+  });
+
+const conference = z.strictObject({
+  number: z.int().min(1).max(9999),
+  title: line(300),
+  theme: z.exactOptional(line(300)),
+  organisation: z.exactOptional(perLanguage(line(200))),
+  city: line(100),
+  startsOn: day,
+  endsOn: day,
+  timeZone,
+  workingLanguages: list(language, LANGUAGES.length, 1),
+  requiresCredentials: z.boolean().default(true),
+  attendance: z.exactOptional(z.strictObject({ officials: headcount, countries: headcount })),
+});
+
+const delegate = z.strictObject({
+  ref: z.exactOptional(ref),
+  name: line(200),
+  function: z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]),
+  languages: z.exactOptional(list(language, LANGUAGES.length)),
+});
+
+const delegation = z.strictObject({
+  ref,
+  country: z.exactOptional(country),
+  names: z.exactOptional(perLanguage(line(200))),
+  organisation: z.exactOptional(line(200)),
+  kind: z.enum(["MEMBER", "OBSERVER"]).default("MEMBER"),
+  region: z.exactOptional(REGION_CODE),
+  credentials: z.enum(["PENDING", "ACCEPTED", "PROVISIONAL", "REJECTED"]).default("PENDING"),
+  bureau: z.exactOptional(line(200)),
+  delegates: list(delegate, 50),
+});
+
+const role = z.discriminatedUnion("role", [
+  z.strictObject({ role: z.enum(["SECRETARIAT", "CREDENTIALS_OFFICER"]) }),
+  z.strictObject({ role: z.enum(["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"]), roundTable: ref }),
+]);
+
+const amendment = z.strictObject({
+  proposedBy: ref,
+  paragraph: z.int().min(1).max(MAX_PARAGRAPHS),
+  text: prose(MAX_TEXT_LENGTH),
+});
+
+const recommendation = z.strictObject({
+  title: line(300),
+  titles: z.exactOptional(perLanguage(line(300))),
+  texts: perLanguage(prose(MAX_TEXT_LENGTH)),
+  preambular: z.exactOptional(z.int().min(0).max(MAX_PARAGRAPHS)),
+  levels: z.exactOptional(list(z.enum(ParagraphLevel), MAX_PARAGRAPHS)),
+  proposedBy: ref,
+  sponsors: list(ref, 400).default([]),
+  state: z.enum(["DRAFT", "PROPOSED", "ADOPTED"]).default("PROPOSED"),
+  amendments: list(amendment, 50).default([]),
+});
+
+const speaker = z.strictObject({
+  ref: z.exactOptional(ref),
+  name: z.exactOptional(line(200)),
+  office: z.exactOptional(line(200)),
+});
+
+const presentation = z.strictObject({
+  form: z.enum(["KEYNOTE", "PANEL", "BRIEFING", "INTERACTIVE", "DEMONSTRATION", "TESTIMONIAL"]),
+  abstract: z.exactOptional(perLanguage(prose(5_000))),
+  speakers: list(speaker, 20).default([]),
+});
+
+const agendaItem = z.strictObject({
+  ref: z.exactOptional(ref),
+  title: line(300),
+  titles: z.exactOptional(perLanguage(line(300))),
+  kind: z.enum(["INFORMATION", "DISCUSSION", "DECISION"]),
+  minutes: z.exactOptional(z.int().min(1).max(1440)),
+  sitting: z.exactOptional(ref),
+  recommendations: list(recommendation, 50).default([]),
+  earlierConclusions: list(line(100), 50).default([]),
+  presentation: z.exactOptional(presentation),
+});
+
+const roundTable = z.strictObject({
+  ref,
+  code: code(/^[A-Z]{2,6}$/, "2 to 6 capital letters"),
+  kind: z.enum(BODY_KINDS),
+  region: z.exactOptional(REGION_CODE),
+  title: line(300),
+  titles: z.exactOptional(perLanguage(line(300))),
+  room: z.exactOptional(line(100)),
+  startsAt: z.exactOptional(moment),
+  seats: z.union([z.enum(["REGION", "ALL"]), list(ref, 400)]),
+  agenda: list(agendaItem, 100),
+});
+
+const sitting = z.strictObject({
+  ref: z.exactOptional(ref),
+  roundTable: z.exactOptional(ref),
+  kind: z.enum(["MEETING", "BREAK", "CEREMONY", "RECEPTION"]).default("MEETING"),
+  title: z.exactOptional(line(300)),
+  titles: z.exactOptional(perLanguage(line(300))),
+  room: z.exactOptional(line(100)),
+  startsAt: moment,
+  endsAt: z.exactOptional(moment),
+  interpretation: list(language, LANGUAGES.length).default([]),
+  bilateralTables: z.int().min(0).max(200).default(0),
+});
+
+const question = z.strictObject({
+  kind: z.enum(["TEXT", "CHOICE", "RANK", "SCALE"]),
+  text: perLanguage(prose(1_000)),
+  options: list(perLanguage(line(300)), 20).default([]),
+});
+
+const answer = z.strictObject({
+  delegation: ref,
+  parts: list(
+    z.strictObject({
+      question: z.int().min(1).max(MAX_QUESTIONS),
+      text: z.exactOptional(prose(5_000)),
+      choices: z.exactOptional(list(z.int().min(1).max(20), 20, 1)),
+    }),
+    MAX_QUESTIONS,
+    1,
+  ),
+});
+
+const consultation = z.strictObject({
+  title: line(300),
+  titles: z.exactOptional(perLanguage(line(300))),
+  state: z.enum(["PREPARED", "OPEN", "CLOSED", "PUBLISHED"]).default("PREPARED"),
+  closesAt: moment,
+  questions: list(question, MAX_QUESTIONS, 1),
+  answers: list(answer, 400).default([]),
+  themes: list(
+    z.strictObject({
+      title: line(300),
+      titles: z.exactOptional(perLanguage(line(300))),
+      delegations: list(ref, 400),
+    }),
+    MAX_THEMES,
+  ).default([]),
+});
+
+/**
+ * The format of a conference file. The other conference-file.*.rules.ts files check rules that concern several values.
+ */
+export const conferenceFile = z.strictObject({
+  format: z.literal(FORMAT),
+  note: z.exactOptional(prose(4000)),
+  series: z.strictObject({
+    code: code(/^[A-Z][A-Z0-9]{1,11}$/, "2 to 12 capital letters and digits, starting with a letter"),
+    title: line(300),
+  }),
+  conference,
+  ruleSet: ruleSet.default(GENERIC_RULE_SET),
+  regions: list(z.strictObject({ code: REGION_CODE, names: perLanguage(line(100)) }), 50),
+  delegations: list(delegation, 400),
+  staff: list(z.strictObject({ ref, name: line(200), roles: list(role, 50, 1) }), 500),
+  roundTables: list(roundTable, 60),
+  sittings: list(sitting, 300).default([]),
+  consultations: list(consultation, MAX_CONSULTATIONS).default([]),
+  state: z.enum(["PLANNED", "IN_SESSION", "CLOSED"]).default("PLANNED"),
+});
+
+export type ConferenceFile = z.infer<typeof conferenceFile>;
+
+/** A file that may have problems. Invalid and missing values are undefined. */
+export type LooseFile = Loose<z.input<typeof conferenceFile>>;
+
+export type Loose<T> = T extends string | number | boolean
+  ? T
+  : T extends readonly (infer Item)[]
+    ? (Loose<Item> | undefined)[]
+    : { [Key in keyof T]?: Loose<T[Key]> | undefined };
+
+function isTimeZone(value: string): boolean {
+  try {
+    return /^[A-Za-z]/.test(value) && new Intl.DateTimeFormat("en", { timeZone: value }).format(0) !== "";
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,95 @@
+import type { LooseFile } from "./format.rules.js";
+import { checkPresentation } from "./presentations.rules.js";
+import { checkRecommendations } from "./recommendations.rules.js";
+import { checkLanguages, checkUnique, namesIn, readableItems } from "./references.rules.js";
+import { isObserver } from "./seats.rules.js";
+import { checkDay } from "./sittings.rules.js";
+import type { Findings } from "./problem.rules.js";
+
+type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
+type Delegation = NonNullable<NonNullable<LooseFile["delegations"]>[number]>;
+
+/**
+ * Checks round tables with their seats, times and recommendations. A member cannot have seats in two regional round
+ * tables, because each region has only one and a member may sit only in that of its own region.
+ */
+export function checkProgramme(found: Findings, file: LooseFile): void {
+  const roundTables = readableItems(file.roundTables);
+  const at = (key: keyof FileRoundTable, value: (roundTable: FileRoundTable) => string | undefined) =>
+    roundTables.map(([index, roundTable]) => [["roundTables", index, key], value(roundTable)] as const);
+  checkUnique(
+    found,
+    at("code", (roundTable) => roundTable.code),
+    "Another round table already has this code.",
+  );
+  checkUnique(
+    found,
+    at("kind", ({ kind }) => (kind === "PLENARY" ? kind : undefined)),
+    "The conference already has a PLENARY.",
+  );
+  checkUnique(
+    found,
+    at("region", ({ kind, region }) => (kind === "REGIONAL" ? region : undefined)),
+    "This region already has a round table.",
+  );
+  for (const [index, roundTable] of roundTables) {
+    const path = ["roundTables", index];
+    checkLanguages(found, [...path, "titles"], roundTable.titles ?? {}, file);
+    for (const [item, { titles = {}, presentation, earlierConclusions }] of readableItems(roundTable.agenda)) {
+      checkUnique(
+        found,
+        readableItems(earlierConclusions).map(([index, symbol]) => [
+          [...path, "agenda", item, "earlierConclusions", index],
+          symbol,
+        ]),
+        "This conclusion is already listed.",
+      );
+      checkLanguages(found, [...path, "agenda", item, "titles"], titles, file);
+      if (presentation) checkPresentation(found, [...path, "agenda", item, "presentation"], presentation, file);
+    }
+    checkRoundTableRegion(found, index, roundTable, file);
+    checkDay(found, [...path, "startsAt"], roundTable.startsAt, file);
+    checkSeats(found, index, roundTable, file);
+    checkRecommendations(found, index, roundTable, file);
+  }
+}
+
+function checkRoundTableRegion(found: Findings, index: number, roundTable: FileRoundTable, file: LooseFile): void {
+  const path = ["roundTables", index, "region"];
+  const regions = namesIn(file.regions?.map((region) => region?.code));
+  if (roundTable.kind === "REGIONAL" && !("region" in roundTable))
+    found.add(path, "A REGIONAL round table needs a region.");
+  if (roundTable.kind && roundTable.kind !== "REGIONAL" && "region" in roundTable) {
+    found.add(path, "Only a REGIONAL round table can have a region.");
+  }
+  if (roundTable.region !== undefined && regions && !regions.has(roundTable.region)) {
+    found.add(path, "The file has no region with this code.");
+  }
+}
+
+function checkSeats(found: Findings, index: number, roundTable: FileRoundTable, file: LooseFile): void {
+  const path = ["roundTables", index, "seats"];
+  const { kind, seats } = roundTable;
+  if (kind && kind !== "REGIONAL" && seats === "REGION")
+    found.add(path, 'Only a REGIONAL round table can have the seats "REGION".');
+  if (kind === "REGIONAL" && seats === "ALL")
+    found.add(path, 'The seats of a REGIONAL round table must be "REGION" or a list of delegations.');
+  if (!Array.isArray(seats)) return;
+  const places = readableItems(seats).map(([seat, ref]) => [[...path, seat], ref] as const);
+  checkUnique(found, places, "This delegation already has a seat at this round table.");
+  for (const [place, ref] of places) {
+    if (!file.delegations) continue;
+    const delegation = file.delegations.find((one) => one?.ref === ref);
+    if (!delegation) found.add(place, "The file has no delegation with this ref.");
+    else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable)) {
+      found.add(place, "This delegation belongs to another region.");
+    }
+  }
+}
+
+function isFromOtherRegion(delegation: Delegation, roundTable: FileRoundTable): boolean {
+  const { region } = delegation;
+  return (
+    !isObserver(delegation) && region !== undefined && roundTable.region !== undefined && region !== roundTable.region
+  );
+}

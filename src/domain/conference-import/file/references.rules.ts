@@ -1,0 +1,81 @@
+import { LANGUAGES } from "../../conference/country-names.rules.js";
+import type { LooseFile } from "./format.rules.js";
+import type { Findings, Path } from "./problem.rules.js";
+
+/**
+ * Reports each value that occurs again, at its later path. Undefined values are ignored: they are reported elsewhere.
+ */
+export function checkUnique(
+  found: Findings,
+  places: Iterable<readonly [Path, string | undefined]>,
+  message: string,
+): void {
+  const seen = new Set<string>();
+  for (const [path, value] of places) {
+    if (value === undefined) continue;
+    if (seen.has(value)) found.add(path, message);
+    seen.add(value);
+  }
+}
+
+/** Returns the valid items of a list with their indexes. Invalid items are undefined. */
+export function readableItems<Item>(list: readonly (Item | undefined)[] | undefined): [number, Item][] {
+  return [...(list ?? []).entries()].filter((pair): pair is [number, Item] => pair[1] !== undefined);
+}
+
+/** Checks that a text has only translations into working languages. */
+export function checkLanguages(found: Findings, path: Path, texts: object, file: LooseFile): void {
+  const working = file.conference?.workingLanguages;
+  if (!working || working.includes(undefined)) return;
+  for (const language of LANGUAGES)
+    if (language in texts && !working.includes(language))
+      found.add([...path, language], "This is not a working language of the conference.");
+}
+
+/**
+ * Returns the values that other parts of the file may refer to; null if the list is invalid, so that references are
+ * not checked.
+ */
+export function namesIn(list: readonly (string | undefined)[] | undefined): ReadonlySet<string> | null {
+  return list ? new Set(list.filter((name) => name !== undefined)) : null;
+}
+
+/**
+ * Checks that each `ref` is unique among delegations, round tables, agenda items, and people (delegates and staff
+ * together).
+ */
+export function checkRefs(found: Findings, file: LooseFile): void {
+  const delegations = readableItems(file.delegations);
+  const roundTables = readableItems(file.roundTables);
+  checkUnique(
+    found,
+    delegations.map(([index, one]) => [["delegations", index, "ref"], one.ref]),
+    "Another delegation already has this ref.",
+  );
+  checkUnique(
+    found,
+    roundTables.map(([index, one]) => [["roundTables", index, "ref"], one.ref]),
+    "Another round table already has this ref.",
+  );
+  checkUnique(
+    found,
+    roundTables.flatMap(([roundTable, { agenda }]) =>
+      readableItems(agenda).map(
+        ([item, { ref }]) => [["roundTables", roundTable, "agenda", item, "ref"], ref] as const,
+      ),
+    ),
+    "Another agenda item already has this ref.",
+  );
+  checkUnique(
+    found,
+    [
+      ...delegations.flatMap(([at, { delegates }]) =>
+        readableItems(delegates).map(
+          ([index, one]) => [["delegations", at, "delegates", index, "ref"], one.ref] as const,
+        ),
+      ),
+      ...readableItems(file.staff).map(([index, one]) => [["staff", index, "ref"], one.ref] as const),
+    ],
+    "Another delegate or member of staff already has this ref.",
+  );
+}

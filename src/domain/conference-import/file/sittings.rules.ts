@@ -1,0 +1,81 @@
+import { findClashes } from "../../programme/clashes.rules.js";
+import type { LooseFile } from "./format.rules.js";
+import { checkLanguages, checkUnique, namesIn, readableItems } from "./references.rules.js";
+import type { Findings, Path } from "./problem.rules.js";
+
+type FileSitting = NonNullable<NonNullable<LooseFile["sittings"]>[number]>;
+
+/** Checks the programme: times, references and clashes of its sittings, and the items that are planned for them. */
+export function checkSittings(found: Findings, file: LooseFile): void {
+  const sittings = readableItems(file.sittings);
+  checkUnique(
+    found,
+    sittings.map(([index, { ref }]) => [["sittings", index, "ref"], ref]),
+    "Another sitting already has this ref.",
+  );
+  const roundTables = namesIn(file.roundTables?.map((roundTable) => roundTable?.ref));
+  for (const [index, sitting] of sittings) {
+    const path = ["sittings", index];
+    checkLanguages(found, [...path, "titles"], sitting.titles ?? {}, file);
+    checkDay(found, [...path, "startsAt"], sitting.startsAt, file);
+    const { roundTable, kind, startsAt, endsAt } = sitting;
+    if (roundTable !== undefined && roundTables && !roundTables.has(roundTable))
+      found.add([...path, "roundTable"], "The file has no round table with this ref.");
+    if ("roundTable" in sitting && kind && kind !== "MEETING")
+      found.add([...path, "kind"], "A sitting of a round table must be a MEETING.");
+    if ("roundTable" in sitting && (sitting.bilateralTables ?? 0) > 0)
+      found.add([...path, "bilateralTables"], "A sitting of a round table has no bilateral meetings.");
+    if (!("roundTable" in sitting) && !("title" in sitting))
+      found.add([...path, "title"], "A sitting without a round table needs a title.");
+    if (startsAt && endsAt && Date.parse(endsAt) <= Date.parse(startsAt))
+      found.add([...path, "endsAt"], "This must be later than startsAt.");
+  }
+  checkRoundTables(found, file, sittings);
+  checkClashes(found, sittings);
+}
+
+/** Reports a time that is not on a day of the conference. */
+export function checkDay(found: Findings, path: Path, time: string | undefined, file: LooseFile): void {
+  const { startsOn, endsOn, timeZone } = file.conference ?? {};
+  if (!time || !startsOn || !endsOn || !timeZone || endsOn < startsOn) return;
+  const start = Date.parse(time);
+  if (Number.isNaN(start)) return;
+  // The Swedish locale formats dates as in ISO 8601.
+  const day = new Intl.DateTimeFormat("sv", { timeZone, dateStyle: "short" }).format(start);
+  if (day >= startsOn && day <= endsOn) return;
+  found.add(path, "This is not during the conference. The days count in the time zone of the conference.");
+}
+
+/** Checks the sittings that agenda items name, and that a round table has its time and room in only one place. */
+function checkRoundTables(found: Findings, file: LooseFile, sittings: readonly [number, FileSitting][]): void {
+  for (const [index, { ref, room, startsAt, agenda }] of readableItems(file.roundTables)) {
+    const own = sittings.filter(([, { roundTable }]) => roundTable !== undefined && roundTable === ref);
+    for (const [key, value] of Object.entries({ room, startsAt }))
+      if (value !== undefined && own.length > 0)
+        found.add(["roundTables", index, key], "This round table has sittings. Set this value there.");
+    const refs = new Set(own.map(([, sitting]) => sitting.ref));
+    for (const [item, { sitting }] of readableItems(agenda))
+      if (sitting !== undefined && !refs.has(sitting))
+        found.add(["roundTables", index, "agenda", item, "sitting"], "The round table has no sitting with this ref.");
+  }
+}
+
+function checkClashes(found: Findings, sittings: readonly [number, FileSitting][]): void {
+  const planned = sittings.map(([index, { roundTable, room, startsAt, endsAt }]) => ({
+    index,
+    id: String(index),
+    roundTableId: roundTable ?? null,
+    room: room ?? null,
+    startsAt: startsAt ? new Date(startsAt) : null,
+    endsAt: endsAt ? new Date(endsAt) : null,
+    isCancelled: false,
+  }));
+  for (const { kind, sittings: two } of findClashes(planned, new Map())) {
+    const later = two[1].index;
+    const [key, message] =
+      kind === "ROOM"
+        ? ["room", "Another sitting is in this meeting room at the same time."]
+        : ["roundTable", "This round table has another sitting at the same time."];
+    found.add(["sittings", later, key!], message!);
+  }
+}

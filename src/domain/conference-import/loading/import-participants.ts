@@ -1,0 +1,133 @@
+import type { EntityManager } from "typeorm";
+import { insertInBatches, type SourcedRow } from "../../../platform/database/batch-insert.js";
+import { uuidv7 } from "../../../platform/kernel/ids.js";
+import { countryNames } from "../../conference/country-names.rules.js";
+import { Participation } from "../../conference/participation.entity.js";
+import { Delegate, DelegateFunction } from "../../conference/delegations/delegate.entity.js";
+import { orderLanguage, sortDelegations } from "../../conference/delegations/delegation-order.rules.js";
+import { Credentials, Delegation, DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { Account } from "../../identity/account.entity.js";
+import type { ConferenceFile } from "../file/conference-file.rules.js";
+import type { ImportedConference } from "./import-conference.js";
+import type { Path } from "../file/problem.rules.js";
+import { appointmentRole, CONFERENCE_ROLES, delegateRole } from "../role-names.rules.js";
+
+type FileDelegation = ConferenceFile["delegations"][number];
+type FileDelegate = FileDelegation["delegates"][number];
+type Staff = ConferenceFile["staff"][number];
+
+/** A delegate or member of staff in the file. */
+export type Person = {
+  /** Null for a delegate without a `ref` in the file. */
+  readonly ref: string | null;
+  readonly name: string;
+  /** For example "Head of delegation, Zambia". */
+  readonly role: string;
+  /** Where the file describes the person. */
+  readonly path: Path;
+} & (
+  | { readonly delegation: FileDelegation; readonly delegate: FileDelegate; readonly staff?: never }
+  | { readonly staff: Staff; readonly delegation?: never; readonly delegate?: never }
+);
+
+export type Participant = Person & {
+  readonly accountId: string;
+  readonly participationId: string;
+};
+
+export interface ImportedParticipants {
+  /** Delegates, then staff, in the order of the file. */
+  readonly people: readonly Participant[];
+  /** Delegation ids by ref. */
+  readonly delegations: ReadonlyMap<string, string>;
+}
+
+/** Creates accounts and participations of all people, and the delegations with their delegates. */
+export async function importParticipants(
+  tx: EntityManager,
+  imported: ImportedConference,
+): Promise<ImportedParticipants> {
+  const people = peopleOf(imported.file).map((person): Participant => ({
+    ...person,
+    accountId: uuidv7(),
+    participationId: uuidv7(),
+  }));
+  const { conferenceId } = imported;
+  const accountRows = people.map(({ path, accountId: id, name: displayName }) => ({
+    path,
+    row: { id, conferenceId, displayName },
+  }));
+  await insertInBatches(tx, Account, accountRows);
+  const participationRows = people.map(({ path, participationId: id, accountId, name: displayName, staff }) => {
+    const hasRole = (wanted: string): boolean => staff?.roles.some(({ role }) => role === wanted) ?? false;
+    const [isSecretariat, isCredentialsOfficer] = [hasRole("SECRETARIAT"), hasRole("CREDENTIALS_OFFICER")];
+    return { path, row: { id, accountId, conferenceId, displayName, isSecretariat, isCredentialsOfficer } };
+  });
+  await insertInBatches(tx, Participation, participationRows);
+  const delegations = await importDelegations(tx, imported);
+  await insertInBatches(tx, Delegate, delegateRows(people, delegations, conferenceId));
+  return { people, delegations };
+}
+
+async function importDelegations(
+  tx: EntityManager,
+  { conferenceId, file, regions }: ImportedConference,
+): Promise<Map<string, string>> {
+  const ids = new Map(file.delegations.map(({ ref }) => [ref, uuidv7()]));
+  const delegations = file.delegations.map((one, index) => ({
+    path: ["delegations", index],
+    id: ids.get(one.ref)!,
+    conferenceId,
+    countryCode: one.country ?? null,
+    countryNames: one.country ? countryNames(one.country, one.names) : null,
+    bureau: (one.country && one.bureau) ?? null,
+    organisation: one.organisation ?? null,
+    kind: DelegationKind[one.kind],
+    regionId: one.region === undefined ? null : regions.get(one.region)!,
+    credentials: file.conference.requiresCredentials ? Credentials[one.credentials] : Credentials.ACCEPTED,
+  }));
+  const language = orderLanguage(file.ruleSet.alphabeticalOrder, file.conference.workingLanguages);
+  const rows = sortDelegations(delegations, language).map(({ path, ...one }, index) => ({
+    path,
+    row: { ...one, position: index + 1 },
+  }));
+  await insertInBatches(tx, Delegation, rows);
+  return ids;
+}
+
+function delegateRows(
+  people: readonly Participant[],
+  delegations: ReadonlyMap<string, string>,
+  conferenceId: string,
+): SourcedRow<Partial<Delegate>>[] {
+  return people.flatMap(({ path, participationId, delegation, delegate }) => {
+    if (!delegation) return [];
+    const [id, delegationId] = [uuidv7(), delegations.get(delegation.ref)!];
+    return {
+      path,
+      row: { id, delegationId, participationId, conferenceId, function: DelegateFunction[delegate.function] },
+    };
+  });
+}
+
+function peopleOf(file: ConferenceFile): Person[] {
+  const codesByRef = new Map(file.roundTables.map(({ ref, code }) => [ref, code]));
+  const delegates = file.delegations.flatMap((delegation, at) => {
+    const { country, names, organisation } = delegation;
+    const represented = country ? countryNames(country, names)["en"]! : organisation!;
+    return delegation.delegates.map((delegate, index): Person => {
+      const { ref = null, name } = delegate;
+      const path = ["delegations", at, "delegates", index];
+      return { ref, name, role: delegateRole(delegate.function, represented), path, delegation, delegate };
+    });
+  });
+  const staff = file.staff.map((one, index): Person => {
+    const roles = one.roles.map((place) =>
+      "roundTable" in place
+        ? appointmentRole(place.role, codesByRef.get(place.roundTable)!)
+        : CONFERENCE_ROLES[place.role],
+    );
+    return { ref: one.ref, name: one.name, role: roles.join("; "), path: ["staff", index], staff: one };
+  });
+  return [...delegates, ...staff];
+}

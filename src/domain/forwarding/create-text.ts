@@ -1,0 +1,149 @@
+import type { EntityManager } from "typeorm";
+import type { Transaction } from "../../event-log/transactions.js";
+import type { Locale, Translations } from "../../platform/graphql/locale.js";
+import { uuidv4 } from "../../platform/kernel/ids.js";
+import { QUOTAS } from "../quotas.rules.js";
+import type { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
+import { reserveSymbol } from "../recommendation/insert-text.js";
+import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { auditVersion } from "../recommendation/recommendation.audit.js";
+import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { writeVersion } from "../recommendation/text-versions.js";
+import type { RoundTable } from "../round-table/round-table.entity.js";
+import { requireRoomAtRoundTable } from "../recommendation/text-quotas.js";
+import type { AssembledText, Source } from "./assemble-text.rules.js";
+import type { LineageRelation } from "./lineage.enums.js";
+import { mergedReferences } from "./merged-references.rules.js";
+
+/** A new recommendation that is created from others. */
+export interface TextFromSources {
+  readonly id: string;
+  readonly roundTable: RoundTable;
+  readonly agendaItemId: string;
+  readonly title: string;
+  readonly titleTranslations: Translations;
+  readonly locale: Locale;
+  readonly text: AssembledText;
+  readonly proposedById: string;
+  readonly by: string;
+  readonly relation: LineageRelation;
+  readonly sources: readonly Source[];
+}
+
+/** Returns the current version with all its languages. The caller must have locked the recommendation's row. */
+export async function readSource(tx: EntityManager, recommendation: Recommendation): Promise<Source> {
+  const { id: recommendationId, symbol, title, currentVersion: number } = recommendation;
+  const version = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
+  const languages: { locale: string; isReliable: boolean; filedById: string | null }[] = await tx.query(
+    `SELECT locale, conformity <> 'DRAFT' AS "isReliable", filed_by_id AS "filedById"
+     FROM recommendation_text WHERE version_id = $1`,
+    [version.id],
+  );
+  const rows: { id: string; kind: ParagraphKind; level: ParagraphLevel; texts: Record<string, string> }[] =
+    await tx.query(
+      `SELECT p.paragraph_id AS id, p.kind, p.level, json_object_agg(t.locale, t.text) AS texts
+     FROM recommendation_paragraph p JOIN paragraph_text t USING (version_id, paragraph_id)
+     WHERE p.version_id = $1 GROUP BY p.paragraph_id, p.kind, p.level, p.position ORDER BY p.position`,
+      [version.id],
+    );
+  const paragraphs = rows.map(({ texts, ...row }) => ({ ...row, texts: new Map(Object.entries(texts)) }));
+  return {
+    recommendationId,
+    symbol,
+    title,
+    versionId: version.id,
+    locale: version.originalLocale,
+    languages,
+    paragraphs,
+    meantTargets: version.meantTargets ?? [],
+  };
+}
+
+/** Inserts the new recommendation as PROPOSED, with its sponsors, translations and links to the origins. */
+export async function createText(tx: Transaction, newText: TextFromSources): Promise<void> {
+  const { id, agendaItemId, roundTable, title, titleTranslations, locale, proposedById, by, text, sources, relation } =
+    newText;
+  await requireRoomAtRoundTable(tx, roundTable.id, QUOTAS.textsWithForwarded);
+  await tx.insert(Recommendation, {
+    id,
+    agendaItemId,
+    roundTableId: roundTable.id,
+    ...(await reserveSymbol(tx, roundTable)),
+    title,
+    titleTranslations,
+    state: RecommendationState.PROPOSED,
+    proposedById,
+    submittedById: by,
+    currentVersion: 1,
+  });
+  const paragraphs = text.paragraphs.map((one, index) => ({ ...one, id: uuidv4(), place: [index + 1] }));
+  const originals = paragraphs.map((one) => ({ ...one, text: one.texts.get(locale)! }));
+  const versionId = await writeVersion(tx, {
+    recommendationId: id,
+    number: 1,
+    title,
+    locale,
+    by,
+    paragraphs: originals.map(({ id, kind, level, place, text }) => ({ id, kind, level, place, text })),
+    meantTargets: mergedReferences(originals, locale),
+  });
+  await writeTranslations(tx, versionId, paragraphs, newText);
+  await auditVersion(tx, versionId);
+  const originIds = sources.map((source) => source.recommendationId);
+  await copySponsors(tx, id, originIds);
+  await tx.query(
+    `INSERT INTO recommendation_origin (recommendation_id, origin_id, position, relation, by_id)
+     SELECT $1, o.id, o.position, $3, $4 FROM unnest($2::uuid[]) WITH ORDINALITY AS o(id, position)`,
+    [id, originIds, relation, by],
+  );
+  const origins = paragraphs.flatMap((one) =>
+    one.origins.map(({ source, paragraph }) => ({ id: one.id, version: source.versionId, paragraph: paragraph.id })),
+  );
+  await tx.query(
+    `INSERT INTO paragraph_origin (paragraph_id, origin_version_id, origin_paragraph_id, version_id)
+     SELECT o.id, o.version, o.paragraph, $1 FROM json_to_recordset($2::json) AS o(id uuid, version uuid, paragraph uuid)`,
+    [versionId, JSON.stringify(origins)],
+  );
+}
+
+async function writeTranslations(
+  tx: EntityManager,
+  versionId: string,
+  paragraphs: readonly { readonly id: string; readonly texts: ReadonlyMap<string, string> }[],
+  { locale, text: { languages } }: TextFromSources,
+): Promise<void> {
+  const original: string = locale;
+  const texts = paragraphs.flatMap(({ id, texts: all }) =>
+    [...all].flatMap(([one, text]) => (one === original ? [] : { id, locale: one, text })),
+  );
+  await tx.query(
+    `INSERT INTO paragraph_text (version_id, paragraph_id, locale, text)
+     SELECT $1, t.id, t.locale, t.text FROM json_to_recordset($2::json) AS t(id uuid, locale text, text text)`,
+    [versionId, JSON.stringify(texts)],
+  );
+  const whole = languages.map(({ locale: one, conformed, filedById }) => ({
+    locale: one,
+    filed_by_id: filedById,
+    conformity: conformed ? Conformity.CONFORMED : Conformity.DRAFT,
+    text: joinText(paragraphs.map(({ texts: all }) => all.get(one)!)),
+  }));
+  await tx.query(
+    `INSERT INTO recommendation_text (version_id, locale, text, conformity, filed_by_id)
+     SELECT $1, t.locale, t.text, t.conformity, t.filed_by_id
+     FROM json_to_recordset($2::json) AS t(locale text, text text, conformity text, filed_by_id uuid)`,
+    [versionId, JSON.stringify(whole)],
+  );
+}
+
+/** Copies the sponsors of all origins to the new recommendation, starting with those of the first origin. */
+async function copySponsors(tx: EntityManager, id: string, originIds: readonly string[]): Promise<void> {
+  await tx.query(
+    `INSERT INTO sponsorship (id, recommendation_id, delegation_id, number, sponsored_by_id)
+     SELECT gen_random_uuid(), $1, s.delegation_id, row_number() OVER (ORDER BY s.origin, s.number), s.sponsored_by_id
+     FROM (SELECT DISTINCT ON (delegation_id) delegation_id, number, sponsored_by_id, array_position($2::uuid[], recommendation_id) AS origin
+           FROM sponsorship WHERE recommendation_id = ANY($2) AND withdrawn_at IS NULL
+           ORDER BY delegation_id, array_position($2::uuid[], recommendation_id), number) s`,
+    [id, originIds],
+  );
+}

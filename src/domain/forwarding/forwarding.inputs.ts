@@ -1,0 +1,54 @@
+import { Field, ID, InputType, Int } from "type-graphql";
+import { Locale } from "../../platform/graphql/locale.js";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
+
+@InputType({ description: "Input for forwarding a recommendation to the plenary." })
+export class ForwardRecommendationInput extends RetryableInput {
+  @Field(() => ID, { description: "The recommendation. A round table other than the plenary must have adopted it." })
+  recommendationId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The agenda item of the plenary for the copy, one of `Recommendation.forwardingTargets`. If omitted, whatever the subject of the text, the server takes the first DECISION item that is not closed or deferred or, if there is none, the first other such item.",
+  })
+  agendaItemId?: string | null;
+}
+
+@InputType({ description: "Input for merging recommendations of the plenary." })
+export class MergeRecommendationsInput extends RetryableInput {
+  @Field(() => ID, { description: "The agenda item of the plenary for the new recommendation." })
+  agendaItemId!: string;
+
+  @Field(() => [ID], {
+    description: "The recommendations to merge, 2 to 20. Their order determines the order of the paragraphs.",
+  })
+  recommendationIds!: string[];
+
+  @Field(() => [Int], {
+    nullable: true,
+    description:
+      "The number of the version of each recommendation that the user has seen, in the order of `recommendationIds`. If one is no longer current, the mutation returns `StaleVersion`. If omitted, the current versions are merged.",
+  })
+  expectedVersions?: number[] | null;
+
+  @Field(() => String, {
+    description:
+      "The title of the new recommendation, up to 300 characters. Unless one of the merged texts has this title, it needs translations: see `VersionLanguage.isChecked`.",
+  })
+  title!: string;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description:
+      "The `paragraphId` of each paragraph of the new text, in order, with the preambular paragraphs first and annexes last. Sub-paragraphs and the content of an annex must follow their parent. If omitted, all paragraphs are used. Identical paragraphs become one (`VersionLanguage.mergeKeys`).",
+  })
+  paragraphIds?: string[] | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description:
+      "The original language of the new text. All merged texts must be ORIGINAL or CONFORMED in it. If omitted, it is the original language of the first recommendation.",
+  })
+  locale?: Locale | null;
+}

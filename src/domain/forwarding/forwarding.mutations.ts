@@ -1,0 +1,60 @@
+import { Resolver } from "type-graphql";
+import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
+import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { ForwardRecommendationInput, MergeRecommendationsInput } from "./forwarding.inputs.js";
+import type { ForwardingService } from "./forwarding.service.js";
+import type { MergeService } from "./merge.service.js";
+
+const ForwardRecommendation = mutationResult(
+  "forwardRecommendation",
+  "The recommendation was forwarded to the plenary.",
+  {
+    recommendation: [Recommendation, "The recommendation that was forwarded."],
+    forwarded: [
+      Recommendation,
+      "The copy in the plenary; null if the viewer is not admitted to the plenary.",
+      "nullable",
+    ],
+  },
+  [InvalidInput, InvalidState, IdempotencyConflict],
+);
+
+const MergeRecommendations = mutationResult(
+  "mergeRecommendations",
+  "The recommendations were merged.",
+  { recommendation: [Recommendation, "The new recommendation. Its `origins` are the merged recommendations."] },
+  [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
+);
+
+/** Mutations that forward recommendations to the plenary and merge them there. */
+@Resolver()
+export class ForwardingMutations {
+  constructor(
+    private readonly forwarding: ForwardingService,
+    private readonly merges: MergeService,
+  ) {}
+
+  @mutation(
+    ForwardRecommendation,
+    "Forwards an adopted recommendation to the plenary, as a copy with the same sponsors and translations. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async forwardRecommendation(
+    @input(ForwardRecommendationInput) input: ForwardRecommendationInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return ForwardRecommendation.success(await this.forwarding.forward(viewer, input));
+  }
+
+  @mutation(
+    MergeRecommendations,
+    "Merges several recommendations of the plenary into a new one. The origin of each paragraph stays visible. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async mergeRecommendations(
+    @input(MergeRecommendationsInput) input: MergeRecommendationsInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return MergeRecommendations.success({ recommendation: await this.merges.merge(viewer, input) });
+  }
+}

@@ -1,0 +1,134 @@
+import type { EntityManager } from "typeorm";
+import type { Transactions } from "../../event-log/transactions.js";
+import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import type { Locale } from "../../platform/graphql/locale.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
+import { claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState } from "../refusals.js";
+import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
+import { AgendaItem, AgendaItemKind, AgendaItemState } from "../round-table/agenda-item.entity.js";
+import { findAdmission, isItemOver, requireChair, requireItemNotOver, requireNotOver } from "../round-table/access.js";
+import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
+import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { allParagraphs, assemble } from "./assemble-text.rules.js";
+import { RecommendationForwardedEvent, RecommendationReceivedEvent } from "./forwarding.events.js";
+import type { ForwardRecommendationInput } from "./forwarding.inputs.js";
+import { LineageRelation } from "./lineage.enums.js";
+import { createText, readSource } from "./create-text.js";
+
+/** The forwarded recommendation and its copy. The copy is null if the viewer is not admitted to the plenary. */
+export interface ForwardResult {
+  readonly recommendation: Recommendation;
+  readonly forwarded: Recommendation | null;
+}
+
+/** Forwards adopted recommendations to the plenary, as copies that keep a link to their origin. */
+export class ForwardingService {
+  constructor(private readonly transactions: Transactions) {}
+
+  /** Copies an adopted recommendation to an agenda item of the plenary and marks the original as FORWARDED. */
+  async forward(viewer: Viewer, input: ForwardRecommendationInput): Promise<ForwardResult> {
+    const id = requireId(input.recommendationId);
+    const itemId = input.agendaItemId == null ? null : requireId(input.agendaItemId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    return this.transactions.run(viewer, async (tx) => {
+      const found = await tx.findOneBy(Recommendation, { id });
+      const isAdmitted = found && (await findAdmission(tx, viewer, found.roundTableId));
+      if (!isAdmitted) return refuse(new NotFound());
+      const plenaryId = await findPlenaryId(tx, found.roundTableId);
+      const { roundTable, admission } = await lockWithPlenary(tx, viewer, found.roundTableId, plenaryId);
+      const copyId = uuidv7();
+      const idempotentInput = { recommendationId: id, agendaItemId: itemId };
+      const earlierId = await claimIdempotencyKey(tx, viewer, "forwardRecommendation", key, idempotentInput, copyId);
+      if (earlierId) return readForwardResult(tx, viewer, id, earlierId);
+      requireChair(admission, "Forwarding a recommendation");
+      if (roundTable.kind === RoundTableKind.PLENARY || !plenaryId)
+        return refuseState(
+          "NO_PLENARY",
+          roundTable.kind,
+          "This round table has no plenary to which it could forward recommendations.",
+          [roundTable],
+        );
+      const recommendation = await tx.findOne(Recommendation, { where: { id }, lock: { mode: "pessimistic_write" } });
+      if (!recommendation) return refuse(new NotFound());
+      if (await tx.existsBy(DraftingGroup, { roundTableId: roundTable.id }))
+        refuseState(
+          "TEXT_OF_GROUP",
+          recommendation,
+          "This drafting group works for a round table. Use returnFromDraftingGroup.",
+        );
+      requireAdopted(recommendation);
+      const plenary = await tx.findOneByOrFail(RoundTable, { id: plenaryId });
+      requireNotOver(plenary);
+      const item = await findAgendaItem(tx, plenaryId, itemId);
+      const source = await readSource(tx, recommendation);
+      await createText(tx, {
+        id: copyId,
+        roundTable: plenary,
+        agendaItemId: item.id,
+        title: source.title,
+        titleTranslations: recommendation.titleTranslations,
+        locale: source.locale as Locale,
+        text: assemble(
+          allParagraphs([source]).map((paragraph) => [paragraph]),
+          source.locale,
+        ),
+        proposedById: recommendation.proposedById,
+        by: admission.participationId,
+        relation: LineageRelation.FORWARDED,
+        sources: [source],
+      });
+      await tx.update(Recommendation, { id }, { state: RecommendationState.FORWARDED });
+      tx.publish(RecommendationForwardedEvent, roundTable.id, { recommendationId: id });
+      tx.publish(RecommendationReceivedEvent, plenaryId, { recommendationId: copyId });
+      return readForwardResult(tx, viewer, id, copyId);
+    });
+  }
+}
+
+function requireAdopted(recommendation: Recommendation): void {
+  const { state } = recommendation;
+  if (state === RecommendationState.ADOPTED) return;
+  refuseState(
+    "RECOMMENDATION_STATE",
+    recommendation,
+    `The recommendation is ${state}. Only an ADOPTED recommendation can be forwarded.`,
+  );
+}
+
+/** Returns the given agenda item. Without an id, returns the first open DECISION item or else the first open item. */
+async function findAgendaItem(tx: EntityManager, plenaryId: string, itemId: string | null): Promise<AgendaItem> {
+  if (itemId === null) {
+    const items = await tx.find(AgendaItem, { where: { roundTableId: plenaryId }, order: { position: "ASC" } });
+    const open = items.filter((one) => !isItemOver(one));
+    const found = open.find((one) => one.kind === AgendaItemKind.DECISION) ?? open[0];
+    return (
+      found ??
+      refuseState(
+        "AGENDA_ITEM_STATE",
+        AgendaItemState.CLOSED,
+        "Every agenda item of the plenary is closed or deferred.",
+        items,
+      )
+    );
+  }
+  const item = await tx.findOneBy(AgendaItem, { id: itemId, roundTableId: plenaryId });
+  if (!item) return refuse(new NotFound());
+  requireItemNotOver(item);
+  return item;
+}
+
+async function readForwardResult(
+  tx: EntityManager,
+  viewer: Viewer,
+  id: string,
+  copyId: string,
+): Promise<ForwardResult> {
+  const copy = await tx.findOneByOrFail(Recommendation, { id: copyId });
+  const admission = await findAdmission(tx, viewer, copy.roundTableId);
+  return { recommendation: await tx.findOneByOrFail(Recommendation, { id }), forwarded: admission && copy };
+}
