@@ -28,6 +28,8 @@ const here = dirname(fileURLToPath(import.meta.url));
 const SCHEMA = join(here, "../../schema/schema.graphql");
 const DOCUMENTS = join(here, "../../schema/operations/web");
 const OUTPUT = join(here, "src/api/generated");
+/** The type of an operation as text, which carries the types of its result and variables. */
+const TEXT_TYPE = "export type Text<Data, Variables> = string & { readonly types?: (variables: Variables) => Data };";
 const NOTE = "// Written by clients/web/generate.mjs from schema/: edit the operations there, not this file.";
 
 const schemaText = readFileSync(SCHEMA, "utf8");
@@ -110,7 +112,7 @@ function documentsOf({ document, location }) {
   const operations = document.definitions.filter(({ kind }) => kind === Kind.OPERATION_DEFINITION);
   if (operations.length === 0) return null;
   if (location === PLAIN_TEXT)
-    return `${NOTE}\nimport type { Text } from "../text.js";\nimport type * as Types from "./types.js";\n\n${operations.map(text).join("\n")}\n`;
+    return `${NOTE}\nimport type * as Types from "./types.js";\n\n${TEXT_TYPE}\n\n${operations.map(text).join("\n")}\n`;
   return `${NOTE}\nimport { gql } from "urql";\nimport type * as Types from "./types.js";\n\n${operations.map(constant).join("\n")}\n`;
 }
 

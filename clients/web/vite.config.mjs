@@ -44,7 +44,10 @@ function chunkFileNames({ facadeModuleId }) {
 const codeSplitting = {
   groups: [
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
-    { name: "signed-in", test: /\/(signed-in|parts\/(names|action|use-query|use-now|notices))\.tsx?$/ },
+    {
+      name: "signed-in",
+      test: /\/(signed-in|lazy-notices|parts\/(names|action|use-query|use-now|use-text-link))\.tsx?$/,
+    },
     { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(problem|loading|use-draft|use-held|status-strip)\.tsx?$/ },
     {
@@ -59,7 +62,7 @@ const codeSplitting = {
     // A group also takes what its modules import, so what other pages share with the chair must stand in an earlier group.
     {
       name: "chair",
-      test: /\/facilitator\/(round-table-context|undo|text-query|vote-dialog|ballot-panel|use-go-to-item|step-button)\.tsx?$/,
+      test: /\/(chair\/(round-table-context|undo|text-query)|facilitator\/(vote-dialog|ballot-panel|use-go-to-item)|step-button)\.tsx?$/,
     },
   ],
 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { needsReload, withEvent } from "../../clients/web/src/pages/presentation/presentation-changes.js";
+import { needsReload, withEvent } from "../../clients/web/src/features/presentation/presentation-changes.js";
 
 const question = (id: string, values: object = {}): any => ({ id, state: "OPEN", supportCount: 1, ...values });
 const presentation = (open: object[], values: object = {}, hasNextPage = false): any => ({

@@ -47,8 +47,15 @@ describe("scripts/changed-tests/table.ts", () => {
     expect(names.filter((name) => filesNamed(name, testFiles).length === 0)).toEqual([]);
   });
 
-  it("has a row for each module, client and page", () => {
-    const folders = ["src", "src/domain", "src/platform", "clients", "clients/web/src/pages"].flatMap((parent) =>
+  it("has a row for each module, client, page and feature", () => {
+    const folders = [
+      "src",
+      "src/domain",
+      "src/platform",
+      "clients",
+      "clients/web/src/pages",
+      "clients/web/src/features",
+    ].flatMap((parent) =>
       readdirSync(join(root, parent), { withFileTypes: true })
         .filter((entry) => entry.isDirectory())
         .map(({ name }) => `${parent}/${name}/`),

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { readDelegateList } from "../../src/domain/accreditation/delegate-list/delegate-list.rules.js";
-import { encodingOf, likelyEncoding } from "../../clients/web/src/pages/secretariat/text-encoding.js";
+import { encodingOf, likelyEncoding } from "../../clients/web/src/pages/secretariat/enrolment/text-encoding.js";
 
 const DELEGATIONS = [
   ...["ZM", "KE", "CI", "FR", "KR", "KP", "CG", "CD", "CH", "TR", "BO"].map((country) => ({ country, names: [] })),

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { decodingsOf } from "../../clients/web/src/pages/secretariat/text-encoding.js";
+import { decodingsOf } from "../../clients/web/src/pages/secretariat/enrolment/text-encoding.js";
 
 const listWith = (hex: string): Buffer =>
   Buffer.concat([Buffer.from("Country,Name\r\nZM,"), Buffer.from(hex, "hex"), Buffer.from("\r\n")]);

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "@jest/globals";
-import { AnswerTracker } from "../../clients/web/src/pages/breakout/answer-tracker.js";
+import { AnswerTracker } from "../../clients/web/src/features/breakout/answer-tracker.js";
+import { titleIn } from "../../clients/web/src/parts/topic-title.js";
 import {
   type Breakout,
   breakoutOf,
   expectedAnswers,
   followMerges,
   ideasByTopic,
-  titleIn,
   withEvents,
   withOwnAnswer,
   withOwnIdea,
   withOwnSupport,
-} from "../../clients/web/src/pages/breakout/breakout-state.js";
-import { keepOrder } from "../../clients/web/src/pages/breakout/steady-list.js";
+} from "../../clients/web/src/features/breakout/breakout-state.js";
+import { keepOrder } from "../../clients/web/src/features/breakout/steady-list.js";
 
 const idea = (id: string, topicId: string | null = null, more: object = {}): any => ({
   id,

@@ -4,7 +4,7 @@ import {
   draftOf,
   followEdit,
   withCorrections,
-} from "../../clients/web/src/pages/reading/corrections.js";
+} from "../../clients/web/src/features/reading/corrections.js";
 import { compare } from "../../clients/web/src/parts/text/compare.js";
 
 const TEXT = "One\nTwo\nThree";

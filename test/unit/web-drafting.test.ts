@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
-import { draftingOf, type Text, withPosition } from "../../clients/web/src/pages/drafting/drafting-state.js";
-import { draftingStep } from "../../clients/web/src/pages/drafting/drafting-step.js";
-import { leadInOf, outlineOf } from "../../clients/web/src/pages/drafting/outline.js";
+import { draftingOf, type Text, withPosition } from "../../clients/web/src/features/drafting/drafting-state.js";
+import { draftingStep } from "../../clients/web/src/features/drafting/drafting-step.js";
+import { leadInOf, outlineOf } from "../../clients/web/src/features/drafting/outline.js";
 
 const ids = (...all: string[]) => all.map((id) => ({ id }));
 const line = (id: string, more: object = {}) => ({

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { readPasted, withWrongEntry } from "../../clients/web/src/pages/identity-links/entries.js";
+import { readPasted, withWrongEntry } from "../../clients/web/src/pages/secretariat/identity-links/entries.js";
 
 const people = [
   ...["José N’Dour", "Ali Hassan", "Kim Lee", "Kim Lee"].map((displayName, id) => ({

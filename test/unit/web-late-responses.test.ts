@@ -8,7 +8,7 @@ import {
   subscriptionExchange,
   type TypedDocumentNode,
 } from "urql";
-import { createCache } from "../../clients/web/src/api/cache.js";
+import { createCache } from "../../clients/web/src/live/cache.js";
 import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
 import { responseOf } from "../../clients/web/src/live/late-responses.js";

@@ -8,7 +8,7 @@ import {
   type Source,
   swap,
   toggle,
-} from "../../clients/web/src/pages/texts/merge.js";
+} from "../../clients/web/src/pages/secretariat/texts/merge.js";
 import { mergeKeys } from "../../src/domain/forwarding/merge-keys.rules.js";
 import type { ParagraphContent } from "../../src/domain/recommendation/paragraphs.rules.js";
 import { structured } from "../support/structured-text.js";

@@ -5,7 +5,7 @@ import {
   nextStep,
   PLACES,
   type Situation,
-} from "../../clients/web/src/pages/facilitator/next-step.js";
+} from "../../clients/web/src/features/chair/next-step.js";
 
 /** An open sitting with nothing left to do. */
 const open: Situation = {

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { timeOfResult } from "../../clients/web/src/pages/notices/notice-list.js";
+import { timeOfResult } from "../../clients/web/src/features/notices/notice-list.js";
 
 const at = (seconds: number): string => new Date(seconds * 1000).toISOString();
 

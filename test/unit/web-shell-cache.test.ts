@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { Client, type ExecutionResult, gql, subscriptionExchange } from "urql";
-import { createCache } from "../../clients/web/src/api/cache.js";
+import { createCache } from "../../clients/web/src/live/cache.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
 
 const QUORUM = {

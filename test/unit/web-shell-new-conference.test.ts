@@ -5,16 +5,16 @@ import {
   addList,
   removeRegion,
   takeOverAgendas,
-} from "../../clients/web/src/pages/new-conference/changes.js";
+} from "../../clients/web/src/pages/secretariat/new-conference/changes.js";
 import {
   type ConferenceDraft,
   type Edition,
   nextEdition,
   placeProblems,
   toConferenceFile,
-} from "../../clients/web/src/pages/new-conference/conference-draft.js";
+} from "../../clients/web/src/pages/secretariat/new-conference/conference-draft.js";
 import { withOffset } from "../../clients/web/src/parts/dates.js";
-import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/new-conference/template.js";
+import { emptyStart, regionalTemplate } from "../../clients/web/src/pages/secretariat/new-conference/template.js";
 import { readConferenceFile } from "../../src/domain/conference-import/file/conference-file.rules.js";
 
 const data = (path: string): any => JSON.parse(readFileSync(new URL(`../../data/${path}`, import.meta.url), "utf8"));

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "@jest/globals";
-import { mergeThemes } from "../../clients/web/src/pages/consultation/merge-themes.js";
-import type { ThemeValues } from "../../clients/web/src/pages/consultation/types.js";
+import { mergeThemes } from "../../clients/web/src/pages/secretariat/consultation/merge-themes.js";
+import type { ThemeValues } from "../../clients/web/src/features/consultation/types.js";
 import {
   type AgendaDraft,
   type ItemValues,
   noteSent as noteSentItem,
   rebaseAgenda,
-} from "../../clients/web/src/pages/planning/agenda-changes.js";
+} from "../../clients/web/src/pages/agenda/agenda-changes.js";
 import {
   type Change,
   identifySaved,
   noteSent,
   type Plan,
   valuesOf,
-} from "../../clients/web/src/pages/planning/programme-changes.js";
-import { rebase } from "../../clients/web/src/pages/planning/rebase.js";
-import { readTitles, titleIn, type Titles, writeTitles } from "../../clients/web/src/pages/planning/titles.js";
+} from "../../clients/web/src/pages/secretariat/programme/programme-changes.js";
+import { rebase } from "../../clients/web/src/parts/rebase.js";
+import { readTitles, titleIn, type Titles, writeTitles } from "../../clients/web/src/features/planning/titles.js";
 
 describe("titles in several languages", () => {
   /** Returns what the API shows for titles that were written. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { findNextSitting } from "../../clients/web/src/parts/next-sitting.js";
-import { groupByDay } from "../../clients/web/src/pages/programme/days.js";
+import { groupByDay } from "../../clients/web/src/features/programme/days.js";
 
 const at = (hour: number): string => new Date(Date.UTC(2019, 3, 9, hour)).toISOString();
 const sitting = (id: string, from: number | null, until: number | null = null, more = {}) => ({

@@ -170,7 +170,9 @@ function queriesWithoutSpread(text: string): string[] {
 }
 
 describe("the delegate page, open on 200 phones", () => {
-  const delegates = [...filesOf(".ts"), ...filesOf(".tsx")].filter(({ file }) => /^pages.delegate/.test(file));
+  const delegates = [...filesOf(".ts"), ...filesOf(".tsx")].filter(({ file }) =>
+    /^(pages.delegate|features.(delegation|amendments|writing.text-form))/.test(file),
+  );
 
   it("repeats queries after events", () => {
     expect(delegates.filter(({ text }) => text.includes("changedBy")).length).toBeGreaterThan(1);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
-import { countsOf, StrawPollFeed } from "../../clients/web/src/pages/straw-poll/straw-poll-feed.js";
+import { countsOf, StrawPollFeed } from "../../clients/web/src/features/straw-poll/straw-poll-feed.js";
 
 describe("a straw poll on a page", () => {
   beforeEach(() => void jest.useFakeTimers());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { findTasks, groupTasks, type Sitting } from "../../clients/web/src/pages/secretariat/tasks.js";
+import { findTasks, groupTasks, type Sitting } from "../../clients/web/src/pages/secretariat/overview/tasks.js";
 
 const now = Date.parse("2026-04-10T09:40:00Z");
 /** A sitting that should have begun ten minutes ago and is ready to. */

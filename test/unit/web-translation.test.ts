@@ -6,7 +6,7 @@ import {
   rowsOf as rowsWhere,
   type Text,
   type TypedTranslation,
-} from "../../clients/web/src/pages/texts/translation.js";
+} from "../../clients/web/src/pages/secretariat/texts/translation.js";
 
 const FRENCH = "Les chefs,";
 const TITLED = [{ locale: "FR", conformity: null, title: "Calendrier", outdated: [] }];

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
-import { encodingOf, isWorkbook, likelyEncoding } from "../../clients/web/src/pages/secretariat/text-encoding.js";
-import { writeCsv } from "../../clients/web/src/pages/secretariat/write-csv.js";
+import {
+  encodingOf,
+  isWorkbook,
+  likelyEncoding,
+} from "../../clients/web/src/pages/secretariat/enrolment/text-encoding.js";
+import { writeCsv } from "../../clients/web/src/pages/secretariat/enrolment/write-csv.js";
 
 const utf16 = (text: string): Buffer => Buffer.from(text, "utf16le");
 

@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { Redirect, Router, useLocation } from "wouter";
 import type { Session } from "./api/session.js";
-import { languageOfPath } from "./routes.js";
+import { languageOfPath } from "./parts/routes.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
-import { isDemo, useVisit } from "./pages/demo/visit.js";
+import { isDemo, useVisit } from "./parts/demo-visit.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { lazy } from "./parts/lazy.js";
 import { LoadingPage } from "./parts/page-loading.js";

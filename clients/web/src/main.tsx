@@ -4,7 +4,8 @@ import "./style/base.css";
 import { createRoot } from "react-dom/client";
 import { WebApp } from "./app.js";
 import { Session } from "./api/session.js";
-import { languageOfPath, takeCode, takeProviderResponse } from "./routes.js";
+import { takeProviderResponse } from "./api/provider-response.js";
+import { languageOfPath, takeCode } from "./parts/routes.js";
 import { setLanguage } from "./messages/messages.js";
 
 takeProviderResponse();

@@ -1,15 +1,15 @@
 import { Suspense, useEffect, useMemo } from "react";
 import { Provider } from "urql";
 import { Route, Switch } from "wouter";
-import { openApi } from "./api/client.js";
+import { openApi } from "./live/client.js";
 import type { Session } from "./api/session.js";
 import { ServerClock } from "./live/clock.js";
-import { isDemo } from "./pages/demo/visit.js";
+import { isDemo } from "./parts/demo-visit.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
 import { lazy } from "./parts/lazy.js";
-import { LazyMissingPage } from "./parts/lazy-missing-page.js";
+import { LazyMissingPage } from "./features/frame/lazy-missing-page.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { withMessages } from "./messages/messages.js";
 
@@ -18,11 +18,11 @@ const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
-const OwnData = lazy(() => withMessages("privacy", import("./pages/personal-data/own-data.js")));
+const OwnData = lazy(() => withMessages("privacy", import("./pages/own-data/own-data.js")));
 const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {
-  const page = withMessages("planning", import("./pages/planning/agenda-page.js"));
+  const page = withMessages("planning", import("./pages/agenda/agenda-page.js"));
   return withMessages("conference", withMessages("programme", page));
 });
 

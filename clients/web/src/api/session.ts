@@ -1,8 +1,7 @@
 import { SessionTokens } from "../../../sdk/session-tokens.js";
-import { WebSignIn, WebSignOut } from "./generated/sign-in.js";
+import { WebSignIn, WebSignOut, type Text } from "./generated/sign-in.js";
 import type { WebSignInMutation } from "./generated/types.js";
 import { Drafts } from "./drafts.js";
-import type { Text } from "./text.js";
 import { tryToStore } from "./try-to-store.js";
 
 /** The result of signing in: "SIGNED_IN", or the error code of the API. */

@@ -1,4 +1,4 @@
-import { RESPONSE_KEY, RETURN_PATH_KEY } from "../routes.js";
+import { RESPONSE_KEY, RETURN_PATH_KEY } from "./provider-response.js";
 import { tryToStore } from "./try-to-store.js";
 
 /** The person whom the provider has confirmed, and the participations that are linked to this person. */

@@ -2,7 +2,7 @@ import type { DocumentNode } from "graphql";
 import type { CombinedError, TypedDocumentNode } from "urql";
 import { type EndReason, type Live, resume } from "../../../sdk/live.js";
 import { overUrql } from "../../../sdk/urql.js";
-import type { Api } from "../api/client.js";
+import type { Api } from "./client.js";
 import { RoundTableEventsDocument } from "../api/generated/events.js";
 import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from "../api/generated/types.js";
 import { locale } from "../messages/messages.js";

@@ -4,7 +4,7 @@ import { t, withMessages } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
 import { lazy } from "../parts/lazy.js";
 import { useQuery } from "../parts/use-query.js";
-import { LazyMissingPage } from "../parts/lazy-missing-page.js";
+import { LazyMissingPage } from "../features/frame/lazy-missing-page.js";
 import { LoadingPage } from "../parts/page-loading.js";
 import { Strip } from "../parts/strip.js";
 

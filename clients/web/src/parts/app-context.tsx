@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, use, useMemo, useSyncExternalStore } from "react";
-import type { Api } from "../api/client.js";
+import type { Api } from "../live/client.js";
 import type { Session } from "../api/session.js";
 import type { ServerClock } from "../live/clock.js";
 import type { FeedState, RoundTableFeed } from "../live/round-table-feed.js";

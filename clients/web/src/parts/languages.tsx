@@ -1,6 +1,6 @@
 import { navigate } from "wouter/use-browser-location";
 import { language, LANGUAGE_NAMES, LANGUAGES, t } from "../messages/messages.js";
-import { pathIn } from "../routes.js";
+import { pathIn } from "./routes.js";
 
 /** Links to the current page in each language. */
 export function Languages() {

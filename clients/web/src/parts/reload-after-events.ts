@@ -1,4 +1,4 @@
-import type { Api } from "../api/client.js";
+import type { Api } from "../live/client.js";
 import { TextTitlesDocument } from "../api/generated/events.js";
 import type { RoundTableEvent } from "../live/event-subjects.js";
 import type { RoundTableFeed } from "../live/round-table-feed.js";

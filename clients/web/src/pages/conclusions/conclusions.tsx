@@ -6,11 +6,11 @@ import { days } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
-import { MissingPage } from "../../parts/missing-page.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
-import { Downloads } from "../files/downloads.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { Downloads } from "../../features/files/downloads.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 
 type Conference = NonNullable<ConclusionsSheetQuery["conference"]>;
 type Document = NonNullable<Conference["conclusionsDocument"]>;

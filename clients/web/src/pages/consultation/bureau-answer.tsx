@@ -6,9 +6,9 @@ import { useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
 import { useIsWriting } from "../../parts/use-draft.js";
-import { AnswerText } from "./answer-text.js";
+import { AnswerText } from "../../features/consultation/answer-text.js";
 import { draftName, PartForm, UnsavedWords } from "./part-form.js";
-import type { Consultation } from "./types.js";
+import type { Consultation } from "../../features/consultation/types.js";
 
 interface BureauAnswerProps {
   readonly consultation: Consultation;

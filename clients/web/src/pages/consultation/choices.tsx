@@ -1,6 +1,6 @@
 import { useId } from "react";
 import { t } from "../../messages/messages.js";
-import type { Question } from "./types.js";
+import type { Question } from "../../features/consultation/types.js";
 
 interface ChoicesProps {
   readonly question: Question;

@@ -1,17 +1,17 @@
-import "./consultation.css";
+import "../../features/consultation/consultation.css";
 import { useEffect } from "react";
 import { ConsultationPageDocument } from "../../api/generated/consultation.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { lazy } from "../../parts/lazy.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Empty } from "../../parts/empty.js";
 import { BureauAnswer } from "./bureau-answer.js";
-import { Heading } from "./heading.js";
-import { Themes } from "./themes.js";
-import { Totals } from "./totals.js";
+import { Heading } from "../../features/consultation/heading.js";
+import { Themes } from "../../features/consultation/themes.js";
+import { Totals } from "../../features/consultation/totals.js";
 
 const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
 

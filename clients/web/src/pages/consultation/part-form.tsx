@@ -5,10 +5,10 @@ import { useAction } from "../../parts/action.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
-import { Difference, showRevision } from "../delegate/revised-meanwhile.js";
-import { wordsOf } from "./answer-text.js";
+import { Difference, showRevision } from "../../parts/text/revised-meanwhile.js";
+import { wordsOf } from "../../features/consultation/answer-text.js";
 import { Choices } from "./choices.js";
-import type { Part, Question } from "./types.js";
+import type { Part, Question } from "../../features/consultation/types.js";
 
 /** Begins the names of all drafts for a consultation. */
 export const draftName = (consultationId: string): string => `answer ${consultationId} `;

@@ -3,13 +3,19 @@ import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { enumLabel } from "../../parts/action.js";
 import { ItemOrigin } from "../../parts/item-origin.js";
-import { UnreadCount } from "../../parts/unread/unread-count.js";
+import { UnreadCount } from "../../features/unread/unread-count.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./lazy-breakout.js";
-import { NewText, OwnDraft } from "./lazy-writing.js";
-import { breakoutItem, isOver, type Item, maySpeakForDelegation, type Viewer } from "./viewer.js";
+import { NewText, OwnDraft } from "../../features/writing/lazy-writing.js";
+import {
+  breakoutItem,
+  isOver,
+  type Item,
+  maySpeakForDelegation,
+  type Viewer,
+} from "../../features/delegation/viewer.js";
 
 interface AgendaProps {
   readonly viewer: Viewer;

@@ -7,9 +7,9 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
-import { EnteredByStaff } from "./entered-by-staff.js";
-import type { Text } from "./types.js";
-import { maySpeakForDelegation, type Viewer } from "./viewer.js";
+import { EnteredByStaff } from "../../features/amendments/entered-by-staff.js";
+import type { Text } from "../../features/delegation/text-query.js";
+import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
 type Amendment = Text["amendments"][number];
 

@@ -9,7 +9,7 @@ import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-que
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import type { Text } from "./types.js";
+import type { Text } from "../../features/delegation/text-query.js";
 
 type Change = NonNullable<DelegateTextChangesQuery["recommendation"]>["currentVersion"]["diff"][number];
 

@@ -2,9 +2,9 @@ import { enumLabel } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
 import { subjectOf } from "./ballot-card.js";
-import { useBallot } from "./ballot-query.js";
+import { useBallot } from "../../features/delegation/ballot-query.js";
 import { ChangePresence } from "./presence.js";
-import { isOver, type Viewer } from "./viewer.js";
+import { isOver, type Viewer } from "../../features/delegation/viewer.js";
 import { RecordedVote } from "./recorded-vote.js";
 
 /** The members of the delegation and whether they may vote, and the delegation's votes. */

@@ -4,7 +4,7 @@ import { useAction } from "../../parts/action.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { t } from "../../messages/messages.js";
-import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "./viewer.js";
+import { type Ballot, isTakingVotes, type Viewer, whyNotVotingNow } from "../../features/delegation/viewer.js";
 
 /** The name of the draft of an objection. */
 export const objectionDraft = (ballotId: string): string => `objection ${ballotId}`;

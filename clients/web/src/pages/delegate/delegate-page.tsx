@@ -2,14 +2,14 @@ import type { Tab } from "./types.js";
 import { Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { commentDraft } from "../../parts/comments/comment-draft.js";
+import { commentDraft } from "../../features/comments/comment-draft.js";
 import { lazy } from "../../parts/lazy.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
-import { useNotices } from "../../parts/notices.js";
+import { useNotices } from "../../features/notices/lazy-notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
 import { objectionDraft } from "./consensus.js";
@@ -20,8 +20,15 @@ import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./lazy-straw-poll.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
-import { currentBallots, currentItem, type Item, type Viewer, currentText, whyNotVotingNow } from "./viewer.js";
-import { useOwnEvents } from "./ballot-query.js";
+import {
+  currentBallots,
+  currentItem,
+  type Item,
+  type Viewer,
+  currentText,
+  whyNotVotingNow,
+} from "../../features/delegation/viewer.js";
+import { useOwnEvents } from "../../features/delegation/ballot-query.js";
 import { useReading } from "./use-reading.js";
 
 const loadText = () => withMessages("comments", import("./text.js"));

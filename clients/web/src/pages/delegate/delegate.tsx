@@ -3,13 +3,13 @@ import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
 import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
-import { NoticesButton } from "../../parts/notices.js";
+import { NoticesButton } from "../../features/notices/lazy-notices.js";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
-import { currentBallots, viewerIn } from "./viewer.js";
+import { currentBallots, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 
 /**

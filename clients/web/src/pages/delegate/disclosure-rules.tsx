@@ -1,4 +1,4 @@
-import type { Ballot } from "./viewer.js";
+import type { Ballot } from "../../features/delegation/viewer.js";
 import { t } from "../../messages/messages.js";
 
 /** Explains, before the vote, what will be published about a secret ballot. */

@@ -8,7 +8,7 @@ import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { vibrate } from "./notifications.js";
-import { currentItem, type Viewer } from "./viewer.js";
+import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
 
 /**
  * Tells the delegation that it has the floor. On a phone, it fills the screen. A point of order ends with the ruling of the

@@ -6,7 +6,7 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
 import { SpeakerLine } from "./line.js";
-import { currentBallots, type Item, type Viewer, currentText } from "./viewer.js";
+import { currentBallots, type Item, type Viewer, currentText } from "../../features/delegation/viewer.js";
 import { Problem } from "../../parts/problem.js";
 
 const KINDS: readonly InterventionKind[] = [

@@ -2,9 +2,9 @@ import { type ComponentProps, Suspense } from "react";
 import { t, withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { isOver, maySpeakForDelegation } from "./viewer.js";
+import { isOver, maySpeakForDelegation } from "../../features/delegation/viewer.js";
 
-const Phone = lazy(() => withMessages("breakout", import("../breakout/phone.js")));
+const Phone = lazy(() => withMessages("breakout", import("../../features/breakout/phone.js")));
 
 /** The breakout of an agenda item. Its code is loaded when it is first shown. */
 export function Breakout(props: Omit<ComponentProps<typeof Phone>, "maySpeak" | "isSittingOver">) {

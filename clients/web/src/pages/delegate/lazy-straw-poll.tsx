@@ -2,9 +2,9 @@ import { Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { isVoting, maySpeakForDelegation, type Viewer } from "./viewer.js";
+import { isVoting, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
-const Phone = lazy(() => withMessages("strawPoll", import("../straw-poll/phone.js")));
+const Phone = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/phone.js")));
 
 interface StrawPollProps {
   readonly id: string | undefined;

@@ -4,7 +4,7 @@ import { Countdown } from "../../parts/countdown.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import type { Viewer } from "./viewer.js";
+import type { Viewer } from "../../features/delegation/viewer.js";
 
 interface LineProps {
   readonly icon: IconName;

@@ -5,8 +5,8 @@ import { useApp, useTimes } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
-import { useCachedBallot } from "./ballot-query.js";
-import { type Ballot, currentBallots, isTakingVotes, type Viewer } from "./viewer.js";
+import { useCachedBallot } from "../../features/delegation/ballot-query.js";
+import { type Ballot, currentBallots, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
 import { submissionMessage } from "./submission-message.js";
 import { voteSenderOf } from "./vote-sender.js";
 

@@ -5,10 +5,10 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
 import { lazy } from "../../parts/lazy.js";
-import { useNotices } from "../../parts/notices.js";
+import { useNotices } from "../../features/notices/lazy-notices.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { t, withMessages } from "../../messages/messages.js";
-import { PriorityTable } from "../priority-table/lazy-table.js";
+import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";
 import { Breakout } from "./lazy-breakout.js";
@@ -24,10 +24,12 @@ import {
   type Viewer,
   whyDelegationMayNotVote,
   whyPersonMayNotVote,
-} from "./viewer.js";
+} from "../../features/delegation/viewer.js";
 
-const Presentation = lazy(() => withMessages("presentation", import("../presentation/audience.js")));
-const Drafting = lazy(() => withMessages("comments", withMessages("drafting", import("../drafting/phone.js"))));
+const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/audience.js")));
+const Drafting = lazy(() =>
+  withMessages("comments", withMessages("drafting", import("../../features/drafting/phone.js"))),
+);
 
 interface NowProps {
   readonly viewer: Viewer;

@@ -1,7 +1,7 @@
 import { Countdown } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
-import { useBallot } from "./ballot-query.js";
-import { isTakingVotes } from "./viewer.js";
+import { useBallot } from "../../features/delegation/ballot-query.js";
+import { isTakingVotes } from "../../features/delegation/viewer.js";
 
 /** A bar at the bottom of the other tabs that leads to an open ballot. */
 export function OpenBallotBar({ ballots, vote }: { readonly ballots: readonly string[]; readonly vote: () => void }) {

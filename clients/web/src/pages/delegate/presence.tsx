@@ -4,7 +4,7 @@ import { useAction } from "../../parts/action.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
-import { type Viewer, whyDelegationMayNotVote, whyPersonMayNotVote } from "./viewer.js";
+import { type Viewer, whyDelegationMayNotVote, whyPersonMayNotVote } from "../../features/delegation/viewer.js";
 
 /** Asks a delegation that is absent to check in. */
 export function CheckIn({ viewer }: { readonly viewer: Viewer }) {

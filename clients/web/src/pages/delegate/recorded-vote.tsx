@@ -2,7 +2,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./viewer.js";
+import type { Ballot } from "../../features/delegation/viewer.js";
 
 /**
  * The vote that the server has recorded for the delegation. For a secret ballot, only the fact that it has voted, with

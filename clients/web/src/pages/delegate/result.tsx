@@ -3,7 +3,7 @@ import { decisionSentence, quorumSentence, ruleSentence } from "../../parts/ball
 import { TallyBars } from "../../parts/ballot/tally-bars.js";
 import { turnoutOf } from "../../parts/ballot/turnout.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./viewer.js";
+import type { Ballot } from "../../features/delegation/viewer.js";
 
 /** The result of a ballot. It is shown only after the announcement, even if the API tells it earlier. */
 export function Result({ ballot }: { readonly ballot: Ballot }) {

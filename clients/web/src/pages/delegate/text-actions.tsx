@@ -9,8 +9,8 @@ import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { Confirmation } from "../../parts/confirmation.js";
-import type { Text } from "./types.js";
-import { isOver, maySpeakForDelegation, type Viewer } from "./viewer.js";
+import type { Text } from "../../features/delegation/text-query.js";
+import { isOver, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
 interface TextActionsProps {
   readonly text: Text;

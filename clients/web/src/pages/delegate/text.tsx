@@ -1,31 +1,29 @@
 import { Fragment, Suspense, useState } from "react";
 import { Link } from "wouter";
-import { DelegateTextDocument } from "../../api/generated/delegate.js";
-import { isOfDraftingGroup, textIdOf } from "../../live/event-subjects.js";
+import { useText } from "../../features/delegation/text-query.js";
 import { enumLabel } from "../../parts/action.js";
-import { Discussion } from "../../parts/comments/discussion.js";
-import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
-import { TextComments } from "../../parts/comments/text-comments.js";
+import { Discussion } from "../../features/comments/discussion.js";
+import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
+import { TextComments } from "../../features/comments/text-comments.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { lazy } from "../../parts/lazy.js";
-import { linkToText } from "../../routes.js";
+import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
-import { News } from "../../parts/text/news.js";
+import { News } from "../../features/comments/news.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { LONG_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { language, locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import { DraftingGroups } from "../drafting-group/lazy-groups.js";
+import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
 import { Amendments } from "./amendments.js";
 import { Changes } from "./changes.js";
-import { EnteredText, RevisedText } from "./lazy-writing.js";
+import { EnteredText, RevisedText } from "../../features/writing/lazy-writing.js";
 import { TextActions } from "./text-actions.js";
-import type { Text } from "./types.js";
-import { isTakingVotes, maySpeakForDelegation, type Viewer } from "./viewer.js";
+import type { Text } from "../../features/delegation/text-query.js";
+import { isTakingVotes, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
 /** Loaded only when somebody writes an amendment. */
-const AmendmentForm = lazy(() => import("./amendment-form.js"));
+const AmendmentForm = lazy(() => import("../../features/amendments/amendment-form.js"));
 
 type Version = Text["currentVersion"];
 
@@ -224,19 +222,5 @@ function Choose({ label, onClick }: { readonly label: string; readonly onClick: 
     <button type="button" className="button is-small" onClick={onClick}>
       {label}
     </button>
-  );
-}
-
-export function useText(id: string) {
-  return useRoundTableQuery(
-    DelegateTextDocument,
-    { id, locale: locale() },
-    {
-      // Events contain all that a ballot on the whole text changes. A ballot on an amendment changes the voting order.
-      changedBy: (event) =>
-        isOfDraftingGroup(event) ||
-        (textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment)),
-      spread: LONG_SPREAD,
-    },
   );
 }

@@ -1,9 +1,9 @@
 import { useEffect, useState } from "react";
-import { commentDraft } from "../../parts/comments/comment-draft.js";
-import { useTextLink } from "../../parts/notices.js";
+import { commentDraft } from "../../features/comments/comment-draft.js";
+import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import type { Tab } from "./types.js";
-import { breakoutItem, currentItem, type RoundTable } from "./viewer.js";
+import { breakoutItem, currentItem, type RoundTable } from "../../features/delegation/viewer.js";
 
 interface Reading {
   readonly tab: Tab;

@@ -1,4 +1,4 @@
-import type { Api } from "../../api/client.js";
+import type { Api } from "../../live/client.js";
 import type { Session } from "../../api/session.js";
 import {
   DelegateCastVoteDocument,

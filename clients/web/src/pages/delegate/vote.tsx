@@ -13,7 +13,7 @@ import {
   type Viewer,
   voteChangeMessage,
   whyNotVotingNow,
-} from "./viewer.js";
+} from "../../features/delegation/viewer.js";
 import { SubmissionMessage } from "./submission-message.js";
 import { RecordedVote } from "./recorded-vote.js";
 import { isSubmitting } from "./vote-sender.js";

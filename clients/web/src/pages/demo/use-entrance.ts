@@ -2,7 +2,7 @@ import { useState } from "react";
 import { useLocation } from "wouter";
 import type { Session } from "../../api/session.js";
 import { language } from "../../messages/messages.js";
-import { type Role, setRole } from "./visit.js";
+import { type Role, setRole } from "../../parts/demo-visit.js";
 
 /** The roles in which a visitor takes part, in the order of the start page. */
 export const ROLES = ["facilitator", "delegate", "secretariat", "hall"] as const;

@@ -3,11 +3,11 @@ import { Link } from "wouter";
 import { enumLabel } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { UnreadCount } from "../../parts/unread/unread-count.js";
+import { UnreadCount } from "../../features/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
 import { ChooseItemDialog } from "./lazy-dialogs.js";
-import { isDecided, type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
-import { decidedAmendments, openAmendments, numberOf, useText } from "./text-query.js";
+import { isDecided, type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
+import { decidedAmendments, openAmendments, numberOf, useText } from "../../features/chair/text-query.js";
 
 /**
  * The agenda with the texts of the item under discussion. Choosing a text changes only what this page shows; choosing it again

@@ -6,7 +6,7 @@ import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { t } from "../../messages/messages.js";
-import { useRoundTable } from "./round-table-context.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 
 /**
  * Records all delegations as present, for example after the chair has looked around. Those without members are left out:

@@ -9,9 +9,9 @@ import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import { useRoundTable } from "./round-table-context.js";
-import { changesText } from "./text-query.js";
-import type { Amendment, TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { changesText } from "../../features/chair/text-query.js";
+import type { Amendment, TextDetails } from "../../features/chair/types.js";
 
 type Effects = NonNullable<FacilitatorAmendmentEffectsQuery["amendment"]>;
 type Effect = Effects["ifAdopted"][number];

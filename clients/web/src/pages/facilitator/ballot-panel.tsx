@@ -22,9 +22,9 @@ import { Objections } from "./objections.js";
 import { ReadIns } from "./read-ins.js";
 import { AfterResult, Result } from "./result.js";
 import { RollCallPanel } from "./roll-call.js";
-import { type Seat, useRoundTable } from "./round-table-context.js";
-import { numberOf, useText } from "./text-query.js";
-import type { Ballot } from "./types.js";
+import { type Seat, useRoundTable } from "../../features/chair/round-table-context.js";
+import { numberOf, useText } from "../../features/chair/text-query.js";
+import type { Ballot } from "../../features/chair/types.js";
 import { useQuestion } from "./use-question.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 

@@ -6,9 +6,9 @@ import { enumLabel } from "../../parts/action.js";
 import { isStandardMajority, majorityLabel } from "../../parts/ballot/majority-label.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
-import { useRoundTable } from "./round-table-context.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { Icon } from "../../parts/icon.js";
-import type { TextDetails } from "./types.js";
+import type { TextDetails } from "../../features/chair/types.js";
 
 type BodyRules = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["bodies"][number];
 type MajorityRule = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["majorities"][number];

@@ -1,6 +1,6 @@
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
-import type { Amendment } from "./types.js";
+import type { Amendment } from "../../features/chair/types.js";
 
 /** Who changes what, such as "Angola changes paragraph 1". */
 export function ChangeTitle({ amendment }: { readonly amendment: Amendment }) {

@@ -1,18 +1,18 @@
 import { useState } from "react";
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
+import { NotAdmissibleDialog } from "../../features/chair/not-admissible-dialog.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
-import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
 import { References } from "./lazy-references.js";
-import { useRoundTable } from "./round-table-context.js";
-import { ballotToRepeat, isOpen, numberOf } from "./text-query.js";
-import type { Amendment, TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { ballotToRepeat, isOpen, numberOf } from "../../features/chair/text-query.js";
+import type { Amendment, TextDetails } from "../../features/chair/types.js";
 
 interface ChangeProps {
   readonly text: TextDetails;
@@ -97,26 +97,5 @@ function ChangeActions({ text, amendment }: Pick<ChangeProps, "text" | "amendmen
       )}
       <Problem message={rule.problem} />
     </>
-  );
-}
-
-interface NotAdmissibleProps {
-  readonly amendment: Pick<Amendment, "id">;
-  readonly onClose: () => void;
-}
-
-export function NotAdmissibleDialog({ amendment, onClose }: NotAdmissibleProps) {
-  const rule = useAction(FacilitatorRuleOnAmendmentDocument);
-  const input = { amendmentId: amendment.id, isInOrder: false };
-  return (
-    <ReasonDialog
-      draft={`not admissible ${amendment.id}`}
-      title={t("notAdmissible.title")}
-      explanation={t("notAdmissible.explanation")}
-      action={t("notAdmissible.send")}
-      problem={rule.problem}
-      onClose={onClose}
-      onConfirm={async (reason) => (await rule.run({ input: { ...input, reason } }))?.kind === "done"}
-    />
   );
 }

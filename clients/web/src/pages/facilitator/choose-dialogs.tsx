@@ -4,9 +4,9 @@ import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
-import type { Item, RoundTable } from "./round-table-context.js";
-import { openAmendments, numberOf } from "./text-query.js";
-import type { TextDetails } from "./types.js";
+import type { Item, RoundTable } from "../../features/chair/round-table-context.js";
+import { openAmendments, numberOf } from "../../features/chair/text-query.js";
+import type { TextDetails } from "../../features/chair/types.js";
 import { useGoToItem } from "./use-go-to-item.js";
 
 interface ChooseQuestionDialogProps {

@@ -11,8 +11,8 @@ import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
 import { pendingReadIns } from "./read-ins.js";
-import type { Ballot } from "./types.js";
-import { useRoundTable } from "./round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { useQuestion } from "./use-question.js";
 
 const MAX_NAMED = 8;

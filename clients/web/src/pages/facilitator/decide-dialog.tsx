@@ -7,8 +7,8 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { Contradictions } from "./amendment-effects.js";
 import { OpenBallotDialog } from "./open-ballot-dialog.js";
-import { numberOf } from "./text-query.js";
-import type { Amendment, TextDetails } from "./types.js";
+import { numberOf } from "../../features/chair/text-query.js";
+import type { Amendment, TextDetails } from "../../features/chair/types.js";
 
 interface DecideDialogProps {
   readonly text: TextDetails;

@@ -14,9 +14,9 @@ import { t } from "../../messages/messages.js";
 import { AllPresentDialog } from "./lazy-dialogs.js";
 import { useBallot } from "./ballot-panel.js";
 import { ReadInDialog } from "./read-ins.js";
-import { type RoundTable, type Seat, useRoundTable } from "./round-table-context.js";
-import type { Ballot } from "./types.js";
-import { useReportChange } from "./undo.js";
+import { type RoundTable, type Seat, useRoundTable } from "../../features/chair/round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { useReportChange } from "../../features/chair/undo.js";
 
 /** One delegation in the list. */
 interface Row {

@@ -11,7 +11,7 @@ import { Problem } from "../../parts/problem.js";
 import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
 import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
-import { PriorityTable } from "../priority-table/lazy-table.js";
+import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { LoadingPage } from "../../parts/page-loading.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
@@ -21,21 +21,26 @@ import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
 import { PAGE_PARTS } from "./page-parts.js";
-import { type Item, type RoundTable, RoundTableProvider, useRoundTable } from "./round-table-context.js";
+import {
+  type Item,
+  type RoundTable,
+  RoundTableProvider,
+  useRoundTable,
+} from "../../features/chair/round-table-context.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
-import { UndoProvider } from "./undo.js";
+import { UndoProvider } from "../../features/chair/undo.js";
 import { StaffDraft } from "./writing-steps.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
-const loadBoard = () => withMessages("breakout", import("../breakout/board.js"));
+const loadBoard = () => withMessages("breakout", import("../../features/breakout/board.js"));
 const loadDrafting = () =>
   (["drafting", "breakout", "comments", "files"] as const).reduce(
     (page, part) => withMessages(part, page),
-    import("../drafting/chair.js"),
+    import("../../features/drafting/chair.js"),
   );
 const Preparation = lazy(async () => ({ default: (await import("./preparation.js")).Preparation }));
-const Presentation = lazy(() => withMessages("presentation", import("../presentation/chair.js")));
+const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/chair.js")));
 const loadText = () => withMessages("comments", import("./text-panel.js"));
 const LoadedText = lazy(loadText);
 

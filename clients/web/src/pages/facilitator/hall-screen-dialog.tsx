@@ -5,8 +5,8 @@ import { CopyButton } from "../../parts/copy-button.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { language, t } from "../../messages/messages.js";
-import { signInLink } from "../../routes.js";
-import type { RoundTable } from "./round-table-context.js";
+import { signInLink } from "../../parts/routes.js";
+import type { RoundTable } from "../../features/chair/round-table-context.js";
 
 /**
  * Creates a sign-in link for the hall screen. The screen signs in as an observer, so it shows only what everybody in

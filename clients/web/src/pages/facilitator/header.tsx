@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { StatusStrip } from "../../parts/status-strip.js";
 import { Icon } from "../../parts/icon.js";
-import { NoticesButton } from "../../parts/notices.js";
+import { NoticesButton } from "../../features/notices/lazy-notices.js";
 import { t } from "../../messages/messages.js";
-import type { RoundTable } from "./round-table-context.js";
+import type { RoundTable } from "../../features/chair/round-table-context.js";
 
 /** The header: the round table, the number of delegations present, and how far this is from the quorum. */
 export function Header({ roundTable, children }: { readonly roundTable: RoundTable; readonly children?: ReactNode }) {

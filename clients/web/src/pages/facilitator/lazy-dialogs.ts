@@ -21,8 +21,10 @@ export const AllPresentDialog = lazy(async () => ({ default: (await loadPresence
 export const MotionDialog = lazy(() =>
   withMessages("references", withMessages("motions", import("./motion-dialog.js"))),
 );
-export const FormGroupDialog = lazy(() => withMessages("groups", import("../drafting-group/form-dialog.js")));
-export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../breakout/ask-dialog.js")));
+export const FormGroupDialog = lazy(() =>
+  withMessages("groups", import("../../features/drafting-group/form-dialog.js")),
+);
+export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../../features/breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */
 export function preloadDialogs(): () => void {

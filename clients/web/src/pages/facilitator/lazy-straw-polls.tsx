@@ -3,7 +3,7 @@ import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
 
-const Chair = lazy(() => withMessages("strawPoll", import("../straw-poll/chair.js")));
+const Chair = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/chair.js")));
 
 /** The straw polls. The place of their buttons is kept while their code loads, so that the text does not move. */
 export const StrawPolls = () => (

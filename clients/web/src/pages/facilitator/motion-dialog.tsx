@@ -16,9 +16,9 @@ import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
 import { Shifts } from "./references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
-import { useRoundTable } from "./round-table-context.js";
-import { changesText } from "./text-query.js";
-import type { TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { changesText } from "../../features/chair/text-query.js";
+import type { TextDetails } from "../../features/chair/types.js";
 
 const KINDS: readonly MotionKind[] = ["NO_ACTION", "SEPARATE_VOTE"];
 

@@ -3,7 +3,7 @@ import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Dialog } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
-import { useRoundTable } from "./round-table-context.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 
 /** Takes the place of a dialog that opens a ballot, and says what must happen first. */
 export function NobodyMayVoteDialog({ onClose }: { readonly onClose: () => void }) {

@@ -1,8 +1,8 @@
 import { useTimes } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./types.js";
-import { useRoundTable } from "./round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 
 /** The delegations that object to a consensus. */
 export function Objections({ ballot }: { readonly ballot: Ballot }) {

@@ -7,9 +7,9 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { References } from "./lazy-references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
-import { useRoundTable } from "./round-table-context.js";
-import { ballotToRepeat, numberOf } from "./text-query.js";
-import type { Amendment, TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { ballotToRepeat, numberOf } from "../../features/chair/text-query.js";
+import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Problem } from "../../parts/problem.js";
 import {
   ApplicableRules,

@@ -6,6 +6,7 @@ import {
   FacilitatorShowPriorityTableDocument,
   FacilitatorTakeChairDocument,
 } from "../../api/generated/facilitator-actions.js";
+import type { OtherStepsProps } from "../../features/chair/page-parts.js";
 import { useAction } from "../../parts/action.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Menu } from "../../parts/menu.js";
@@ -26,23 +27,12 @@ import {
 } from "./lazy-dialogs.js";
 import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
-import { type RoundTable, useRoundTable } from "./round-table-context.js";
+import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
-import type { Ballot, OtherStep, TextDetails } from "./types.js";
-import { useReportChange } from "./undo.js";
+import type { OtherStep, TextDetails } from "../../features/chair/types.js";
+import { useReportChange } from "../../features/chair/undo.js";
 import { useNextItem } from "./use-next-item.js";
 import { useWritingSteps } from "./writing-steps.js";
-
-interface OtherStepsProps {
-  readonly roundTable: RoundTable;
-  /** The ballot that is open or not announced yet. */
-  readonly ballot: Ballot | null;
-  readonly text: TextDetails | null;
-  /** Steps that stand above the usual ones. */
-  readonly first: readonly OtherStep[];
-  /** The steps of the breakout, if its board is shown. */
-  readonly ofBoard: readonly OtherStep[] | undefined;
-}
 
 /** Everything that the chair can do beside the next step. */
 export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {

@@ -1,18 +1,16 @@
+import type { PageParts } from "../../features/chair/page-parts.js";
 import { Agenda } from "./agenda.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
 import { OtherSteps } from "./other-steps.js";
 import { Speakers } from "./speakers.js";
-import { StepButton } from "./step-button.js";
+import { StepButton } from "../../parts/step-button.js";
 import { Steps } from "./steps.js";
 import { VoteDialog } from "./vote-dialog.js";
 
-/**
- * The parts of this page that the board of a breakout and the drafting screen arrange in their own way. If those imported
- * them, the build would split the page into more files, which are 2 KB larger together.
- */
-export const PAGE_PARTS = {
+/** A feature may not import a page, so this page hands over the parts that features show. */
+export const PAGE_PARTS: PageParts = {
   Agenda,
   Delegations,
   Header,
@@ -23,7 +21,3 @@ export const PAGE_PARTS = {
   StrawPolls,
   VoteDialog,
 };
-
-export interface WithPageParts {
-  readonly page: typeof PAGE_PARTS;
-}

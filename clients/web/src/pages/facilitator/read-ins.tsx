@@ -12,8 +12,8 @@ import { Dialog } from "../../parts/dialog.js";
 import { Select } from "../../parts/select.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./types.js";
-import { useRoundTable } from "./round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 

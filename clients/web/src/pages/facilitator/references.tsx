@@ -12,9 +12,9 @@ import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import { Select } from "../../parts/select.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import { useRoundTable } from "./round-table-context.js";
-import { changesText } from "./text-query.js";
-import type { TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { changesText } from "../../features/chair/text-query.js";
+import type { TextDetails } from "../../features/chair/types.js";
 
 type Reference = ShiftedReferenceFieldsFragment;
 

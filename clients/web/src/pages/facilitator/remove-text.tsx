@@ -3,8 +3,8 @@ import { FacilitatorRemoveTextDocument } from "../../api/generated/facilitator-a
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Confirmation } from "../../parts/confirmation.js";
-import { useRoundTable } from "./round-table-context.js";
-import { useReportChange } from "./undo.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { useReportChange } from "../../features/chair/undo.js";
 
 const REMOVABLE: readonly string[] = ["DRAFT", "PROPOSED", "WITHDRAWN"];
 

@@ -13,10 +13,10 @@ import { lazy } from "../../parts/lazy.js";
 import { useAction } from "../../parts/action.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./types.js";
+import type { Ballot } from "../../features/chair/types.js";
 import { nameOf } from "../../parts/names.js";
-import { useRoundTable } from "./round-table-context.js";
-import { numberOf, useText } from "./text-query.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { numberOf, useText } from "../../features/chair/text-query.js";
 import { Problem } from "../../parts/problem.js";
 
 /** Loaded with the first result, so that the page appears sooner. */

@@ -3,8 +3,8 @@ import { Absent } from "../../parts/absent.js";
 import { useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import type { Ballot } from "./types.js";
-import { type Seat, useRoundTable } from "./round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { type Seat, useRoundTable } from "../../features/chair/round-table-context.js";
 import { Problem } from "../../parts/problem.js";
 
 /**

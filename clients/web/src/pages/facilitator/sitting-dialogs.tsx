@@ -13,11 +13,13 @@ import { Dialog } from "../../parts/dialog.js";
 import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
-import type { RoundTable } from "./round-table-context.js";
-import type { Ballot } from "./types.js";
-import { useReportChange } from "./undo.js";
+import type { RoundTable } from "../../features/chair/round-table-context.js";
+import type { Ballot } from "../../features/chair/types.js";
+import { useReportChange } from "../../features/chair/undo.js";
 
-const TooFewAnswers = lazy(() => withMessages("presentation", import("../presentation/too-few-answers.js")));
+const TooFewAnswers = lazy(() =>
+  withMessages("presentation", import("../../features/presentation/too-few-answers.js")),
+);
 
 /** Lengths of a break that the chair can choose with one click, in minutes. */
 const BREAKS = [10, 15, 30, 60];

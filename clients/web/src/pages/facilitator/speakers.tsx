@@ -19,9 +19,9 @@ import { nameOf } from "../../parts/names.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
+import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { Problem } from "../../parts/problem.js";
-import { useSettled } from "./step-button.js";
+import { useSettled } from "../../parts/step-button.js";
 
 type Speaker = NonNullable<RoundTable["speaker"]>;
 

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import * as mutations from "../../api/generated/facilitator-actions.js";
+import type { StepsProps } from "../../features/chair/page-parts.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useAction } from "../../parts/action.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
@@ -13,7 +14,6 @@ import { CloseVoteDialog } from "./close-vote-dialog.js";
 import { VoteDialog } from "./vote-dialog.js";
 import {
   alternativeStep,
-  type BreakoutSituation,
   type BreakoutStep,
   isBreakoutStep,
   nextItem,
@@ -22,29 +22,17 @@ import {
   type Situation,
   type Step,
   textStep,
-} from "./next-step.js";
+} from "../../features/chair/next-step.js";
 import { CloseSittingDialog, ForwardDialog, MotionDialog } from "./lazy-dialogs.js";
 import { rollCallState } from "./roll-call.js";
-import { type Item, type RoundTable, useRoundTable } from "./round-table-context.js";
-import { StepButton } from "./step-button.js";
-import { ballotToRepeat, openAmendments, numberOf, useText } from "./text-query.js";
-import type { Ballot, OtherStep, TextDetails } from "./types.js";
-import { LastChange, useReportChange } from "./undo.js";
+import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
+import { StepButton } from "../../parts/step-button.js";
+import { ballotToRepeat, openAmendments, numberOf, useText } from "../../features/chair/text-query.js";
+import type { Ballot, OtherStep, TextDetails } from "../../features/chair/types.js";
+import { LastChange, useReportChange } from "../../features/chair/undo.js";
 import { presentWithoutVote, useBallot } from "./ballot-panel.js";
 import { ShowTextDialog, useItemDraft } from "./writing-steps.js";
 import { currentItem, useNextItem } from "./use-next-item.js";
-
-interface StepsProps {
-  readonly roundTable: RoundTable;
-  /** Given by the board of an open breakout, which brings the code and the messages of its steps. */
-  readonly breakout?: {
-    readonly situation: BreakoutSituation;
-    readonly track: (step: BreakoutStep, place: number) => ReactNode;
-    readonly otherSteps: readonly OtherStep[];
-  };
-  /** Whether the board could not be downloaded. The steps are then those of an item without a breakout. */
-  readonly lacksBoard?: boolean;
-}
 
 /** The bar at the bottom: what is done, the one button that comes next, and what follows. Its height never changes. */
 export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {

@@ -1,25 +1,25 @@
 import { Fragment, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
-import { Discussion } from "../../parts/comments/discussion.js";
-import { Commented, ParagraphComments, Words } from "../../parts/comments/paragraph-comments.js";
-import { TextComments } from "../../parts/comments/text-comments.js";
+import { Discussion } from "../../features/comments/discussion.js";
+import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
+import { TextComments } from "../../features/comments/text-comments.js";
 import { CopyButton } from "../../parts/copy-button.js";
-import { linkToText } from "../../routes.js";
+import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
-import { News } from "../../parts/text/news.js";
+import { News } from "../../features/comments/news.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
-import { DraftingGroups } from "../drafting-group/lazy-groups.js";
-import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
+import { DraftingGroups } from "../../features/drafting-group/lazy-groups.js";
+import { AskAboutParagraph } from "../../features/straw-poll/ask-about-paragraph.js";
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
 import { References } from "./lazy-references.js";
 import { RemoveText } from "./remove-text.js";
-import { useRoundTable } from "./round-table-context.js";
-import { isOpen, numberOf, openAmendments, useText } from "./text-query.js";
-import type { Amendment, TextDetails } from "./types.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { isOpen, numberOf, openAmendments, useText } from "../../features/chair/text-query.js";
+import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Versions } from "./versions.js";
 
 /** The chosen text with its amendments in their places. */

@@ -3,7 +3,7 @@ import {
   FacilitatorTakeUpAgendaItemDocument,
 } from "../../api/generated/facilitator-actions.js";
 import { useAction } from "../../parts/action.js";
-import type { Item } from "./round-table-context.js";
+import type { Item } from "../../features/chair/round-table-context.js";
 
 /** Returns a function that takes up any agenda item, also one that was closed or deferred. The current one becomes PENDING. */
 export function useGoToItem() {

@@ -1,9 +1,9 @@
 import * as mutations from "../../api/generated/facilitator-actions.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
-import { nextItem } from "./next-step.js";
-import type { Item, RoundTable } from "./round-table-context.js";
-import { useReportChange } from "./undo.js";
+import { nextItem } from "../../features/chair/next-step.js";
+import type { Item, RoundTable } from "../../features/chair/round-table-context.js";
+import { useReportChange } from "../../features/chair/undo.js";
 
 /** Ends the current agenda item and takes up the next one, as far as they exist. This can be undone. */
 export function useNextItem(roundTable: RoundTable) {

@@ -1,7 +1,7 @@
 import { t } from "../../messages/messages.js";
 import { paragraphNumberOf } from "./change-title.js";
-import { useText } from "./text-query.js";
-import type { Ballot } from "./types.js";
+import { useText } from "../../features/chair/text-query.js";
+import type { Ballot } from "../../features/chair/types.js";
 
 /**
  * Returns the question of a ballot. The default question of the server names the text by its symbol, as a record must.

@@ -3,7 +3,7 @@ import { FacilitatorTextChangesDocument } from "../../api/generated/facilitator.
 import { useTimes } from "../../parts/app-context.js";
 import { Changes } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
-import type { TextDetails } from "./types.js";
+import type { TextDetails } from "../../features/chair/types.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** The earlier versions, and the changes since the chosen one. */

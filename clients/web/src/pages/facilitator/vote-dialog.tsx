@@ -1,13 +1,6 @@
+import type { VoteDialogProps } from "../../features/chair/page-parts.js";
 import { DecideDialog, OpenBallotDialog } from "./lazy-vote-dialogs.js";
-import { isOpen } from "./text-query.js";
-import type { TextDetails } from "./types.js";
-
-interface VoteDialogProps {
-  readonly text: TextDetails;
-  /** Null for a vote on the text. */
-  readonly amendmentId: string | null;
-  readonly onClose: () => void;
-}
+import { isOpen } from "../../features/chair/text-query.js";
 
 /** Opens a vote. If adopted amendments contradict the amendment, the chair first decides what happens to it. */
 export function VoteDialog({ text, amendmentId, onClose }: VoteDialogProps) {

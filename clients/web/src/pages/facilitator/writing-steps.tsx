@@ -2,11 +2,11 @@ import type { ComponentType } from "react";
 import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { lazy } from "../../parts/lazy.js";
-import { nextItem } from "./next-step.js";
-import { useRoundTable } from "./round-table-context.js";
-import type { OtherStep, TextDetails } from "./types.js";
+import { nextItem } from "../../features/chair/next-step.js";
+import { useRoundTable } from "../../features/chair/round-table-context.js";
+import type { OtherStep, TextDetails } from "../../features/chair/types.js";
 
-const load = () => withMessages("writing", import("../writing/staff-dialogs.js"));
+const load = () => withMessages("writing", import("../../features/writing/staff-dialogs.js"));
 
 export const StaffDraft = lazy(async () => ({ default: (await load()).StaffDraft }));
 export const ShowTextDialog = lazy(async () => ({ default: (await load()).ShowTextDialog }));

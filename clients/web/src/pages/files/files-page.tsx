@@ -3,10 +3,10 @@ import { FilesPageDocument } from "../../api/generated/files.js";
 import type { FilesPageQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { Languages } from "../../parts/languages.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
-import { Downloads } from "./downloads.js";
+import { Downloads } from "../../features/files/downloads.js";
 import { Masthead } from "./masthead.js";
 
 /** The files of a conference in the language of the page. */

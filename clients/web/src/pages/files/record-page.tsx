@@ -4,11 +4,11 @@ import { RecordPageDocument } from "../../api/generated/files.js";
 import type { RecordPageQuery } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { AdoptedText } from "./adopted-text.js";
-import { Downloads } from "./downloads.js";
+import { Downloads } from "../../features/files/downloads.js";
 import { Note, NoteEditor, type Section } from "./note.js";
 
 type RoundTable = NonNullable<RecordPageQuery["roundTable"]>;

@@ -2,10 +2,10 @@ import { FollowUpPageDocument } from "../../api/generated/follow-up.js";
 import { locale, withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { lazy } from "../../parts/lazy.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
-import { FollowUp } from "./follow-up.js";
+import { FollowUp } from "../../features/follow-up/follow-up.js";
 
 const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
 

@@ -1,8 +1,8 @@
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
-import { Multilingual, useHallLanguages } from "./hall-languages.js";
-import type { HallRoundTable } from "./scene.js";
+import { Multilingual, useHallLanguages } from "../../features/hall/hall-languages.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 
 const STATES = {
   welcome: "hall.welcome",

@@ -1,8 +1,8 @@
 import "./breakout-scenes.css";
 import { type ReactNode, useEffect, useState } from "react";
 import { isRightToLeft, type Language } from "../../messages/messages.js";
-import { varsOf } from "../priority-table/regions.js";
-import { PAGE_DURATION } from "./pagination.js";
+import { varsOf } from "../../features/priority-table/regions.js";
+import { PAGE_DURATION } from "../../features/hall/pagination.js";
 
 /** A text in one language; undefined if it is not known which. */
 export interface Wording {

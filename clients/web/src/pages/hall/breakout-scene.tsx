@@ -10,13 +10,13 @@ import {
   ideasByTopic,
   type Ranking,
   type Topic,
-} from "../breakout/breakout-state.js";
-import { useBreakout } from "../breakout/use-breakout.js";
-import { Place, varsOf } from "../priority-table/regions.js";
+} from "../../features/breakout/breakout-state.js";
+import { useBreakout } from "../../features/breakout/use-breakout.js";
+import { Place, varsOf } from "../../features/priority-table/regions.js";
 import { Head, InLanguage, pagesOf, usePage, type Wording, Wordings } from "./breakout-parts.js";
-import { type HallLanguage, useLoadedLanguages } from "./hall-languages.js";
-import { PageNumber } from "./pagination.js";
-import type { HallRoundTable } from "./scene.js";
+import { type HallLanguage, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { PageNumber } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 import { SpeakerScene } from "./speaker-scene.js";
 
 const NEWEST_IDEAS = 4;

@@ -11,10 +11,11 @@ import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { Header } from "./header.js";
 import { useProjector } from "./projector.js";
-import { type HallRoundTable, sceneOf } from "./scene.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import { sceneOf } from "./scene.js";
 import { type HallContent, Stage } from "./stage.js";
 import { NextSpeakers } from "./speaker-scene.js";
-import { HallLanguagesProvider, useLoadedLanguages } from "./hall-languages.js";
+import { HallLanguagesProvider, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 
 /** Events that change the list of delegations or the objections. With the declaration, the votes by name become visible. */
 const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|ConsensusObjected|DecisionDeclared|BallotCancelled)/;

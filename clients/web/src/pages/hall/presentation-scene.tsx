@@ -2,9 +2,9 @@ import "./presentation-scene.css";
 import { enumLabel } from "../../parts/action.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { useAnswerCounts } from "../presentation/use-answer-counts.js";
-import { type Poll, type Presentation, usePresentation } from "../presentation/use-presentation.js";
-import type { HallRoundTable } from "./scene.js";
+import { useAnswerCounts } from "../../features/presentation/use-answer-counts.js";
+import { type Poll, type Presentation, usePresentation } from "../../features/presentation/use-presentation.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 import { SpeakerScene } from "./speaker-scene.js";
 
 interface PresentationSceneProps {

@@ -3,12 +3,12 @@ import type { PriorityTableFieldsFragment } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { filledRows, Place, regionCount, Regions, type Table } from "../priority-table/regions.js";
-import { useLiveTable } from "../priority-table/use-live-table.js";
+import { filledRows, Place, regionCount, Regions, type Table } from "../../features/priority-table/regions.js";
+import { useLiveTable } from "../../features/priority-table/use-live-table.js";
 import { Head, pagesOf, usePage } from "./breakout-parts.js";
-import { type HallLanguage, useLoadedLanguages } from "./hall-languages.js";
-import { PageNumber } from "./pagination.js";
-import type { HallRoundTable } from "./scene.js";
+import { type HallLanguage, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { PageNumber } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 
 const ROWS_ON_PAGE = 6;
 const REPORTS_ON_PAGE = 8;

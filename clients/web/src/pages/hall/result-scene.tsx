@@ -3,9 +3,10 @@ import { outcomeOf, ruleSentence } from "../../parts/ballot/decision-sentences.j
 import { Mark, type MarkKind } from "../../parts/ballot/mark.js";
 import { t } from "../../messages/messages.js";
 import { Figures } from "./figures.js";
-import { Multilingual } from "./hall-languages.js";
-import { PAGE_DURATION } from "./pagination.js";
-import type { HallBallot, HallRoundTable } from "./scene.js";
+import { Multilingual } from "../../features/hall/hall-languages.js";
+import { PAGE_DURATION } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import type { HallBallot } from "./scene.js";
 import { fitByName, Seats } from "./seats.js";
 import { Headline } from "./subject.js";
 

@@ -1,7 +1,7 @@
-import type { HallBallotQuery, HallRoundTableQuery } from "../../api/generated/types.js";
+import type { HallBallotQuery } from "../../api/generated/types.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 import { focusedText, RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 
-export type HallRoundTable = NonNullable<HallRoundTableQuery["roundTable"]>;
 export type HallBallot = NonNullable<HallBallotQuery["ballot"]>;
 type Item = HallRoundTable["agendaItems"][number];
 

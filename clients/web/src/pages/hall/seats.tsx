@@ -1,7 +1,8 @@
 import { Mark } from "../../parts/ballot/mark.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { t } from "../../messages/messages.js";
-import type { HallBallot, HallRoundTable } from "./scene.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import type { HallBallot } from "./scene.js";
 
 /** Up to this many delegations are shown by name. */
 const MAX_NAMED = 50;

@@ -5,8 +5,8 @@ import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import { DelegationName } from "./hall-languages.js";
-import type { HallRoundTable } from "./scene.js";
+import { DelegationName } from "../../features/hall/hall-languages.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
 
 type Speaker = NonNullable<HallRoundTable["speaker"]>;
 

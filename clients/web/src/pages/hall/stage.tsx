@@ -7,16 +7,17 @@ import { lazy } from "../../parts/lazy.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
 import { BreakScene } from "./break-scene.js";
-import { Multilingual } from "./hall-languages.js";
+import { Multilingual } from "../../features/hall/hall-languages.js";
 import { ResultScene } from "./result-scene.js";
-import type { HallBallot, HallRoundTable, Scene } from "./scene.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import type { HallBallot, Scene } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
 import { TextScene } from "./text-scene.js";
 
-const StrawPollScene = lazy(() => withMessages("strawPoll", import("../straw-poll/scene.js")));
+const StrawPollScene = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/scene.js")));
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
-const DraftingScene = lazy(() => withMessages("drafting", import("../drafting/scene.js")));
+const DraftingScene = lazy(() => withMessages("drafting", import("../../features/drafting/scene.js")));
 const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
 
 /** A scene with all data that it needs. */

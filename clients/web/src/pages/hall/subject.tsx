@@ -1,8 +1,9 @@
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { delegationNameIn, Multilingual } from "./hall-languages.js";
-import { PageNumber, usePagination } from "./pagination.js";
-import type { HallBallot, HallRoundTable } from "./scene.js";
+import { delegationNameIn, Multilingual } from "../../features/hall/hall-languages.js";
+import { PageNumber, usePagination } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import type { HallBallot } from "./scene.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
 
 /** What the ballot is about: "Amendment A.2, by Angola". */

@@ -2,7 +2,7 @@ import { useCallback, useState } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { language, t } from "../../messages/messages.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
-import { PageNumber, usePagination } from "./pagination.js";
+import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 
 type Text = NonNullable<HallTextQuery["recommendation"]>;
 

@@ -1,4 +1,4 @@
-import { type ReloadOptions, useReloadAfterChanges } from "../programme/use-reload-after-changes.js";
+import { type ReloadOptions, useReloadAfterChanges } from "../../features/programme/use-reload-after-changes.js";
 
 const KINDS: ReloadOptions["kinds"] = [
   "ANY_SITTING",

@@ -9,7 +9,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { NextSitting } from "./next-sitting.js";
 import { RoundTables } from "./round-tables.js";

@@ -3,12 +3,12 @@ import { withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
-import { Programme } from "./programme.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
+import { Programme } from "../../features/programme/programme.js";
 import { useProgramme } from "./use-programme.js";
 
-const Bilaterals = lazy(() => import("../bilaterals/bilaterals.js"));
+const Bilaterals = lazy(() => import("../../features/bilaterals/bilaterals.js"));
 const Secretariat = lazy(() => withMessages("secretariat", import("../secretariat/secretariat.js")));
 
 /** The programme of a conference. The secretariat sees it as one of its pages, where it can change it. */

@@ -1,7 +1,7 @@
 import { ProgrammeDocument } from "../../api/generated/programme.js";
 import { locale } from "../../messages/messages.js";
 import { useQuery } from "../../parts/use-query.js";
-import { PROGRAMME_KINDS, useReloadAfterChanges } from "./use-reload-after-changes.js";
+import { PROGRAMME_KINDS, useReloadAfterChanges } from "../../features/programme/use-reload-after-changes.js";
 
 /**
  * No event tells that the own admission has ended, or where a bilateral meeting takes place, which is confidential. So the

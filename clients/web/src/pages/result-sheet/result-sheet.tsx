@@ -10,10 +10,10 @@ import { CHOICES } from "../../parts/ballot/tally-bars.js";
 import { nameOf, sortByName } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useQuery } from "../../parts/use-query.js";
-import { Downloads } from "../files/downloads.js";
+import { Downloads } from "../../features/files/downloads.js";
 import { separatedLines } from "../../parts/ballot/separated-lines.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 
 type Ballot = NonNullable<ResultSheetQuery["ballot"]>;
 

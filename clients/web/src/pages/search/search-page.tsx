@@ -4,10 +4,10 @@ import type { SearchKind, SearchResultsQueryVariables } from "../../api/generate
 import { locale, t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
-import { MissingPage } from "../../parts/missing-page.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
-import { isTooLongToSearch, SEARCH_LIMITS } from "./search-limits.js";
+import { isTooLongToSearch, SEARCH_LIMITS } from "../../parts/search-limits.js";
 import { SearchResult } from "./search-result.js";
 import "./search.css";
 

@@ -5,7 +5,7 @@ import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { OPENS_TEXT } from "../../routes.js";
+import { OPENS_TEXT } from "../../parts/routes.js";
 
 type Hit = NonNullable<SearchResultsQuery["search"]>["hits"]["edges"][number]["node"];
 

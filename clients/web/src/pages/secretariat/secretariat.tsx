@@ -5,36 +5,36 @@ import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { lazy } from "../../parts/lazy.js";
-import { MissingPage } from "../../parts/missing-page.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageLoading } from "../../parts/page-loading.js";
-import { PageStrip } from "../../parts/page-strip.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
 import { t, withMessages } from "../../messages/messages.js";
-import { Delegations } from "./delegations.js";
-import { Overview } from "./overview.js";
-import { SetUp } from "./set-up.js";
+import { Delegations } from "./delegations/delegations.js";
+import { Overview } from "./overview/overview.js";
+import { SetUp } from "./set-up/set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
-const Badges = lazy(async () => ({ default: (await import("./badges.js")).Badges }));
-const ConferenceFile = lazy(() => withMessages("conference", import("./conference-file.js")));
-const Enrolment = lazy(() => import("./enrolment.js"));
-const Rehearsal = lazy(() => import("./rehearsal.js"));
-const IdentityLinks = lazy(() => withMessages("identity", import("../identity-links/identity-links.js")));
-const Texts = lazy(() => withMessages("texts", import("../texts/texts.js")));
+const Badges = lazy(async () => ({ default: (await import("./badges/badges.js")).Badges }));
+const ConferenceFile = lazy(() => withMessages("conference", import("./new-conference/conference-file.js")));
+const Enrolment = lazy(() => import("./enrolment/enrolment.js"));
+const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
+const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
+const Texts = lazy(() => withMessages("texts", import("./texts/texts.js")));
 const ProgrammeEditor = lazy(() =>
-  withMessages("programme", withMessages("planning", import("../planning/programme-editor.js"))),
+  withMessages("programme", withMessages("planning", import("./programme/programme-editor.js"))),
 );
 const ConsultationDesk = lazy(() =>
-  withMessages("consultation", withMessages("planning", import("../consultation/desk.js"))),
+  withMessages("consultation", withMessages("planning", import("./consultation/desk.js"))),
 );
-const FollowUpDesk = lazy(() => withMessages("conclusions", import("../follow-up/desk.js")));
-const Announcements = lazy(() => withMessages("notices", import("../notices/announcements.js")));
-const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("../priority-table/desk.js"))));
-const PersonalData = lazy(() => withMessages("privacy", withMessages("search", import("../personal-data/desk.js"))));
-const ApiTokens = lazy(() => withMessages("tokens", import("../api-tokens/api-tokens.js")));
-const Mail = lazy(() => withMessages("mail", import("../mail/mail.js")));
-const Webhooks = lazy(() => withMessages("webhooks", import("../webhooks/webhooks.js")));
-const ConferenceForm = lazy(() => withMessages("conference", import("../new-conference/new-conference.js")));
+const FollowUpDesk = lazy(() => withMessages("conclusions", import("./follow-up/desk.js")));
+const Announcements = lazy(() => withMessages("notices", import("./announcements/announcements.js")));
+const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files", import("./priorities/desk.js"))));
+const PersonalData = lazy(() => withMessages("privacy", withMessages("search", import("./personal-data/desk.js"))));
+const ApiTokens = lazy(() => withMessages("tokens", import("./api-tokens/api-tokens.js")));
+const Mail = lazy(() => withMessages("mail", import("./mail/mail.js")));
+const Webhooks = lazy(() => withMessages("webhooks", import("./webhooks/webhooks.js")));
+const ConferenceForm = lazy(() => withMessages("conference", import("./new-conference/new-conference.js")));
 
 /** The pages that are shown here. parts/desk-pages.ts puts them into the groups of the navigation. */
 const PAGES = [

@@ -5,7 +5,7 @@ import { post, type Session } from "../../api/session.js";
 import { type Key, t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
 import { VisitorStrip } from "../../parts/strip.js";
-import { setRole } from "../demo/visit.js";
+import { setRole } from "../../parts/demo-visit.js";
 
 /** The same for all attempts of this page, so that the link still works after a lost response. */
 const KEY = idempotencyKey();

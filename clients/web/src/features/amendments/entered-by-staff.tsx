@@ -1,0 +1,44 @@
+import { useState } from "react";
+import { DelegateDisownAmendmentDocument } from "../../api/generated/disowning.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { Confirmation } from "../../parts/confirmation.js";
+import { nameOf } from "../../parts/names.js";
+import type { Text } from "../delegation/text-query.js";
+import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
+
+type Amendment = Pick<
+  Text["amendments"][number],
+  "id" | "isEnteredByStaff" | "enteredBy" | "disownedAt" | "proposedBy"
+>;
+
+/** Says that staff typed an amendment for a delegation. That delegation can answer that it has not proposed it. */
+export function EnteredByStaff({ amendment, viewer }: { readonly amendment: Amendment; readonly viewer: Viewer }) {
+  const disown = useAction(DelegateDisownAmendmentDocument);
+  const [isAsking, ask] = useState(false);
+  const { id, isEnteredByStaff, enteredBy, disownedAt, proposedBy } = amendment;
+  const name = nameOf(proposedBy);
+  if (!isEnteredByStaff) return null;
+  if (disownedAt) return <p className="small quiet">{t("entered.disowned", { name })}</p>;
+  if (isAsking)
+    return (
+      <Confirmation
+        label={t("entered.disown")}
+        action={disown}
+        onCancel={() => ask(false)}
+        onConfirm={() => void disown.run({ input: { amendmentId: id } })}
+      >
+        {t("entered.disown.sure")}
+      </Confirmation>
+    );
+  return (
+    <p className="small quiet">
+      {enteredBy ? t("entered.by", { name, person: enteredBy }) : t("entered.byStaff", { name })}{" "}
+      {proposedBy.id === viewer.delegation.id && maySpeakForDelegation(viewer) && (
+        <button type="button" className="button is-small" onClick={() => ask(true)}>
+          {t("entered.disown")}
+        </button>
+      )}
+    </p>
+  );
+}

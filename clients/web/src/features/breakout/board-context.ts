@@ -1,0 +1,30 @@
+import { createContext, type Dispatch, type SetStateAction, use } from "react";
+import type { Item } from "../chair/round-table-context.js";
+import type { SendAnswer } from "./answer-tracker.js";
+import type { Breakout, Change, Idea } from "./breakout-state.js";
+
+export interface BoardState {
+  readonly breakout: Breakout;
+  readonly change: (change: Change) => void;
+  readonly sendAnswer: SendAnswer;
+  readonly item: Item;
+  /** The ideas of each topic, and under `null` those in none. */
+  readonly groups: ReadonlyMap<string | null, readonly Idea[]>;
+  readonly authorOf: (idea: Idea) => string | undefined;
+  /** Whether ideas can be grouped: until the round table is over, so that the rapporteur can tidy up after the breakout. */
+  readonly mayGroup: boolean;
+  /** The new topic whose title has the cursor. */
+  readonly namedTopicId: string | null;
+  readonly nameTopic: Dispatch<SetStateAction<string | null>>;
+  /** The ideas that this user has moved or entered. They do not wait behind "2 new". */
+  readonly placed: Set<string>;
+}
+
+/** Null while the breakout loads. */
+export const BoardContext = createContext<BoardState | null>(null);
+
+export function useBoard(): BoardState {
+  const board = use(BoardContext);
+  if (!board) throw new Error("useBoard() needs a loaded breakout.");
+  return board;
+}

@@ -1,0 +1,73 @@
+import "./board.css";
+import { useMemo, useState } from "react";
+import { t } from "../../messages/messages.js";
+import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
+import { Dialogs } from "../../parts/dialog.js";
+import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { Loading } from "../../parts/loading.js";
+import { useMarkIdeasRead } from "../unread/use-mark-read.js";
+import type { WithPageParts } from "../chair/page-parts.js";
+import { type Item, useRoundTable } from "../chair/round-table-context.js";
+import { BoardContext, type BoardState } from "./board-context.js";
+import { Topics, Ungrouped } from "./board-main.js";
+import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
+import { BoardSteps } from "./board-steps.js";
+import { ideasByTopic } from "./breakout-state.js";
+import { authorsAmong } from "./participant.js";
+import { type LiveBreakout, useBreakout } from "./use-breakout.js";
+
+/** The facilitator page while it shows a breakout: the ideas that are not grouped yet, the topics, and the next step. */
+export default function Board({ item, page }: WithPageParts & { readonly item: Item }) {
+  const { Header, Steps } = page;
+  const { roundTable, chooseText } = useRoundTable();
+  const { phase } = useFeedState();
+  const { clock } = useApp();
+  const times = useTimes();
+  const live = useBreakout(item, roundTable.myAdmission.delegation?.id ?? null);
+  useMarkIdeasRead(item.id, live.breakout?.ideas);
+  const board = useBoardState(item, live);
+  const [part, show] = useState<Part>("topics");
+  const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const isUnderWay = item.id === current?.id && item.breakout!.isOpen;
+  return (
+    <BoardContext value={board}>
+      <Dialogs>
+        <div className="facilitator board" data-phase-of-room={phase} data-part-shown={part}>
+          <Header roundTable={roundTable}>
+            <StripButtons part={part} show={show} />
+          </Header>
+          {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
+          <ErrorBoundary>{board && <Ungrouped />}</ErrorBoundary>
+          <main className="board-main">
+            {roundTable.resumesAt && (
+              <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
+            )}
+            {!isUnderWay && (
+              <p className="notice board-notice">
+                {t(item.breakout!.isOpen ? "board.elsewhere" : "board.ended")}
+                <button type="button" className="button is-small" onClick={() => chooseText(null)}>
+                  {current ? t("text.back", { number: current.position }) : t("page.back")}
+                </button>
+              </p>
+            )}
+            <page.StrawPolls />
+            <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
+          </main>
+          {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
+          <Tabs part={part} show={show} />
+        </div>
+      </Dialogs>
+    </BoardContext>
+  );
+}
+
+function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakout): BoardState | null {
+  const { seats, state } = useRoundTable().roundTable;
+  const [namedTopicId, nameTopic] = useState<string | null>(null);
+  const [placed] = useState(() => new Set<string>());
+  const authorOf = useMemo(() => authorsAmong(seats), [seats]);
+  const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
+  if (!breakout || !groups) return null;
+  const mayGroup = state !== "CLOSED" && state !== "CANCELLED";
+  return { breakout, change, sendAnswer, item, groups, authorOf, mayGroup, namedTopicId, nameTopic, placed };
+}

@@ -1,0 +1,132 @@
+import "./move-menu.css";
+import { type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+import { isRightToLeft, t } from "../../messages/messages.js";
+import { useDialogs } from "../../parts/dialog.js";
+import { searchable } from "../../parts/names.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { useBoard } from "./board-context.js";
+import type { Idea } from "./breakout-state.js";
+import type { Closable } from "../../parts/form-dialog.js";
+import { EditDialog, WithdrawDialog } from "./idea-dialogs.js";
+import { titleOf } from "../../parts/topic-title.js";
+import { useGrouping } from "./use-grouping.js";
+
+interface MoveMenuProps extends Closable {
+  /** The idea as it was when the menu opened. */
+  readonly idea: Idea;
+  /** Its element in the list. */
+  readonly row: HTMLElement;
+}
+
+interface Choice {
+  readonly key: string;
+  readonly label: string;
+  readonly run: () => unknown;
+  /** Whether the idea stays in its list. */
+  readonly stays?: boolean;
+}
+
+/** Where an idea can go. Letters filter, the arrows choose, Enter moves and Escape leaves. */
+export function MoveMenu({ idea, row, onClose }: MoveMenuProps) {
+  const id = useId();
+  const menu = useMenuBeside(row);
+  const [typed, setTyped] = useState("");
+  const [active, setActive] = useState(0);
+  const choices = useChoices(idea, typed.trim());
+  useEffect(() => void document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: "nearest" }), [id, active]);
+  const choose = ({ run, stays }: Choice): void => {
+    menu.current?.close();
+    onClose();
+    if (!stays) ((row.nextElementSibling ?? row.previousElementSibling) as HTMLElement | null)?.focus();
+    void run();
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const step = { ArrowDown: 1, ArrowUp: choices.length - 1 }[event.key];
+    if (step !== undefined) setActive((active + step) % choices.length);
+    else if (event.key === "Enter" && !event.nativeEvent.isComposing) choose(choices[active]!);
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <dialog
+      ref={menu}
+      className="move-menu"
+      aria-label={t("board.moveTo")}
+      onClose={onClose}
+      onClick={({ target, currentTarget }) => target === currentTarget && currentTarget.close()}
+    >
+      <input
+        role="combobox"
+        dir="auto"
+        autoComplete="off"
+        aria-expanded="true"
+        aria-controls={id}
+        aria-activedescendant={`${id}-${active}`}
+        aria-label={t("board.findTopic")}
+        placeholder={t("board.findTopic")}
+        value={typed}
+        onChange={({ target }) => (setTyped(target.value), setActive(0))}
+        onKeyDown={onKeyDown}
+      />
+      <ul id={id} role="listbox" aria-label={t("board.moveTo")}>
+        {choices.map((choice, index) => (
+          <li
+            key={choice.key}
+            id={`${id}-${index}`}
+            role="option"
+            aria-selected={index === active}
+            onClick={() => choose(choice)}
+          >
+            <bdi>{choice.label}</bdi>
+          </li>
+        ))}
+      </ul>
+    </dialog>
+  );
+}
+
+function useChoices(idea: Idea, typed: string): readonly Choice[] {
+  const { breakout } = useBoard();
+  const { mayPreside } = useRoundTable();
+  const { move, createTopic } = useGrouping();
+  const openDialog = useDialogs();
+  /** The choices keep their places while somebody else adds or merges topics. */
+  const [topics] = useState(breakout.topics.filter(({ id }) => id !== idea.topic?.id));
+  const matches = ({ label }: Choice): boolean => searchable(label).includes(searchable(typed));
+  const toTopics = topics.map((topic) => ({ key: topic.id, label: titleOf(topic), run: () => move(idea, topic) }));
+  const edit = (): void => openDialog((close) => <EditDialog idea={idea} onClose={close} />);
+  const withdraw = (): void => openDialog((close) => <WithdrawDialog idea={idea} onClose={close} />);
+  const untitled = { key: "new", label: t("board.newTopic"), run: () => createTopic(idea) };
+  const others: readonly Choice[] = [
+    untitled,
+    ...(idea.topic ? [{ key: "none", label: t("board.notGrouped"), run: () => move(idea, null) }] : []),
+    ...(idea.isEnteredByStaff && breakout.isOpen
+      ? [{ key: "edit", label: `${t("board.editIdea")} …`, run: edit, stays: true }]
+      : []),
+    ...(idea.isEnteredByStaff || mayPreside
+      ? [{ key: "withdraw", label: `${t("breakout.withdrawNow")} …`, run: withdraw, stays: true }]
+      : []),
+  ];
+  const titled = {
+    key: "titled",
+    label: t("board.newTopicNamed", { title: typed }),
+    run: () => createTopic(idea, typed),
+  };
+  return [...toTopics.filter(matches), ...others.filter(matches), ...(typed ? [titled] : [])];
+}
+
+/** Opens a modal dialog below the element, or as near to it as the window allows. */
+function useMenuBeside(element: HTMLElement) {
+  const menu = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = menu.current!;
+    dialog.showModal();
+    const { left, right, bottom } = element.getBoundingClientRect();
+    const start = isRightToLeft() ? innerWidth - right : left;
+    const within = (place: number, room: number): string => `${Math.max(8, Math.min(place, room - 8))}px`;
+    dialog.style.insetInlineStart = within(start, innerWidth - dialog.offsetWidth);
+    dialog.style.insetBlockStart = within(bottom, innerHeight - dialog.offsetHeight);
+    return () => dialog.close();
+  }, [element]);
+  return menu;
+}

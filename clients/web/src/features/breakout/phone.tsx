@@ -1,0 +1,80 @@
+import { Suspense, useState } from "react";
+import { t } from "../../messages/messages.js";
+import { Icon } from "../../parts/icon.js";
+import { Loading } from "../../parts/loading.js";
+import { nameOf } from "../../parts/names.js";
+import { useMarkIdeasRead } from "../unread/use-mark-read.js";
+import { NewText } from "../writing/lazy-writing.js";
+import type { Item, Viewer } from "../delegation/viewer.js";
+import type { Topic } from "./breakout-state.js";
+import { titleOf } from "../../parts/topic-title.js";
+import { Participation } from "./participation.js";
+import { useBreakout } from "./use-breakout.js";
+
+interface PhoneProps {
+  readonly viewer: Viewer;
+  readonly item: Item;
+  readonly maySpeak: boolean;
+  readonly isSittingOver: boolean;
+  /** Shows a text. */
+  readonly read: (textId: string) => void;
+  /** Returns to the agenda, if the breakout was opened from there. */
+  readonly onClose?: () => void;
+}
+
+/** The breakout on the delegate page. */
+export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onClose }: PhoneProps) {
+  const { roundTable, delegation } = viewer;
+  const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
+  useMarkIdeasRead(item.id, breakout?.ideas);
+  /** The topic from which the user drafts a text. */
+  const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
+  const onSent = (textId: string): void => {
+    setSource(null);
+    read(textId);
+  };
+  if (source)
+    return (
+      <Suspense fallback={<p>{t("page.loading")}</p>}>
+        <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={onSent} />
+      </Suspense>
+    );
+  const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
+  const isOpen = !isItemOver && breakout?.isOpen === true;
+  const draftButton = (topic: Topic) => (
+    <button
+      type="button"
+      className="button is-plain is-small"
+      aria-label={`${t("breakout.draft")}: ${titleOf(topic)}`}
+      onClick={() => setSource({ id: topic.id, title: titleOf(topic) })}
+    >
+      {t("breakout.draft")}
+    </button>
+  );
+  return (
+    <>
+      {onClose && (
+        <button type="button" className="button is-plain is-small breakout-back" autoFocus onClick={onClose}>
+          <Icon name="back" /> {t("delegate.tab.agenda")}
+        </button>
+      )}
+      {breakout ? (
+        <Participation
+          participant={{
+            breakout,
+            change,
+            sendAnswer,
+            item,
+            seats: roundTable.seats,
+            name: nameOf(delegation),
+            mayPost: isOpen && delegation.kind === "MEMBER",
+            mayRank: isOpen && maySpeak,
+          }}
+          actionFor={maySpeak && !isItemOver ? draftButton : undefined}
+        />
+      ) : (
+        <Loading error={error} retry={reload} />
+      )}
+    </>
+  );
+}

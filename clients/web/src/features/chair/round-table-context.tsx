@@ -1,0 +1,173 @@
+import { createContext, type ReactNode, use, useEffect, useMemo, useRef, useState } from "react";
+import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
+import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
+import type { BallotState, FacilitatorRoundTableQuery, PrivateDraftsQuery } from "../../api/generated/types.js";
+import { TimesProvider, useFeedState } from "../../parts/app-context.js";
+import { sortByName } from "../../parts/names.js";
+import { usePolledQuery } from "../../parts/use-polled-query.js";
+import { useRoundTableData } from "../../parts/use-round-table-data.js";
+import { focusedText } from "../../parts/text/focus.js";
+import { useTextLink } from "../../parts/use-text-link.js";
+import { LazyMissingPage } from "../frame/lazy-missing-page.js";
+import { LoadingPage } from "../../parts/page-loading.js";
+
+export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
+export type Item = RoundTable["agendaItems"][number];
+export type Text = Item["recommendations"][number];
+export type Seat = RoundTable["seats"][number];
+
+const DECIDED: readonly string[] = ["ADOPTED", "NOT_ADOPTED", "FORWARDED", "ENDORSED", "DEFERRED"];
+
+/** Whether the round table has decided on the text. */
+export const isDecided = ({ state }: Pick<Text, "state">): boolean => DECIDED.includes(state);
+
+interface RoundTableContextValue {
+  readonly roundTable: RoundTable;
+  readonly seats: ReadonlyMap<string, Seat>;
+  /** The ballot that is open, or else the one whose result is not announced yet. */
+  readonly liveBallotId: string | null;
+  /** Whether a ballot is open, so that no other can be opened. */
+  readonly isVoting: boolean;
+  /** Whether the user may preside. Rapporteurs and other staff see this page without its controls. */
+  readonly mayPreside: boolean;
+  /** The text that the round table works on. The chair can choose another text of the item under discussion. */
+  readonly currentTextId: string | null;
+  /** The text that is shown: the current one, unless the user has chosen another. */
+  readonly textId: string | null;
+  /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
+  readonly boardItem: Item | undefined;
+  /** The text that the room goes through paragraph by paragraph, unless a ballot or something that the user has chosen is shown. */
+  readonly draftedId: string | undefined;
+  /** Takes the id of a text or of a breakout. Null returns to what the round table works on. */
+  readonly chooseText: (id: string | null) => void;
+}
+
+interface StaffDrafts {
+  /** The private drafts of the staff. */
+  readonly drafts: PrivateDraftsQuery["privateDrafts"];
+  /** The one that is shown instead of a text, a board or the drafting screen. */
+  readonly draftId: string | null;
+  /** Drafts have no events, so whatever offers them asks again. */
+  readonly reloadDrafts: () => void;
+  /** Opens a draft. Null closes it, and then `textId` is shown. */
+  readonly chooseDraft: (id: string | null, textId?: string) => void;
+}
+
+const RoundTableContext = createContext<(RoundTableContextValue & StaffDrafts) | null>(null);
+
+export function useRoundTable(): RoundTableContextValue & StaffDrafts {
+  const roundTable = use(RoundTableContext);
+  if (!roundTable) throw new Error("useRoundTable() needs a RoundTableProvider.");
+  return roundTable;
+}
+
+const TAKES_VOTES: readonly BallotState[] = ["OPEN", "LOCKING"];
+
+/** Provides the round table from the cache, with the ballot and the text that are shown. */
+export function RoundTableProvider({
+  textId,
+  children,
+}: {
+  /** The text that is shown first. */
+  readonly textId: string | undefined;
+  readonly children: (roundTable: RoundTable) => ReactNode;
+}) {
+  const { error, ended } = useFeedState();
+  const data = useRoundTableData(FacilitatorRoundTableDocument);
+  const [chosen, choose] = useState<string | null>(textId ?? null);
+  useTextLink(textId, choose);
+  const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
+  const focusId = roundTable && (roundTable.focus?.recommendationId ?? null);
+  const lastFocusId = useRef(focusId);
+  useEffect(() => {
+    // A text that comes on all screens replaces what the user had chosen, except a draft that they write.
+    if (focusId && lastFocusId.current !== undefined && focusId !== lastFocusId.current)
+      choose((last) => (last?.startsWith(DRAFT) ? last : null));
+    if (focusId !== undefined) lastFocusId.current = focusId;
+  }, [focusId]);
+  const shown = useMemo(() => (roundTable ? contextValue(roundTable, chosen, choose) : null), [roundTable, chosen]);
+  const value = useWithDrafts(shown, chosen);
+  if (!roundTable || !value) {
+    if (!error && !ended) return <LoadingPage />;
+    return <LazyMissingPage isLoading={false} error={error ?? undefined} reason="connection.notAdmitted" />;
+  }
+  return (
+    <TimesProvider conference={roundTable.conference}>
+      <RoundTableContext value={value}>{children(roundTable)}</RoundTableContext>
+    </TimesProvider>
+  );
+}
+
+/** Begins the choice of a private draft, which can be in no list of the page. */
+const DRAFT = "draft ";
+
+function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | null) {
+  const { data, reload } = usePolledQuery(PrivateDraftsDocument, { id: shown?.roundTable.id ?? "" }, shown && 0);
+  const drafts = data?.privateDrafts;
+  // A new text may be a draft that a colleague has proposed.
+  const textCount = drafts?.length && shown?.roundTable.agendaItems.flatMap((item) => item.recommendations).length;
+  useEffect(() => void (textCount && reload()), [textCount, reload]);
+  return useMemo(() => {
+    if (!shown) return null;
+    const draftId = chosen?.startsWith(DRAFT) ? chosen.slice(DRAFT.length) : null;
+    const chooseDraft = (id: string | null, textId?: string): void => {
+      shown.chooseText(id ? DRAFT + id : (textId ?? null));
+      reload();
+    };
+    const own = drafts?.filter(({ isChairsText }) => isChairsText) ?? [];
+    const hidden = draftId ? { boardItem: undefined, draftedId: undefined } : {};
+    return { ...shown, ...hidden, drafts: own, draftId, chooseDraft, reloadDrafts: reload };
+  }, [shown, chosen, drafts, reload]);
+}
+
+/** The API returns the seats in the order of the conference, which can follow another language than this page. */
+const withSortedSeats = (roundTable: RoundTable): RoundTable => ({
+  ...roundTable,
+  seats: sortByName(roundTable.seats, ({ delegation }) => delegation),
+});
+
+function contextValue(
+  roundTable: RoundTable,
+  chosen: string | null,
+  chooseText: (id: string | null) => void,
+): RoundTableContextValue {
+  const texts = roundTable.agendaItems.flatMap(({ recommendations }) => recommendations);
+  const ballots = texts
+    .flatMap((text) => text.ballots.map((ballot) => ({ ...ballot, textId: text.id })))
+    .toSorted((a, b) => (a.openedAt < b.openedAt ? -1 : 1));
+  const voting = ballots.find(({ state }) => TAKES_VOTES.includes(state));
+  const waiting = ballots.findLast(({ state }) => state === "CLOSED");
+  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
+  const focused = focusedText(roundTable);
+  const currentTextId =
+    (voting ?? waiting)?.textId ?? (chosenHere ?? focused ?? (item && textToDecide(item, roundTable.kind)))?.id ?? null;
+  const chosenText = texts.find(({ id }) => id === chosen);
+  const chosenBoard = roundTable.agendaItems.find(({ breakout }) => breakout?.id === chosen);
+  const isElsewhere = voting ?? waiting ?? chosenBoard ?? (chosenText !== focused && chosenText);
+  return {
+    roundTable,
+    seats: new Map(roundTable.seats.map((seat) => [seat.delegation.id, seat])),
+    liveBallotId: (voting ?? waiting)?.id ?? null,
+    isVoting: voting !== undefined,
+    mayPreside: roundTable.myAdmission.mayPreside,
+    currentTextId,
+    textId: chosenText?.id ?? currentTextId ?? item?.recommendations[0]?.id ?? null,
+    boardItem:
+      voting || waiting || chosenText
+        ? undefined
+        : (chosenBoard ?? (item?.breakout?.isOpen && !focused ? item : undefined)),
+    draftedId: isElsewhere ? undefined : focused?.id,
+    chooseText,
+  };
+}
+
+/** The first text that is not decided, or else one that can still go to the plenary or have another round. */
+function textToDecide({ recommendations }: Item, kind: RoundTable["kind"]): Text | undefined {
+  return (
+    recommendations.find(({ state }) => state === "UNDER_CONSIDERATION") ??
+    recommendations.find(({ state }) => state === "PROPOSED") ??
+    (kind === "REGIONAL" ? recommendations.find(({ state }) => state === "ADOPTED") : undefined) ??
+    recommendations.find(({ state }) => state === "NOT_ADOPTED")
+  );
+}

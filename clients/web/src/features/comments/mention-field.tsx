@@ -1,0 +1,104 @@
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
+import { t } from "../../messages/messages.js";
+import { searchable, sortNames } from "../../parts/names.js";
+import { useDiscussion } from "./discussion.js";
+
+const MOST_OPTIONS = 6;
+/** What stands between an `@` and the caret, unless the `@` belongs to an e-mail address. */
+const BEGUN_NAME = /(?<![\p{Script=Latin}\p{N}_%+@])@((?:[^@\s][^@\n]{0,60})?)$/u;
+
+interface MentionFieldProps {
+  readonly id: string;
+  readonly name: string;
+  readonly text: string;
+  readonly write: (text: string) => void;
+}
+
+/** A field for a comment. After `@` it offers the delegations: arrows choose, Enter or a touch takes one, Escape closes. */
+export function MentionField({ id, name, text, write }: MentionFieldProps) {
+  const { names } = useDiscussion();
+  const field = useRef<HTMLTextAreaElement>(null);
+  /** The caret after the last letter that was typed; null while nothing is offered. */
+  const [caret, setCaret] = useState<number | null>(null);
+  const [active, setActive] = useState(0);
+  const nextCaret = useRef<number | null>(null);
+  useLayoutEffect(() => {
+    if (nextCaret.current !== null) field.current!.setSelectionRange(nextCaret.current, nextCaret.current);
+    nextCaret.current = null;
+  }, [text]);
+  const begun = caret === null ? undefined : BEGUN_NAME.exec(text.slice(0, caret))?.[1];
+  const options = begun === undefined ? [] : matchingNames([...names.values()], begun);
+  const choose = (option: string): void => {
+    const before = `${text.slice(0, caret! - begun!.length)}${option} `;
+    nextCaret.current = before.length;
+    write(before + text.slice(caret!).replace(/^ /, ""));
+    setCaret(null);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (options.length === 0 || event.nativeEvent.isComposing) return;
+    const step = { ArrowDown: 1, ArrowUp: options.length - 1 }[event.key];
+    if (step !== undefined) setActive((active + step) % options.length);
+    else if (event.key === "Enter") choose(options[active] ?? options[0]!);
+    else if (/^(Escape|ArrowLeft|ArrowRight|Home|End)$/.test(event.key)) setCaret(null);
+    if (step !== undefined || event.key === "Enter" || event.key === "Escape") event.preventDefault();
+  };
+  return (
+    <div>
+      <textarea
+        ref={field}
+        id={id}
+        name={name}
+        rows={3}
+        dir="auto"
+        value={text}
+        aria-autocomplete="list"
+        aria-controls={options.length > 0 ? `${id}-names` : undefined}
+        aria-activedescendant={options.length > 0 ? `${id}-${active}` : undefined}
+        onChange={({ target }) => {
+          write(target.value);
+          setCaret(target.selectionStart);
+          setActive(0);
+        }}
+        onKeyDown={onKeyDown}
+        onClick={() => setCaret(null)}
+      />
+      {options.length > 0 && <Options id={id} options={options} active={active} choose={choose} />}
+    </div>
+  );
+}
+
+interface OptionsProps {
+  readonly id: string;
+  readonly options: readonly string[];
+  readonly active: number;
+  readonly choose: (option: string) => void;
+}
+
+/** A press does not take the focus from the field, so the keyboard of a phone stays. */
+function Options({ id, options, active, choose }: OptionsProps) {
+  return (
+    <ul id={`${id}-names`} className="mention-options" role="listbox" aria-label={t("comments.delegations")}>
+      {options.map((option, index) => (
+        <li
+          key={option}
+          id={`${id}-${index}`}
+          role="option"
+          aria-selected={index === active}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => choose(option)}
+        >
+          <bdi>{option}</bdi>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Returns the names that begin with the typed letters, then those in which a later word does, or the word after an Arabic article. */
+function matchingNames(names: readonly string[], typed: string): string[] {
+  const letters = searchable(typed);
+  const sorted = sortNames(names);
+  const begins = (name: string): boolean => searchable(name).startsWith(letters);
+  const hasWord = (name: string): boolean => ` ${searchable(name)}`.replace(/[-(]| ال/g, " ").includes(` ${letters}`);
+  return [...sorted.filter(begins), ...sorted.filter((name) => !begins(name) && hasWord(name))].slice(0, MOST_OPTIONS);
+}

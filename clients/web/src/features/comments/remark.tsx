@@ -1,0 +1,172 @@
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { CommentsSupportDocument, CommentsWithdrawDocument } from "../../api/generated/comments.js";
+import { list } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { useTimes } from "../../parts/app-context.js";
+import { Icon } from "../../parts/icon.js";
+import { Problem } from "../../parts/problem.js";
+import { useDraft } from "../../parts/use-draft.js";
+import { editDraft, EditForm } from "./comment-forms.js";
+import { useDiscussion } from "./discussion.js";
+import { anchorStateOf, type Comment, cutAt } from "./threads.js";
+
+/** More supporters are only counted. */
+const MOST_NAMES = 4;
+
+/** The targets that were shown. A comment that is folded and unfolded must not take the focus again. */
+const shownTargets = new WeakSet<object>();
+
+/** One comment with its actions. `children`: the actions of its thread, which stand in the same row. */
+export function Remark({ comment, children }: { readonly comment: Comment; readonly children?: ReactNode }) {
+  const { textId, names, reading, target } = useDiscussion();
+  const times = useTimes();
+  const { id, body, postedAt, editedAt } = comment;
+  const element = useRef<HTMLDivElement>(null);
+  const [isEditing, setEditing] = useState(false);
+  const draft = useDraft(editDraft(textId, id));
+  const { watch } = reading;
+  const isUnread = reading.unread.includes(id);
+  useEffect(() => (isUnread ? watch(id, element.current!) : undefined), [isUnread, watch, id]);
+  useEffect(() => {
+    if (target?.id !== id || shownTargets.has(target)) return;
+    shownTargets.add(target);
+    element.current!.scrollIntoView({ block: "center" });
+    element.current!.focus({ preventScroll: true });
+  }, [target, id]);
+  const edit = (): void => {
+    setEditing(true);
+    requestAnimationFrame(() => document.getElementsByName(draft.name)[0]?.focus());
+  };
+  const keepFocus = (): void => element.current?.focus({ preventScroll: true });
+  const close = (): void => {
+    setEditing(false);
+    keepFocus();
+  };
+  const showsForm = body !== null && (isEditing || draft.key !== "");
+  return (
+    <div
+      ref={element}
+      id={`comment-${id}`}
+      className="comment"
+      tabIndex={-1}
+      data-target={target?.id === id || undefined}
+    >
+      <p className="remark-head">
+        <bdi>{nameOfAuthor(comment, names)}</bdi> <span className="quiet">{times.moment(postedAt)}</span>{" "}
+        {editedAt && body !== null && <span className="quiet">{t("comments.edited")}</span>}{" "}
+        {reading.fresh.has(id) && body !== null && <span className="unread">{t("comments.isNew")}</span>}
+      </p>
+      <Quote comment={comment} />
+      {showsForm ? (
+        <EditForm comment={comment} onOpen={() => setEditing(true)} onClose={close} />
+      ) : (
+        <>
+          <Body comment={comment} />
+          <Actions comment={comment} edit={edit} onWithdrawn={keepFocus}>
+            {children}
+          </Actions>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Quote({ comment }: { readonly comment: Comment }) {
+  const state = anchorStateOf(comment, useDiscussion().paragraphs);
+  return (
+    <>
+      {comment.quote !== null && (
+        <blockquote dir="auto" lang={comment.quoteLocale?.toLowerCase()}>
+          {comment.quote}
+        </blockquote>
+      )}
+      {state === "WORDS_GONE" && <p className="remark-gone">{t("comments.wordsGone")}</p>}
+      {state === "PARAGRAPH_GONE" && <p className="remark-gone">{t("comments.paragraphGone")}</p>}
+    </>
+  );
+}
+
+function Body({ comment: { body, locale, mentions } }: { readonly comment: Comment }) {
+  if (body === null) return <p className="quiet">{t("comments.withdrawn")}</p>;
+  const direction = locale === "AR" ? "rtl" : "ltr";
+  return (
+    <p dir={locale ? direction : "auto"} lang={locale?.toLowerCase()} className="remark-body">
+      {cutAt(body, mentions).map((piece, index) =>
+        index % 2 === 0 ? (
+          piece
+        ) : (
+          <bdi key={index} className="mention">
+            {piece}
+          </bdi>
+        ),
+      )}
+    </p>
+  );
+}
+
+interface ActionsProps {
+  readonly comment: Comment;
+  readonly edit: () => void;
+  readonly onWithdrawn: () => void;
+  readonly children: ReactNode;
+}
+
+function Actions({
+  comment: { id: commentId, author, body, supporterIds },
+  edit,
+  onWithdrawn,
+  children,
+}: ActionsProps) {
+  const { user, names, isOver } = useDiscussion();
+  const support = useAction(CommentsSupportDocument);
+  const withdraw = useAction(CommentsWithdrawDocument);
+  const isOwn = body !== null && author.id === user.participationId;
+  const maySupport = body !== null && !isOver && user.delegationId && user.delegationId !== author.delegation?.id;
+  const isSupported = supporterIds.includes(user.delegationId ?? "");
+  const withdrawNow = async (): Promise<void> => {
+    if ((await withdraw.run({ input: { commentId } }))?.kind === "done") onWithdrawn();
+  };
+  return (
+    <>
+      {body !== null && supporterIds.length > 0 && (
+        <p className="quiet small">
+          {supporterIds.length > MOST_NAMES
+            ? t("comments.supportCount", { count: supporterIds.length })
+            : t("comments.supporters", { names: list(supporterIds.flatMap((id) => names.get(id) ?? [])) })}
+        </p>
+      )}
+      <p className="remark-actions">
+        {maySupport && (
+          <button
+            type="button"
+            className="button is-small is-plain"
+            aria-pressed={isSupported}
+            onClick={() => void support.run({ input: { commentId, isSupported: !isSupported } })}
+          >
+            {isSupported && <Icon name="check" />}
+            {t("comments.support")}
+          </button>
+        )}
+        {children}
+        {isOwn && !isOver && <ActionButton label={t("comments.edit")} onClick={edit} />}
+        {isOwn && <ActionButton label={t("comments.withdraw")} onClick={withdrawNow} />}
+      </p>
+      <Problem message={support.problem ?? withdraw.problem} />
+    </>
+  );
+}
+
+/** It stays enabled while its action runs, so that it keeps the focus. The action ignores a second press. */
+export function ActionButton({ label, onClick }: { readonly label: string; readonly onClick: () => unknown }) {
+  return (
+    <button type="button" className="button is-small is-plain" onClick={() => void onClick()}>
+      {label}
+    </button>
+  );
+}
+
+/** Returns the delegation of the author, or the name of somebody without one. */
+export function nameOfAuthor({ author }: Comment, names: ReadonlyMap<string, string>): string {
+  return names.get(author.delegation?.id ?? "") ?? author.displayName;
+}

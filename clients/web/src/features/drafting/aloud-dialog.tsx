@@ -1,0 +1,130 @@
+import { useState } from "react";
+import { DraftingEnterAmendmentDocument, DraftingWithdrawAmendmentDocument } from "../../api/generated/drafting.js";
+import { locale, t } from "../../messages/messages.js";
+import { enumLabel, useAction } from "../../parts/action.js";
+import { nameOf } from "../../parts/names.js";
+import { Problem } from "../../parts/problem.js";
+import { type DraftField, useDraft } from "../../parts/use-draft.js";
+import { useHeld } from "../../parts/use-held.js";
+import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useSend } from "../../parts/use-send.js";
+import { useReportChange } from "../chair/undo.js";
+import { useDesk } from "./chair-context.js";
+import { useDelegationField } from "./delegation-field.js";
+import { numberIn } from "./labels.js";
+import type { Passage } from "./outline.js";
+
+const KINDS = ["REPLACE", "DELETE", "ADD", "TITLE"] as const;
+type Kind = (typeof KINDS)[number];
+
+/** Enters an amendment that a delegation has proposed aloud. It stays with its paragraph if the chair goes on. */
+export function AloudDialog({ paragraphId, onClose }: Closable & { readonly paragraphId: string }) {
+  const { outline, feed } = useDesk();
+  const { id: recommendationId, currentVersion: version } = outline.text;
+  const current = outline.passages.find(({ id }) => id === paragraphId);
+  const passage = useHeld(current, () => !current)!;
+  const enter = useAction(DraftingEnterAmendmentDocument);
+  const sendLater = useSend();
+  const report = useReportChange();
+  const [kind, setKind] = useState<Kind>("REPLACE");
+  const { field, delegation } = useDelegationField(enter.reset);
+  const wording = version.original.find((one) => one.paragraphId === paragraphId)?.text ?? "";
+  const present = { REPLACE: wording, DELETE: wording, ADD: "", TITLE: version.title }[kind];
+  const draft = useDraft(`aloud ${kind} ${paragraphId}`, present);
+  const [isUnchanged, setUnchanged] = useState(false);
+  const isRevised = draft.before !== draft.present;
+  const send = async () => {
+    const isSame = kind !== "DELETE" && draft.text.trim() === present.trim();
+    setUnchanged(isSame);
+    if (!delegation || isRevised || isSame) return null;
+    const change = changeOf(kind, passage, draft.text.trim());
+    const input = { recommendationId, expectedVersion: version.number, onBehalfOfId: delegation.id, ...change };
+    const outcome = await enter.run({ input: { ...input, idempotencyKey: enter.key() } });
+    if (outcome?.kind !== "done") return outcome;
+    draft.remove();
+    const entered = { input: { amendmentId: outcome.success.amendment.id } };
+    report(t("drafting.aloud.entered", { name: nameOf(delegation) }), () =>
+      sendLater(DraftingWithdrawAmendmentDocument, entered),
+    );
+    void feed.refresh();
+    return outcome;
+  };
+  const changed = (): void => {
+    enter.reset();
+    setUnchanged(false);
+  };
+  return (
+    <FormDialog
+      title={t("drafting.aloud.title")}
+      label={t("drafting.aloud.send")}
+      action={enter}
+      onSend={send}
+      onClose={onClose}
+    >
+      <Kinds kind={kind} onChoose={(one) => (setKind(one), changed())} />
+      {isRevised && <Revised draft={draft} />}
+      <label>
+        {t(`drafting.aloud.field.${kind}`, { number: numberIn(passage) })}
+        <textarea
+          name={draft.name}
+          rows={5}
+          dir="auto"
+          lang={version.originalLocale.toLowerCase()}
+          readOnly={kind === "DELETE"}
+          value={draft.text}
+          onChange={({ target }) => (draft.write(target.value), changed())}
+        />
+      </label>
+      {version.originalLocale !== locale() && (
+        <p className="small">
+          {t("drafting.aloud.language", { language: enumLabel("language", version.originalLocale) })}
+        </p>
+      )}
+      {field}
+      <Problem message={isUnchanged ? t("drafting.aloud.unchanged") : null} />
+    </FormDialog>
+  );
+}
+
+function changeOf(kind: Kind, { id, own }: Passage, text: string) {
+  if (kind === "TITLE") return { title: text };
+  if (kind === "ADD") return { kind, afterParagraphId: id, paragraphKind: own.paragraph!.kind, text };
+  return kind === "DELETE" ? { kind, paragraphId: id } : { kind, paragraphId: id, text };
+}
+
+/** Buttons instead of radio buttons, so that the dialog opens with the cursor in the wording. */
+function Kinds({ kind, onChoose }: { readonly kind: Kind; readonly onChoose: (kind: Kind) => void }) {
+  return (
+    <div className="aloud-kinds" role="group" aria-label={t("drafting.change")}>
+      {KINDS.map((one) => (
+        <button
+          key={one}
+          type="button"
+          className="button is-small"
+          aria-pressed={one === kind}
+          onClick={() => onChoose(one)}
+        >
+          {t(`drafting.aloud.${one}`)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** A wording that was typed over an older one would take back what has been agreed since. */
+function Revised({ draft }: { readonly draft: DraftField }) {
+  return (
+    <div className="notice is-warning" role="alert">
+      <p>{t("drafting.aloud.revised")}</p>
+      <p dir="auto">{draft.present}</p>
+      <p className="row-of-buttons">
+        <button type="button" className="button is-small" onClick={draft.remove}>
+          {t("drafting.aloud.startAgain")}
+        </button>
+        <button type="button" className="button is-small" onClick={draft.update}>
+          {t("drafting.aloud.keep")}
+        </button>
+      </p>
+    </div>
+  );
+}

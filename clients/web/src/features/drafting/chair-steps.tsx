@@ -1,0 +1,128 @@
+import { useState } from "react";
+import { t } from "../../messages/messages.js";
+import { useDialogs } from "../../parts/dialog.js";
+import { Icon } from "../../parts/icon.js";
+import { NotAdmissibleDialog } from "../chair/not-admissible-dialog.js";
+import { ReturnDialog } from "../drafting-group/lazy-groups.js";
+import type { WithPageParts } from "../chair/page-parts.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { numberOf, useText } from "../chair/text-query.js";
+import type { OtherStep, TextDetails } from "../chair/types.js";
+import { LastChange } from "../chair/undo.js";
+import type { Desk } from "./chair-context.js";
+import { type DraftingStep, draftingStep, mayAgree, PLACES } from "./drafting-step.js";
+import { nameOfChange, numberIn } from "./labels.js";
+import { useChairActions } from "./use-chair-actions.js";
+
+interface DraftingStepsProps extends WithPageParts {
+  readonly id: string;
+  /** Null while the brackets load. The other steps work without them. */
+  readonly desk: Desk | null;
+}
+
+/** The bar at the bottom, with the steps that lead through the paragraphs. */
+export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
+  const { roundTable, mayPreside } = useRoundTable();
+  const { text } = useText(mayPreside ? id : null);
+  const first = useOtherSteps(id, desk);
+  if (!mayPreside || (roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair))
+    return <page.Steps roundTable={roundTable} />;
+  return (
+    <footer className="steps" aria-label={t("steps.title")}>
+      <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
+      <ol className="track">{desk && <Track desk={desk} text={text} page={page} />}</ol>
+      <LastChange />
+    </footer>
+  );
+}
+
+interface TrackProps extends WithPageParts {
+  readonly desk: Desk;
+  /** What the dialog of a ballot needs. */
+  readonly text: TextDetails | null;
+}
+
+function Track({ desk, text, page }: TrackProps) {
+  const actions = useChairActions();
+  const openDialog = useDialogs();
+  const { quorum } = useRoundTable().roundTable;
+  const [isBusy, setBusy] = useState(false);
+  const { focus } = desk.outline;
+  const step = draftingStep(desk.outline);
+  const place = PLACES[step.kind];
+  const amendmentId = "change" in step ? step.change.amendment.id : null;
+  const amendment = text?.amendments.find(({ id }) => id === amendmentId);
+  const isLoading = step.kind === "vote" ? !amendment : step.kind === "voteOnText" && !text;
+  // A drafting group need not adopt its copy.
+  const givesBack = step.kind === "voteOnText" && !!text?.copyFor;
+  const run = async (): Promise<void> => {
+    setBusy(true);
+    if (step.kind === "agree") await actions.agree(desk, step.change);
+    else if (step.kind === "mark") await actions.mark(desk, step.passage, true);
+    else if (step.kind === "takeUp") await actions.takeUp(desk, step.passage);
+    else if (givesBack)
+      openDialog((close) => <ReturnDialog textId={text.id} label={t("drafting.giveBack")} onClose={close} />);
+    else openDialog((close) => <page.VoteDialog text={text!} amendmentId={amendmentId} onClose={close} />);
+    setBusy(false);
+  };
+  const number = focus ? numberIn(focus) : "";
+  const lacksQuorum = step.kind === "agree" && !quorum.isMet;
+  return [1, 2, 3].map((one) => (
+    <li key={one} data-now={one === place || undefined}>
+      {one === place && lacksQuorum && (
+        <p className="drafting-no-quorum" role="status">
+          {t("drafting.noQuorum", { present: quorum.presentCount, required: quorum.requiredCount })}
+        </p>
+      )}
+      {one === place && !lacksQuorum && (
+        <page.StepButton
+          key={`${step.kind} ${amendmentId}`}
+          label={givesBack ? `${t("drafting.giveBack")} …` : labelOf(step, (amendment?.contradictions.length ?? 0) > 0)}
+          isBusy={isBusy || isLoading}
+          onPress={() => void run()}
+        />
+      )}
+      {one === 1 && place > 1 && (
+        <>
+          <Icon name="check" /> {t("drafting.isTakenUp", { number })}
+        </>
+      )}
+      {one === 3 && amendmentId && <span className="later">{t("drafting.step.mark", { number })}</span>}
+    </li>
+  ));
+}
+
+function labelOf(step: DraftingStep, isContradicted: boolean): string {
+  if ("passage" in step) return t(`drafting.step.${step.kind}`, { number: numberIn(step.passage) });
+  if (!("change" in step)) return t("steps.voteOnText");
+  const kind = step.kind === "vote" && isContradicted ? "decide" : step.kind;
+  return t(`drafting.step.${kind}`, { change: nameOfChange(step.change) });
+}
+
+/** With these, the chair agrees changes in another order or rules them out, undoes an agreement later, or leaves. */
+function useOtherSteps(id: string, desk: Desk | null): readonly OtherStep[] {
+  const { agree, undoAgreement, leave } = useChairActions();
+  const { quorum } = useRoundTable().roundTable;
+  const openDialog = useDialogs();
+  const focus = desk?.outline.focus;
+  const leaving: OtherStep = [true, t("drafting.leave"), () => leave(id, focus?.id ?? null)];
+  if (!desk) return [leaving];
+  const step = draftingStep(desk.outline);
+  const undoable = desk.outline.text.undoableAgreement;
+  const onChanges = (focus?.changes ?? []).flatMap((change): OtherStep[] => {
+    const { amendment } = change;
+    const isNext = step.kind === "agree" && step.change === change;
+    // The number tells two changes of one delegation apart.
+    const name = { change: `${nameOfChange(change)} (${numberOf(amendment)})` };
+    const ruleOut = (): void => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />);
+    return [
+      [quorum.isMet && mayAgree(change) && !isNext, t("drafting.step.agree", name), () => agree(desk, change)],
+      [amendment.state === "PROPOSED", t("drafting.ruleOut", name), ruleOut],
+    ];
+  });
+  return [
+    ...onChanges,
+    [undoable !== null, t("drafting.undoAgreement"), () => undoAgreement(desk, undoable!.id)],
+    leaving,
+  ];
+}

@@ -1,0 +1,202 @@
+import { Fragment, useEffect } from "react";
+import { list } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { Commented, ParagraphComments } from "../comments/paragraph-comments.js";
+import { NewComments, TextComments } from "../comments/text-comments.js";
+import { useDialogs } from "../../parts/dialog.js";
+import { Icon } from "../../parts/icon.js";
+import { nameOf } from "../../parts/names.js";
+import { DraftingGroups } from "../drafting-group/lazy-groups.js";
+import type { WithPageParts } from "../chair/page-parts.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { useText } from "../chair/text-query.js";
+import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
+import { AloudDialog } from "./aloud-dialog.js";
+import { Count, PassageState } from "./brackets.js";
+import { useDesk } from "./chair-context.js";
+import { QuotedBrackets, TextDiscussion } from "./commented-text.js";
+import { draftingStep, mayAgree } from "./drafting-step.js";
+import { headingOf, numberIn, someOf } from "./labels.js";
+import { type Change, type Passage, wordingOf } from "./outline.js";
+import { PositionDialog } from "./position-dialog.js";
+import { useChairActions } from "./use-chair-actions.js";
+
+/** The whole text with its brackets and comments. The paragraph in focus has the positions on its changes. */
+export function ChairText({ page }: WithPageParts) {
+  const { text, focus } = useDesk().outline;
+  const { roundTable, mayPreside } = useRoundTable();
+  const { text: details } = useText(text.id);
+  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+  const own = roundTable.myAdmission.delegation;
+  const user = {
+    participationId: roundTable.conference.myParticipation?.id,
+    delegationId: own?.kind === "MEMBER" ? own.id : undefined,
+    isStaff: true,
+  };
+  const focusId = focus?.id;
+  useEffect(() => {
+    // Somebody who is typing a comment stays where they are.
+    if (focusId && !document.activeElement?.matches("main textarea")) showPassage(focusId);
+  }, [focusId]);
+  return (
+    <TextDiscussion text={text} roundTable={roundTable} user={user}>
+      <header className="drafting-lead">
+        <div>
+          {item && <p className="quiet small">{t("drafting.item", { number: item.position, title: item.title })}</p>}
+          <h1 dir="auto">{wordingOf(text.negotiatingText.title)}</h1>
+        </div>
+        <div className="drafting-lead-margin">
+          <h2>{t("drafting.comments")}</h2>
+          <NewComments />
+        </div>
+      </header>
+      <div className="drafting-polls">
+        <page.StrawPolls />
+        {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
+      </div>
+      <Commented className="drafted">{(isBeside) => <Passages isBeside={isBeside} />}</Commented>
+      <TextComments className="stack" />
+    </TextDiscussion>
+  );
+}
+
+/** Scrolls to a paragraph and returns its element. */
+export function showPassage(id: string): HTMLElement | null {
+  const element = document.getElementById(`passage-${id}`);
+  element?.scrollIntoView({ block: element.offsetHeight > innerHeight / 2 ? "start" : "center" });
+  return element;
+}
+
+function Passages({ isBeside }: { readonly isBeside: boolean }) {
+  const desk = useDesk();
+  const { passages, focus, amendments } = desk.outline;
+  const { mayPreside } = useRoundTable();
+  const { takeUp } = useChairActions();
+  return passages.map((passage) => (
+    <Fragment key={passage.id}>
+      <div className="drafted-passage" id={`passage-${passage.id}`} tabIndex={-1}>
+        {passage === focus ? (
+          <InFocus passage={passage} />
+        ) : (
+          <>
+            <QuotedBrackets passage={passage} open={amendments} />
+            {passage.isAgreed && <PassageState passage={passage} />}
+          </>
+        )}
+      </div>
+      <ParagraphComments
+        paragraphId={passage.id}
+        number={passage.own.paragraph!.number}
+        isPreambular={passage.own.paragraph!.kind === "PREAMBULAR"}
+        isBeside={isBeside}
+      >
+        {mayPreside && passage !== focus && (
+          <button
+            type="button"
+            className="button is-small is-plain"
+            aria-label={t("drafting.step.takeUp", { number: numberIn(passage) })}
+            onClick={() => void takeUp(desk, passage)}
+          >
+            {t("drafting.takeUp")}
+          </button>
+        )}
+      </ParagraphComments>
+    </Fragment>
+  ));
+}
+
+function InFocus({ passage }: { readonly passage: Passage }) {
+  const desk = useDesk();
+  const { text, amendments } = desk.outline;
+  const { mayPreside } = useRoundTable();
+  const { mark } = useChairActions();
+  const openDialog = useDialogs();
+  const { id, own, changes } = passage;
+  const step = draftingStep(desk.outline);
+  const next = "change" in step ? step.change : undefined;
+  const enter = (): void => openDialog((close) => <AloudDialog paragraphId={id} onClose={close} />);
+  const note = (): void =>
+    openDialog((close) => <PositionDialog paragraphId={id} firstId={next!.amendment.id} onClose={close} />);
+  return (
+    <>
+      <b className="in-focus-label number">
+        <bdi>{own.paragraph!.label}</bdi>
+      </b>
+      <section className="in-focus" aria-label={t("drafting.paragraph", { number: numberIn(passage) })}>
+        <header>
+          <span className="in-focus-mark">
+            <Icon name="now" /> {t("drafting.onAllScreens")}
+          </span>
+          <PassageState passage={passage} />
+        </header>
+        <QuotedBrackets passage={passage} open={amendments} hasLabel={false} />
+        {changes.length > 0 && <Positions changes={changes} next={next} />}
+        <footer>
+          <button type="button" className="button is-small" onClick={enter}>
+            <Icon name="speaker" /> {t("drafting.aloud.title")}
+          </button>
+          {next && (
+            <button type="button" className="button is-small" onClick={note}>
+              {t("drafting.note.title")}
+            </button>
+          )}
+          {mayPreside && passage.isAgreed && (
+            <button type="button" className="button is-small" onClick={() => void mark(desk, passage, false)}>
+              {t("drafting.reopen")}
+            </button>
+          )}
+          <AskAboutParagraph text={text} paragraphId={id} number={own.paragraph!.number} wording={wordingOf(own)} />
+        </footer>
+      </section>
+    </>
+  );
+}
+
+function Positions({ changes, next }: { readonly changes: readonly Change[]; readonly next: Change | undefined }) {
+  const { seats } = useRoundTable();
+  const names = (ids: readonly string[]) => {
+    const all = ids.flatMap((id) => (seats.has(id) ? nameOf(seats.get(id)!.delegation) : []));
+    if (someOf(all) === list(all)) return <small>{list(all)}</small>;
+    return (
+      <details>
+        <summary>
+          <small>{someOf(all)}</small>
+        </summary>
+        <small>{list(all)}</small>
+      </details>
+    );
+  };
+  return (
+    <table className="positions">
+      <thead className="unseen">
+        <tr>
+          <th scope="col">{t("drafting.change")}</th>
+          <th scope="col">{t("drafting.stance.SUPPORT")}</th>
+          <th scope="col">{t("drafting.stance.OPPOSE")}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {changes.map((change) => {
+          const { id, supporterIds, opponentIds } = change.amendment;
+          const { words, note } = headingOf(change);
+          return (
+            <tr key={id} data-next={change === next || undefined}>
+              <th scope="row">
+                <bdi>{words}</bdi>
+                <small>{note}</small>
+              </th>
+              <td>
+                <Count stance="SUPPORT" count={supporterIds.length} />
+                {names(supporterIds)}
+              </td>
+              <td>
+                <Count stance="OPPOSE" count={opponentIds.length} />
+                {mayAgree(change) ? <small>{t("drafting.mayAgree")}</small> : names(opponentIds)}
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

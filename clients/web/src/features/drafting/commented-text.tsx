@@ -1,0 +1,30 @@
+import { type ComponentProps, useMemo } from "react";
+import { locale } from "../../messages/messages.js";
+import { Discussion, useDiscussion } from "../comments/discussion.js";
+import { findQuote } from "../comments/threads.js";
+import { Brackets } from "./brackets.js";
+import type { Text } from "./drafting-state.js";
+import { wordingOf } from "./outline.js";
+
+type DiscussionProps = Omit<ComponentProps<typeof Discussion>, "textId" | "version">;
+
+/** Loads the comments on a text for the components inside. */
+export function TextDiscussion({ text, ...props }: DiscussionProps & { readonly text: Text }) {
+  const version = useMemo(() => {
+    const paragraphs = text.negotiatingText.paragraphs
+      .filter((line) => line.kind === "CURRENT" && line.locale === locale())
+      .map((line) => ({ paragraphId: line.anchorId, text: wordingOf(line) }));
+    return { ...text.currentVersion, paragraphs };
+  }, [text]);
+  return <Discussion {...props} textId={text.id} version={version} />;
+}
+
+/** Like `Brackets`, with marks on the words that an open thread quotes. */
+export function QuotedBrackets(props: Omit<ComponentProps<typeof Brackets>, "quoted">) {
+  const { id, own } = props.passage;
+  const quoted = (useDiscussion().threads.get(id) ?? []).flatMap(
+    ({ first: { quote, quoteStart, resolvedAt } }) =>
+      (quote !== null && !resolvedAt ? findQuote(wordingOf(own), quote, quoteStart ?? 0) : null) ?? [],
+  );
+  return <Brackets {...props} quoted={quoted} />;
+}

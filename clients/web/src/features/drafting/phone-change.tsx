@@ -1,0 +1,87 @@
+import { useId, useRef, useState } from "react";
+import { DraftingTakePositionDocument } from "../../api/generated/drafting.js";
+import type { Stance } from "../../api/generated/types.js";
+import { t } from "../../messages/messages.js";
+import { Mark } from "../../parts/ballot/mark.js";
+import { Problem } from "../../parts/problem.js";
+import { useSend } from "../../parts/use-send.js";
+import { EnteredByStaff } from "../amendments/entered-by-staff.js";
+import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
+import type { DraftingFeed } from "./drafting-feed.js";
+import { stanceOf } from "./drafting-state.js";
+import { headingOf } from "./labels.js";
+import type { Change } from "./outline.js";
+
+interface ChangeRowProps {
+  readonly change: Change;
+  readonly feed: DraftingFeed;
+  readonly viewer: Viewer;
+}
+
+/** A change with its counts. A button is pressed only when the server has the position. */
+export function ChangeRow({ change, feed, viewer }: ChangeRowProps) {
+  const { supporterIds, opponentIds } = change.amendment;
+  const { words, note } = headingOf(change);
+  const { recorded, isSending, problem, tap } = usePosition(change, feed, viewer.delegation.id);
+  const heading = useId();
+  const support = t("drafting.count.SUPPORT", { count: supporterIds.length });
+  const opposition =
+    opponentIds.length > 0 ? t("drafting.count.OPPOSE", { count: opponentIds.length }) : t("drafting.nobodyOpposes");
+  return (
+    <li>
+      <div className="drafting-change" role="group" aria-labelledby={heading} aria-busy={isSending}>
+        <div>
+          <p id={heading}>
+            <b>
+              <bdi>{words}</bdi>
+            </b>{" "}
+            <small>{note}</small>
+          </p>
+          <small className="number">{isSending ? t("drafting.sending") : `${support} · ${opposition}`}</small>
+        </div>
+        {maySpeakForDelegation(viewer) &&
+          (["SUPPORT", "OPPOSE"] as const).map((stance) => (
+            <button key={stance} type="button" aria-pressed={recorded === stance} onClick={() => void tap(stance)}>
+              <Mark kind={stance === "SUPPORT" ? "FOR" : "AGAINST"} />
+              {t(`drafting.stance.${stance}`)}
+            </button>
+          ))}
+      </div>
+      <Problem message={problem} />
+      {change.amendments.map((one) => (
+        <EnteredByStaff key={one.id} amendment={one} viewer={viewer} />
+      ))}
+    </li>
+  );
+}
+
+/** Sends one position at a time. A tap during a request counts from the position that is being sent. */
+function usePosition({ amendment, amendments }: Change, feed: DraftingFeed, delegationId: string) {
+  const send = useSend();
+  const recorded = stanceOf(amendment, delegationId);
+  /** Undefined while nothing is being sent. */
+  const wanted = useRef<Stance | null | undefined>(undefined);
+  const [isSending, setSending] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const tap = async (tapped: Stance): Promise<void> => {
+    const isWaiting = wanted.current !== undefined;
+    wanted.current = (isWaiting ? wanted.current : recorded) === tapped ? null : tapped;
+    if (isWaiting) return;
+    setSending(true);
+    setProblem(null);
+    for (let stance: Stance | null | undefined; stance !== wanted.current;) {
+      stance = wanted.current;
+      const confirm = feed.expect({ amendmentIds: amendments.map(({ id }) => id), delegationId, stance });
+      const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance };
+      const outcome = await send(DraftingTakePositionDocument, { input });
+      if (outcome.kind !== "done") {
+        setProblem(outcome.message);
+        break;
+      }
+      confirm();
+    }
+    wanted.current = undefined;
+    setSending(false);
+  };
+  return { recorded, isSending, problem, tap };
+}

@@ -1,0 +1,152 @@
+import "./phone.css";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { t } from "../../messages/messages.js";
+import { announce } from "../../parts/announcer.js";
+import { useApp, useFeed } from "../../parts/app-context.js";
+import { Loading } from "../../parts/loading.js";
+import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
+import { SHORT_SPREAD } from "../../parts/use-round-table-query.js";
+import AmendmentForm from "../amendments/amendment-form.js";
+import { useCachedBallot } from "../delegation/ballot-query.js";
+import { useText } from "../delegation/text-query.js";
+import type { Viewer } from "../delegation/viewer.js";
+import { Brackets, PassageState, progressOf } from "./brackets.js";
+import { TextDiscussion } from "./commented-text.js";
+import type { DraftingFeed } from "./drafting-feed.js";
+import { numberIn } from "./labels.js";
+import { type Outline, wordingOf } from "./outline.js";
+import { PassageView } from "./phone-passage.js";
+import { useDrafting } from "./use-drafting.js";
+
+interface PhoneProps {
+  readonly id: string;
+  readonly viewer: Viewer;
+  /** The last ballot on the item. */
+  readonly ballotId: string | undefined;
+  readonly cardOf: (ballotId: string) => ReactNode;
+}
+
+/** The delegate page while the room goes through a text. The result of a ballot stays for a moment before it. */
+export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
+  const { outline, error, feed } = useDrafting(id, SHORT_SPREAD);
+  const [showsResult, leaveResult] = useFreshResult(ballotId);
+  const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });
+  useEffect(() => void (said && announce("say-politely", said)), [said]);
+  if (showsResult)
+    return (
+      <>
+        {cardOf(ballotId!)}
+        {outline && <Back outline={outline} onClick={leaveResult} />}
+      </>
+    );
+  const user = { participationId: viewer.participationId, delegationId: viewer.delegation.id, isStaff: false };
+  return (
+    <>
+      {(!outline || error) && <Loading error={error} retry={() => void feed.refresh()} />}
+      {outline && (
+        <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
+          <Reading outline={outline} feed={feed} viewer={viewer} />
+        </TextDiscussion>
+      )}
+    </>
+  );
+}
+
+/** Returns whether a result is new and the chair has not gone on, and a function that ends it. */
+function useFreshResult(ballotId: string | undefined): readonly [boolean, () => void] {
+  const { clock } = useApp();
+  const feed = useFeed();
+  const declaredAt = useCachedBallot(ballotId)?.declaredAt;
+  const [leftId, leave] = useState<string>();
+  const remaining = ballotId && declaredAt ? Date.parse(declaredAt) + RESULT_WHILE_DRAFTING - clock.now() : 0;
+  const isShown = remaining > 0 && leftId !== ballotId;
+  useEffect(() => {
+    if (!isShown) return;
+    const timer = setTimeout(() => leave(ballotId), remaining);
+    return () => clearTimeout(timer);
+  }, [isShown, remaining, ballotId]);
+  useEffect(
+    () => feed.onEvent(({ __typename }) => __typename.startsWith("Paragraph") && leave(ballotId)),
+    [feed, ballotId],
+  );
+  return [isShown, () => leave(ballotId)];
+}
+
+const WHOLE_TEXT = "whole text";
+
+/** Follows the chair, unless the user reads elsewhere or writes an amendment. */
+function Reading({ outline, feed, viewer }: { outline: Outline; feed: DraftingFeed; viewer: Viewer }) {
+  const { text, passages, focus } = outline;
+  /** The id of a paragraph, or `WHOLE_TEXT`. */
+  const [chosen, choose] = useState<string | null>(null);
+  const [amendedId, amend] = useState<string | null>(null);
+  const section = useRef<HTMLElement>(null);
+  const go = (to: string | null): void => {
+    choose(to === focus?.id ? null : to);
+    requestAnimationFrame(() => section.current?.querySelector("h2")?.focus({ preventScroll: true }));
+  };
+  // Who is where the chair arrives follows the chair again.
+  useEffect(() => choose((now) => (now === focus?.id ? null : now)), [focus?.id]);
+  const shownId = chosen ?? focus?.id;
+  useEffect(() => {
+    // Somebody who is typing stays where they are.
+    if (!document.activeElement?.matches("input, textarea")) scrollTo(0, 0);
+  }, [shownId, amendedId]);
+  if (amendedId) return <Proposal textId={text.id} paragraphId={amendedId} onClose={() => amend(null)} />;
+  const shown = chosen === WHOLE_TEXT ? undefined : (passages.find(({ id }) => id === chosen) ?? focus);
+  const back = focus && shown !== focus && <Back outline={outline} onClick={() => go(null)} />;
+  return (
+    <section className="drafting-phone" ref={section} aria-label={wordingOf(text.negotiatingText.title)}>
+      <p className="drafting-above">
+        {shown && (
+          <button type="button" className="drafting-link" onClick={() => go(WHOLE_TEXT)}>
+            {t("drafting.readAll")}
+          </button>
+        )}
+        <span>{progressOf(outline)}</span>
+      </p>
+      {shown ? (
+        <PassageView passage={shown} outline={outline} feed={feed} viewer={viewer} amend={amend} back={back} />
+      ) : (
+        <>
+          <WholeText outline={outline} open={go} />
+          {back && <div className="drafting-foot">{back}</div>}
+        </>
+      )}
+    </section>
+  );
+}
+
+function Back({ outline: { focus }, onClick }: { readonly outline: Outline; readonly onClick: () => void }) {
+  return (
+    <button type="button" className="button is-wide" onClick={onClick}>
+      {focus ? t("drafting.back", { number: numberIn(focus) }) : t("drafting.readAll")}
+    </button>
+  );
+}
+
+function WholeText({ outline, open }: { readonly outline: Outline; readonly open: (id: string) => void }) {
+  return (
+    <>
+      <h2 tabIndex={-1} dir="auto">
+        {wordingOf(outline.text.negotiatingText.title)}
+      </h2>
+      <ol className="whole-text">
+        {outline.passages.map((passage) => (
+          <li key={passage.id} aria-current={passage === outline.focus && "step"}>
+            <Brackets passage={passage} open={outline.amendments} />
+            <button type="button" className="button is-small is-plain" onClick={() => open(passage.id)}>
+              {t("drafting.paragraph", { number: numberIn(passage) })} <PassageState passage={passage} />
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function Proposal({ textId, paragraphId, onClose }: { textId: string; paragraphId: string; onClose: () => void }) {
+  const { data, error, refetch } = useText(textId);
+  if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
+  return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} onClose={onClose} />;
+}

@@ -1,0 +1,4 @@
+import { lazy } from "../../parts/lazy.js";
+
+/** For code that every phone loads. The header of `MissingPage` brings the secretariat's navigation with it. */
+export const LazyMissingPage = lazy(async () => ({ default: (await import("./missing-page.js")).MissingPage }));

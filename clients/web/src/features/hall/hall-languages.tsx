@@ -1,0 +1,117 @@
+import { type I18n, setupI18n } from "@lingui/core";
+import { createContext, type CSSProperties, use, useEffect, useState } from "react";
+import type { Key } from "../../parts/action.js";
+import { CATALOGUES } from "../../messages/catalogues.js";
+import { nameOf } from "../../parts/names.js";
+import { isRightToLeft, type Language, language, type Part, TAGS, type Values } from "../../messages/messages.js";
+import type { HallRoundTable } from "./types.js";
+
+/** One of the languages that the hall screen shows at the same time. */
+export interface HallLanguage {
+  readonly language: Language;
+  readonly t: (key: Key, values?: Values) => string;
+  /** Returns the text for an enum value of the API, such as `state.OPEN`. */
+  readonly enumText: (kind: string, value: string) => string;
+}
+
+/**
+ * Loads the language of the URL and the working languages of the conference, in this order. Returns null until their
+ * messages have loaded. A failed download is repeated, because nobody sits at a hall screen.
+ */
+export function useLoadedLanguages(
+  working: readonly string[] | undefined,
+  part: Part = "hall",
+): readonly HallLanguage[] | null {
+  const [languages, setLanguages] = useState<readonly HallLanguage[] | null>(null);
+  const wanted = [...new Set([language(), ...(working ?? []).map((one) => one.toLowerCase() as Language)])].join(" ");
+  useEffect(() => {
+    if (!working) return;
+    let isWanted = true;
+    const load = (): void => {
+      if (!isWanted) return;
+      Promise.all((wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part))).then(
+        (loaded) => isWanted && setLanguages(loaded),
+        () => setTimeout(load, 5_000),
+      );
+    };
+    load();
+    return () => void (isWanted = false);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `wanted` contains everything from `working`
+  }, [wanted, part]);
+  return languages;
+}
+
+async function loadLanguage(of: Language, part: Part): Promise<HallLanguage> {
+  const parts = await Promise.all(["shell", part].map((one) => CATALOGUES[`../../messages/${one}/${of}.json`]!()));
+  const messages = Object.assign({}, ...parts.map((one) => one.default)) as Record<string, string>;
+  const i18n: I18n = setupI18n({ locale: of, locales: TAGS[of], messages: { [of]: messages } });
+  const t = (key: Key, values: Values = {}): string => i18n._(key, isolated(values));
+  return {
+    language: of,
+    t,
+    enumText: (kind, value) => (`${kind}.${value}` in messages ? t(`${kind}.${value}` as Key) : value),
+  };
+}
+
+const HAS_LETTERS = /\p{L}/u;
+
+/**
+ * Isolates texts that may run in the other direction, so that they do not change the order of the sentence. Numbers
+ * need no isolation.
+ */
+const isolated = (values: Values): Values =>
+  Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [
+      name,
+      typeof value === "string" && HAS_LETTERS.test(value) ? `\u2068${value}\u2069` : value,
+    ]),
+  );
+
+const HallLanguagesContext = createContext<readonly HallLanguage[]>([]);
+export const HallLanguagesProvider = HallLanguagesContext.Provider;
+
+export const useHallLanguages = (): readonly HallLanguage[] => use(HallLanguagesContext);
+
+/** Returns the name of a delegation in one of the languages of the hall. */
+export function delegationNameIn(language: Language, { seats }: HallRoundTable, delegationId: string): string {
+  const delegation = seats.find((seat) => seat.delegation.id === delegationId)?.delegation;
+  const name = delegation?.country?.names.find(({ locale }) => locale.toLowerCase() === language)?.name;
+  return name ?? (delegation ? nameOf(delegation) : "");
+}
+
+/** The name of a delegation in all languages of the hall. */
+export function DelegationName(props: { readonly roundTable: HallRoundTable; readonly delegationId: string }) {
+  return <Multilingual text={({ language }) => delegationNameIn(language, props.roundTable, props.delegationId)} />;
+}
+
+/**
+ * A text in every language of the hall: the first one large, the others small below it. Identical texts are shown
+ * once.
+ */
+export function Multilingual({ text }: { readonly text: (hallLanguage: HallLanguage) => string }) {
+  const [first, ...others] = useHallLanguages();
+  if (!first) return null;
+  const shown = text(first);
+  const seen = new Set([shown]);
+  const further = others.filter((hallLanguage) => !seen.has(text(hallLanguage)) && seen.add(text(hallLanguage)));
+  // The style sheet makes long texts smaller, so that every country fits.
+  const lengths = { "--letters": shown.length, "--word": Math.max(...shown.split(" ").map((word) => word.length)) };
+  return (
+    <span className="stacked">
+      <bdi {...languageOf(first)} className="stacked-first" style={lengths as CSSProperties}>
+        {shown}
+      </bdi>
+      {further.length > 0 && (
+        <span className="stacked-others">
+          {further.map((hallLanguage) => (
+            <bdi key={hallLanguage.language} {...languageOf(hallLanguage)}>
+              {text(hallLanguage)}
+            </bdi>
+          ))}
+        </span>
+      )}
+    </span>
+  );
+}
+
+const languageOf = ({ language: lang }: HallLanguage) => ({ lang, dir: isRightToLeft(lang) ? "rtl" : "ltr" });

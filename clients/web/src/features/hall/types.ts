@@ -1,0 +1,3 @@
+import type { HallRoundTableQuery } from "../../api/generated/types.js";
+
+export type HallRoundTable = NonNullable<HallRoundTableQuery["roundTable"]>;

@@ -1,0 +1,86 @@
+import { Link } from "wouter";
+import { t } from "../../messages/messages.js";
+import { useApp, useTimes } from "../../parts/app-context.js";
+import { nameOf } from "../../parts/names.js";
+import { OPENS_TEXT } from "../../parts/routes.js";
+import type { Notice } from "./notice-list.js";
+
+interface NoticeContentProps {
+  readonly notice: Notice;
+  readonly conferenceId: string;
+  /** Called when the user follows the link. */
+  readonly onFollow: () => void;
+}
+
+/** What a notice says. Its headline links to the place, unless the notice itself has the whole message. */
+export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentProps) {
+  const { comment, amendment, announcement, sittings, sittingCount } = notice;
+  const text = (comment ?? amendment)?.recommendation ?? notice.recommendation;
+  const href = text
+    ? `/table/${notice.roundTable!.id}/text/${text.id}${comment ? `#comment-${comment.id}` : ""}`
+    : `/conference/${conferenceId}/programme`;
+  return (
+    <div className="notice-content">
+      <strong>
+        {announcement ? (
+          headlineOf(notice)
+        ) : (
+          <Link href={href} state={text && OPENS_TEXT} onClick={onFollow}>
+            {headlineOf(notice)}
+          </Link>
+        )}
+      </strong>
+      {text && <span dir="auto">{text.title}</span>}
+      {comment && (
+        <p className="notice-excerpt quiet" dir="auto" lang={comment.locale?.toLowerCase()}>
+          {comment.body}
+        </p>
+      )}
+      {announcement && <AnnouncementText announcement={announcement} />}
+      {sittings.map((sitting) => (
+        <SittingLine key={sitting.id} sitting={sitting} />
+      ))}
+      {sittingCount > sittings.length && <p>{t("notices.moreSittings", { count: sittingCount - sittings.length })}</p>}
+    </div>
+  );
+}
+
+export function headlineOf({ kind, comment, amendment, requester }: Notice): string {
+  const delegation = amendment?.proposedBy ?? requester;
+  return t(`notices.kind.${kind}`, { name: comment?.author.displayName ?? (delegation ? nameOf(delegation) : "") });
+}
+
+export function AnnouncementText({ announcement }: { readonly announcement: NonNullable<Notice["announcement"]> }) {
+  const { text, textLocale } = announcement;
+  return (
+    <p className="announcement-text" lang={textLocale.toLowerCase()} dir={textLocale === "AR" ? "rtl" : "ltr"}>
+      {text}
+    </p>
+  );
+}
+
+function SittingLine({ sitting }: { readonly sitting: Notice["sittings"][number] }) {
+  const { clock } = useApp();
+  const times = useTimes();
+  const { title, startsAt, endsAt, room, isCancelled } = sitting;
+  const start = startsAt ? times.start(startsAt, clock.now()) : t("notices.noTime");
+  return (
+    <p>
+      <bdi>{title}</bdi>
+      <br />
+      <span className="quiet">
+        {isCancelled
+          ? t("notices.cancelled")
+          : endsAt
+            ? t("notices.period", { start, end: times.time(endsAt) })
+            : start}
+        {!isCancelled && room && (
+          <>
+            {" · "}
+            <bdi>{room}</bdi>
+          </>
+        )}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,35 @@
+import { t, withMessages } from "../../messages/messages.js";
+import { useDialogs } from "../../parts/dialog.js";
+import { lazy } from "../../parts/lazy.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+
+const AskDialog = lazy(() => withMessages("strawPoll", import("./ask-dialog.js")));
+
+interface AskAboutParagraphProps {
+  readonly text: { readonly id: string; readonly currentVersion: { readonly number: number } };
+  readonly paragraphId: string;
+  /** Null in the preamble. */
+  readonly number: string | null;
+  readonly wording: string;
+}
+
+/** The button beside a paragraph with which the chair asks the room about it. */
+export function AskAboutParagraph({ text, paragraphId, number, wording }: AskAboutParagraphProps) {
+  const { roundTable, mayPreside, liveBallotId } = useRoundTable();
+  const openDialog = useDialogs();
+  const item = roundTable.agendaItems.find(({ recommendations }) => recommendations.some(({ id }) => id === text.id));
+  const isOver = item?.state === "CLOSED" || item?.state === "DEFERRED";
+  if (!item || isOver || !mayPreside || liveBallotId || roundTable.state !== "OPEN") return null;
+  const input = { recommendationId: text.id, expectedVersion: text.currentVersion.number, paragraphId };
+  const paragraph = { input, number, text: wording };
+  return (
+    <button
+      type="button"
+      className="button is-small is-plain ask-about"
+      aria-label={number ? t("text.askRoomOn", { number }) : undefined}
+      onClick={() => openDialog((close) => <AskDialog agendaItemId={item.id} paragraph={paragraph} onClose={close} />)}
+    >
+      {t("text.askRoom")}
+    </button>
+  );
+}

@@ -1,0 +1,88 @@
+import { useEffect, useId, useRef, useState } from "react";
+import { FacilitatorCloseStrawPollDocument } from "../../api/generated/straw-polls.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { useDialogs } from "../../parts/dialog.js";
+import { Loading } from "../../parts/loading.js";
+import { Problem } from "../../parts/problem.js";
+import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
+import { useRoundTable } from "../chair/round-table-context.js";
+import { Answers } from "./answers.js";
+import AskDialog from "./ask-dialog.js";
+import { EarlierDialog } from "./earlier-dialog.js";
+import { Question } from "./parts.js";
+import { useStrawPoll } from "./use-straw-poll.js";
+
+/** The straw polls on the facilitator page: the buttons to ask and to look up, and the poll that is open. */
+export default function Chair() {
+  const { roundTable, mayPreside, textId, boardItem } = useRoundTable();
+  const openDialog = useDialogs();
+  const id = useStrawPollId(roundTable);
+  const [hiddenId, hide] = useState<string>();
+  const { agendaItems, state } = roundTable;
+  const current = agendaItems.find((one) => one.state === "UNDER_DISCUSSION");
+  const shown =
+    boardItem ?? agendaItems.find(({ recommendations }) => recommendations.some((one) => one.id === textId)) ?? current;
+  const mayAsk = mayPreside && state === "OPEN" && shown?.state !== "CLOSED" && shown?.state !== "DEFERRED";
+  return (
+    <>
+      {shown && (
+        <p className="straw-buttons">
+          {mayAsk && (
+            <button
+              type="button"
+              className="button is-small"
+              onClick={() => openDialog((close) => <AskDialog agendaItemId={shown.id} onClose={close} />)}
+            >
+              {t("strawPoll.ask")} …
+            </button>
+          )}
+          <button
+            type="button"
+            className="button is-small is-plain"
+            onClick={() => openDialog((close) => <EarlierDialog agendaItemId={shown.id} onClose={close} />)}
+          >
+            {t("strawPoll.earlier")}
+          </button>
+        </p>
+      )}
+      {id && id !== hiddenId && <Panel id={id} key={id} hide={() => hide(id)} />}
+    </>
+  );
+}
+
+function Panel({ id, hide }: { readonly id: string; readonly hide: () => void }) {
+  const { roundTable, mayPreside } = useRoundTable();
+  const { poll, error, feed } = useStrawPoll(id);
+  const close = useAction(FacilitatorCloseStrawPollDocument);
+  const heading = useId();
+  const panel = useRef<HTMLElement>(null);
+  const isLoaded = poll !== undefined;
+  // The chair may have asked far down in the text. Somebody who is typing stays where they are.
+  useEffect(() => {
+    if (mayPreside && !document.activeElement?.matches("input, textarea"))
+      panel.current?.scrollIntoView({ block: "nearest" });
+  }, [isLoaded, mayPreside]);
+  if (!poll) return <Loading error={error} retry={() => void feed.load()} />;
+  return (
+    <section className="straw-poll straw-panel" aria-labelledby={heading} ref={panel}>
+      <Question poll={poll} headingId={heading} />
+      {/* Above the names, whose growing lists would move it. */}
+      {(mayPreside || !poll.isOpen) && (
+        <button
+          type="button"
+          className="button is-small"
+          aria-disabled={close.isBusy}
+          onClick={({ detail }) => {
+            if (poll.isOpen) void close.run({ input: { strawPollId: id } });
+            else if (detail < 2) hide(); // not the second half of a double click
+          }}
+        >
+          {t(poll.isOpen ? "strawPoll.close" : "strawPoll.hide")}
+        </button>
+      )}
+      <Problem message={close.problem} />
+      <Answers poll={poll} seats={roundTable.seats} />
+    </section>
+  );
+}

@@ -1,0 +1,101 @@
+import { useEffect, useId } from "react";
+import { DelegateAnswerStrawPollDocument } from "../../api/generated/straw-polls.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { announce } from "../../parts/announcer.js";
+import { Loading } from "../../parts/loading.js";
+import { Problem } from "../../parts/problem.js";
+import type { Viewer } from "../delegation/viewer.js";
+import { askedAmong, Bar, Question, turnoutOf } from "./parts.js";
+import { countsOf, type StrawPoll, type StrawPollFeed } from "./straw-poll-feed.js";
+import { useStrawPoll } from "./use-straw-poll.js";
+
+interface PhoneProps {
+  readonly id: string;
+  readonly viewer: Viewer;
+  readonly maySpeak: boolean;
+  /** Leads to the straw poll. If it is set, the user is on another tab and sees only a bar. */
+  readonly show: (() => void) | undefined;
+}
+
+/** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
+export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
+  const { poll, error, feed } = useStrawPoll(id);
+  const asked = poll?.isOpen ? poll.question : null;
+  useEffect(() => {
+    if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
+  }, [asked]);
+  if (!show)
+    return poll ? (
+      <Card poll={poll} feed={feed} viewer={viewer} maySpeak={maySpeak} />
+    ) : (
+      <Loading error={error} retry={() => void feed.load()} />
+    );
+  if (!poll?.isOpen) return null;
+  const isDue = maySpeak && !poll.answers.has(viewer.delegation.id);
+  return (
+    <button type="button" className="straw-call" onClick={show}>
+      <span className="small">{t("strawPoll.kind")}</span>
+      <strong>{t(isDue ? "strawPoll.answer" : "strawPoll.look")}</strong>
+    </button>
+  );
+}
+
+interface CardProps extends Pick<PhoneProps, "viewer" | "maySpeak"> {
+  readonly poll: StrawPoll;
+  readonly feed: StrawPollFeed;
+}
+
+function Card({ poll, feed, viewer: { delegation, roundTable, seat }, maySpeak }: CardProps) {
+  const answer = useAction(DelegateAnswerStrawPollDocument);
+  const heading = useId();
+  const mayAnswer = maySpeak && seat !== undefined;
+  const ours = poll.answers.get(delegation.id);
+  const counts = countsOf(poll);
+  const total = poll.isOpen ? askedAmong(roundTable.seats, poll).length : poll.answers.size;
+  const send = (option: number): void =>
+    void feed.answer(delegation.id, option, async () => {
+      const outcome = await answer.run({ input: { strawPollId: poll.id, option } });
+      return outcome?.kind === "done";
+    });
+  return (
+    <section className="straw-poll" aria-labelledby={heading}>
+      <Question poll={poll} headingId={heading} />
+      <ul className="straw-options">
+        {poll.options.map((label, index) => {
+          const bar = (
+            <Bar count={counts[index]!} total={total}>
+              {ours === index + 1 && <span aria-hidden="true">✓ </span>}
+              <bdi>{label}</bdi>
+            </Bar>
+          );
+          return (
+            <li key={index}>
+              {poll.isOpen && mayAnswer ? (
+                <button
+                  type="button"
+                  aria-pressed={ours === index + 1}
+                  aria-disabled={answer.isBusy}
+                  onClick={() => send(index + 1)}
+                >
+                  {bar}
+                </button>
+              ) : (
+                bar
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      <Problem message={answer.problem} />
+      <p role="status">{statusOf(poll, ours, mayAnswer)}</p>
+      <p className="small quiet">{turnoutOf(poll, roundTable.seats)}</p>
+    </section>
+  );
+}
+
+function statusOf({ options, isOpen }: StrawPoll, ours: number | undefined, mayAnswer: boolean): string {
+  if (ours === undefined) return isOpen ? t(mayAnswer ? "strawPoll.tap" : "strawPoll.mayNot") : "";
+  const answer = t("strawPoll.ours", { option: options[ours - 1]! });
+  return isOpen && mayAnswer ? `${answer} ${t("strawPoll.mayChange")}` : answer;
+}

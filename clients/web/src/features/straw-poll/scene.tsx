@@ -1,0 +1,64 @@
+import type { CSSProperties, ReactNode } from "react";
+import { t } from "../../messages/messages.js";
+import { Multilingual } from "../hall/hall-languages.js";
+import type { HallRoundTable } from "../hall/types.js";
+import { askedAmong, Bar, languageOf, turnoutOf } from "./parts.js";
+import { countsOf } from "./straw-poll-feed.js";
+import { useStrawPoll } from "./use-straw-poll.js";
+
+interface HallProps {
+  readonly id: string;
+  readonly seats: HallRoundTable["seats"];
+  /** When the result that the screen would show was announced. It goes first if it is newer than the straw poll. */
+  readonly declaredAt: string | null | undefined;
+  /** What the screen shows otherwise, also until the straw poll has loaded. */
+  readonly children: ReactNode;
+}
+
+/** A straw poll on the hall screen. */
+export default function Hall({ id, seats, declaredAt, children }: HallProps) {
+  const { poll } = useStrawPoll(id);
+  if (!poll || (declaredAt && declaredAt > poll.openedAt)) return children;
+  const { question, wording, options, paragraphNumber: number } = poll;
+  const counts = countsOf(poll);
+  const total = poll.isOpen ? askedAmong(seats, poll).length : poll.answers.size;
+  // The style sheet makes long texts smaller.
+  const lengths = {
+    "--asked": question.length + (wording?.length ?? 0),
+    "--options": options.reduce((sum, option) => sum + 40 + option.length, 0),
+  };
+  return (
+    <div className="straw-hall" style={lengths as CSSProperties}>
+      <p className="straw-kind">
+        <Multilingual text={({ t }) => t("hall.strawPoll")} />
+      </p>
+      <div className="straw-asked">
+        <p className="straw-question" {...languageOf(poll)}>
+          {poll.questionLocale ? (
+            <bdi>{question}</bdi>
+          ) : (
+            <Multilingual text={({ language }) => poll[`${language}Question`]} />
+          )}
+        </p>
+        {wording !== null && (
+          <blockquote className="straw-wording">
+            {number && <p className="quiet">{t("strawPoll.paragraph", { number })}</p>}
+            <p dir="auto">{wording}</p>
+          </blockquote>
+        )}
+      </div>
+      <div>
+        <ul className="straw-options">
+          {options.map((label, index) => (
+            <li key={index}>
+              <Bar count={counts[index]!} total={total}>
+                <Multilingual text={({ language }) => poll[`${language}Options`][index] ?? label} />
+              </Bar>
+            </li>
+          ))}
+        </ul>
+        <p className="straw-turnout quiet">{turnoutOf(poll, seats)}</p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,114 @@
+import { useEffect } from "react";
+import { BoardCloseBreakoutDocument } from "../../api/generated/breakout-board.js";
+import { WritingBreakoutDocument, WritingShowTextDocument } from "../../api/generated/writing.js";
+import { t } from "../../messages/messages.js";
+import { useApp } from "../../parts/app-context.js";
+import { Dialog, useDialogs } from "../../parts/dialog.js";
+import { Icon } from "../../parts/icon.js";
+import { Loading } from "../../parts/loading.js";
+import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useSend } from "../../parts/use-send.js";
+import { type Item, useRoundTable } from "../chair/round-table-context.js";
+import { useReportChange } from "../chair/undo.js";
+import { ColleaguesEdits } from "./colleagues-edits.js";
+import { DraftEditor } from "./draft-editor.js";
+import { type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";
+
+/** A private draft of the staff on the facilitator page. */
+export function StaffDraft({ id }: { readonly id: string }) {
+  const { roundTable, mayPreside, chooseDraft } = useRoundTable();
+  const openDialog = useDialogs();
+  const itemOf = (draft: PrivateDraft) => roundTable.agendaItems.find((item) => item.id === draft.agendaItemId);
+  /** The chair finds the step in the bar, if the item is under discussion. */
+  const needsButton = (draft: PrivateDraft): boolean =>
+    roundTable.state === "OPEN" && !(mayPreside && itemOf(draft)?.state === "UNDER_DISCUSSION");
+  return (
+    <DraftEditor
+      id={id}
+      onDiscarded={() => chooseDraft(null)}
+      head={(draft) => (
+        <>
+          <button type="button" className="button is-plain is-small" onClick={() => chooseDraft(null)}>
+            <Icon name="back" /> {t("page.back")}
+          </button>
+          <h1>{t("writing.chairsDraft")}</h1>
+          {draft && <p className="small quiet">{t("writing.staffOnly", { number: itemOf(draft)?.position ?? 0 })}</p>}
+        </>
+      )}
+      action={(_, draft) =>
+        needsButton(draft) && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog((close) => <ShowTextDialog id={id} onClose={close} />)}
+          >
+            {t("writing.propose")} …
+          </button>
+        )
+      }
+    />
+  );
+}
+
+/** Asks before a draft of the staff is proposed. For the chair, it then appears on all screens. */
+export function ShowTextDialog({ id, onClose }: Closable & { readonly id: string }) {
+  const { draft, hasEnded, error, reload } = usePrivateDraft(id);
+  const { reloadDrafts } = useRoundTable();
+  useEffect(() => void (hasEnded && reloadDrafts()), [hasEnded, reloadDrafts]);
+  if (draft) return <Question draft={draft} onClose={onClose} />;
+  const close = (
+    <button type="button" className="button" onClick={onClose}>
+      {t("page.close")}
+    </button>
+  );
+  return (
+    <Dialog title={t("steps.showText")} onClose={onClose} actions={close}>
+      {hasEnded ? <p>{t("writing.ended")}</p> : <Loading error={error} retry={reload} />}
+    </Dialog>
+  );
+}
+
+function Question({ draft, onClose }: Closable & { readonly draft: PrivateDraft }) {
+  const { roundTable, mayPreside, chooseDraft } = useRoundTable();
+  const work = useDraftWork(draft);
+  const putOnScreens = usePutOnScreens();
+  const report = useReportChange();
+  const item = roundTable.agendaItems.find(({ id }) => id === draft.agendaItemId);
+  const isShown = mayPreside && item?.state === "UNDER_DISCUSSION";
+  const send = async () => {
+    const textId = await work.propose();
+    if (textId === null) return null;
+    report((isShown && (await putOnScreens(item, textId))) || t("writing.proposed"), null);
+    chooseDraft(null, textId);
+    return { kind: "done" };
+  };
+  const title = t(isShown ? "steps.showText" : "writing.propose");
+  return (
+    <FormDialog title={title} label={title} action={work} onSend={send} onClose={onClose}>
+      <div className="writing">
+        <p>{t(isShown ? "writing.showWords" : "writing.proposeWords")}</p>
+        <ColleaguesEdits edit={work.edit} locale={draft.locale} />
+        <div className="notice wording" dir="auto" lang={draft.locale.toLowerCase()}>
+          <strong>{work.edit.title.text}</strong>
+          {`\n\n${work.edit.text.text}`}
+        </div>
+      </div>
+    </FormDialog>
+  );
+}
+
+/** Returns a function that gives the screens to a text, and returns the message if that is refused. */
+function usePutOnScreens(): (item: Item, recommendationId: string) => Promise<string | null> {
+  const { urql } = useApp().api;
+  const send = useSend();
+  return async ({ breakout }, recommendationId) => {
+    const outcome = await send(WritingShowTextDocument, { input: { recommendationId, paragraphId: null } });
+    if (outcome.kind !== "done") return outcome.message;
+    if (!breakout?.isOpen) return null;
+    // The end of a breakout would close an open ranking for good. The breakout then stays one of the chair's steps.
+    const { data } = await urql.query(WritingBreakoutDocument, { id: breakout.id }, { requestPolicy: "network-only" });
+    if (data?.node && "ranking" in data.node && !data.node.ranking?.isOpen)
+      await send(BoardCloseBreakoutDocument, { input: { breakoutId: breakout.id } });
+    return null;
+  };
+}

@@ -1,0 +1,121 @@
+import "./badges.css";
+import { type Language, type Part, t } from "../../../messages/messages.js";
+import { type Translator, useTranslators } from "../../../messages/use-translators.js";
+import { signInLink } from "../../../parts/routes.js";
+import { LeaveWarning } from "./leave-warning.js";
+import { Qr } from "../../../parts/qr-code.js";
+
+/** The content of a badge. The access code exists only in this page's memory. */
+export interface Badge {
+  readonly id: string;
+  readonly name: string;
+  /** The lines below the name in one language, such as the delegation and the function. */
+  readonly linesIn: (translator: Translator) => readonly string[];
+  readonly accessCode: string;
+}
+
+/** Returns the lines that add something to a name: somebody called "Secretariat" needs no line "Secretariat". */
+export const linesBelow = (name: string, lines: readonly string[]): string[] =>
+  [...new Set(lines)].filter((line) => line !== name);
+
+interface BadgeSheetProps {
+  readonly conference: { readonly title: string; readonly workingLanguages: readonly string[] };
+  readonly badges: readonly Badge[];
+  readonly onDone: () => void;
+}
+
+const PARTS: readonly Part[] = ["shell", "secretariat"];
+
+/**
+ * Badges to print, four of size A6 on a sheet of A4. The access codes cannot be shown again later, so the page asks before
+ * it is left.
+ */
+export function BadgeSheet({ conference, badges, onDone }: BadgeSheetProps) {
+  const languages = conference.workingLanguages.map((one) => one.toLowerCase() as Language);
+  const translators = useTranslators(languages, PARTS);
+  return (
+    <>
+      <LeaveWarning title={t("badge.leave")}>
+        <p>{t("badge.leaveWords", { count: badges.length })}</p>
+      </LeaveWarning>
+      <div className="notice is-warning badges-notice" role="status">
+        <p>{t("badge.once", { count: badges.length })}</p>
+        <p>{t("badge.cut")}</p>
+        <p className="desk-buttons">
+          <button type="button" className="button is-main" onClick={() => print()}>
+            {t("badge.print")}
+          </button>
+          <button type="button" className="button" onClick={onDone}>
+            {t("badge.done")}
+          </button>
+        </p>
+      </div>
+      <ul className="badges" aria-label={t("desk.badges")}>
+        {badges.map((badge) => (
+          <li key={badge.id} className="badge">
+            <Front badge={badge} title={conference.title} translators={translators} />
+            <Slip badge={badge} translators={translators} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+interface HalfProps {
+  readonly badge: Badge;
+  readonly translators: readonly Translator[];
+}
+
+/** The half that people wear. Anybody can photograph it, so it has nothing that signs in. */
+function Front({ badge, title, translators }: HalfProps & { readonly title: string }) {
+  const byLanguage = translators.map(badge.linesIn);
+  const lines = byLanguage[0]!
+    .map((_line, place) => byLanguage.map((one) => one[place]!))
+    .map((wordings) => linesBelow(badge.name, wordings))
+    .filter((wordings) => wordings.length > 0);
+  const length = [title, badge.name, ...lines.flat()].join("").length;
+  return (
+    <div className={length > LONG_FRONT ? "badge-front is-long" : "badge-front"}>
+      <p className="badge-conference" dir="auto">
+        {title}
+      </p>
+      <p className="badge-name" dir="auto">
+        {badge.name}
+      </p>
+      {lines.map((wordings, place) => (
+        <p key={place} className="badge-line">
+          {wordings.map((wording) => (
+            <bdi key={wording}>{wording}</bdi>
+          ))}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** With more characters, the front needs smaller letters. */
+const LONG_FRONT = 220;
+
+/** The half that its owner cuts off and keeps. */
+function Slip({ badge, translators }: HalfProps) {
+  return (
+    <div className="badge-slip">
+      <p className="badge-owner" dir="auto">
+        {badge.name}
+      </p>
+      <Qr text={signInLink(badge.accessCode)} label={t("badge.qr", { name: badge.name })} />
+      <div dir="ltr">
+        <p className="badge-address">{location.origin}</p>
+        <p className="badge-code">{badge.accessCode}</p>
+      </div>
+      <div className="badge-words">
+        {translators.map(({ language, say }) => (
+          <p key={language} lang={language} dir="auto">
+            {say("badge.slip")}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,253 @@
+import { useMemo, useState } from "react";
+import { Link } from "wouter";
+import {
+  SecretariatIssueAccessCodesDocument,
+  SecretariatBadgeNamesDocument,
+} from "../../../api/generated/secretariat.js";
+import type { SecretariatBadgeNamesQuery } from "../../../api/generated/types.js";
+import { useAction } from "../../../parts/action.js";
+import { number } from "../../../messages/formats.js";
+import { language, t } from "../../../messages/messages.js";
+import type { Translator } from "../../../messages/use-translators.js";
+import { useApp } from "../../../parts/app-context.js";
+import { LoadingContent } from "../../../parts/loading.js";
+import { searchable } from "../../../parts/names.js";
+import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
+import type { Conference } from "../parts/types.js";
+import { Problem } from "../../../parts/problem.js";
+import { useQuery } from "../../../parts/use-query.js";
+import { type Participant, useParticipants } from "../parts/use-participants.js";
+
+type Names = NonNullable<SecretariatBadgeNamesQuery["conference"]>;
+
+/** Maximum number of access codes in one request. */
+const MAX_CODES = 200;
+
+const DAY = 86_400_000;
+
+/**
+ * Returns when new codes expire. A badge can be made months ahead, so it works until 14 days after the conference, but at most for a
+ * year. Codes for progress reports work for a year.
+ */
+function expiryOf({ endsOn }: Conference, isForReports: boolean, now: number): string {
+  const afterEnd = Math.max(Date.parse(endsOn) + DAY, now) + 14 * DAY;
+  return new Date(Math.min(isForReports ? Infinity : afterEnd, now + 365 * DAY)).toISOString();
+}
+
+/** Whether a person may report for the country what it does about the conclusions. */
+const mayReport = ({ delegate }: Participant): boolean =>
+  delegate?.function === "HEAD" || delegate?.function === "ALTERNATE";
+
+/** People are sorted by delegation or role, then by name. */
+const placeOf = ({ person, lines }: { readonly person: Participant; readonly lines: readonly string[] }): string =>
+  `${lines[0] ?? ""} ${person.displayName}`;
+
+/** Issues access codes and prints them as badges, for selected people or again for one person. */
+export function Badges({ conference }: { readonly conference: Conference }) {
+  const { described, names, error, reload } = useDescribedPeople(conference.id);
+  const { clock } = useApp();
+  const issue = useAction(SecretariatIssueAccessCodesDocument);
+  const [search, setSearch] = useState("");
+  /** Whether the list shows only people without a valid code. */
+  const [isWithoutCode, setWithoutCode] = useState(false);
+  /** Whether the codes are for progress reports after the conference. The page with the conclusions links to this. */
+  const [isForReports, setForReports] = useState(() => new URLSearchParams(location.search).has("reports"));
+  const [chosen, choose] = useState<ReadonlySet<string>>(new Set());
+  const [replace, setReplace] = useState(false);
+  const [badges, setBadges] = useState<readonly Badge[] | null>(null);
+  if (!described || !names) return <LoadingContent error={error} retry={reload} />;
+  const shown = described.filter(
+    ({ person, lines }) =>
+      searchable([person.displayName, ...lines].join(" ")).includes(searchable(search)) &&
+      !(isWithoutCode && person.hasAccessCode) &&
+      !(isForReports && !mayReport(person)),
+  );
+  const print = async (ids: readonly string[]): Promise<void> => {
+    const expiresAt = expiryOf(conference, isForReports, clock.now());
+    const outcome = await issue.run({ input: { participationIds: [...ids], replace, expiresAt } });
+    if (outcome?.kind !== "done") return;
+    reload();
+    const about = new Map(described.map((one) => [one.person.id, one]));
+    setBadges(
+      outcome.success.codes.map(({ accessCode, participation: { id } }) => ({
+        id,
+        name: about.get(id)!.person.displayName,
+        linesIn: (translator) => badgeLines(about.get(id)!.person, names, translator),
+        accessCode,
+      })),
+    );
+  };
+  const toggle = (id: string): void => {
+    const next = new Set(chosen);
+    if (!next.delete(id)) next.add(id);
+    choose(next);
+  };
+  const all = shown.map(({ person }) => person.id);
+  // The list is hidden meanwhile, so that no new codes replace those that are not printed yet.
+  if (badges)
+    return (
+      <>
+        <h1>{t("desk.badges")}</h1>
+        <BadgeSheet conference={conference} badges={badges} onDone={() => setBadges(null)} />
+      </>
+    );
+  return (
+    <>
+      <Introduction conference={names} />
+      <label className="search">
+        {t("people.search")}
+        <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
+      </label>
+      <Checkbox label={t("badge.withoutCode")} checked={isWithoutCode} onChange={setWithoutCode} />
+      <Checkbox
+        label={t("badge.forReports")}
+        checked={isForReports}
+        onChange={(checked) => {
+          setForReports(checked);
+          choose(new Set()); // people who are no longer shown would otherwise stay chosen
+        }}
+      />
+      <Checkbox label={t("badge.replace")} checked={replace} onChange={setReplace} />
+      {replace && <ReplaceWarnings hasSingleSignOn={names.hasSingleSignOn} />}
+      <p className="desk-buttons">
+        <button type="button" className="button" onClick={() => choose(new Set(all.slice(0, MAX_CODES)))}>
+          {t("badge.chooseAll", { count: Math.min(MAX_CODES, all.length) })}
+        </button>
+        <button
+          type="button"
+          className="button is-main"
+          disabled={issue.isBusy || chosen.size === 0 || chosen.size > MAX_CODES}
+          onClick={() => void print([...chosen])}
+        >
+          {t("badge.issue", { count: chosen.size })}
+        </button>
+      </p>
+      <Problem message={issue.problem} />
+      <p className="quiet" role="status">
+        {t("people.shown", { shown: number(shown.length), all: number(described.length) })}
+      </p>
+      <PeopleList
+        shown={shown}
+        chosen={chosen}
+        isBusy={issue.isBusy}
+        onToggle={toggle}
+        onAgain={(id) => void print([id])}
+      />
+    </>
+  );
+}
+
+function Introduction({ conference }: { readonly conference: Names }) {
+  return (
+    <>
+      <h1>{t("desk.badges")}</h1>
+      <p>{t("badge.words")}</p>
+      {conference.hasSingleSignOn && (
+        <Link className="button" href={`/conference/${conference.id}/badges/single-sign-on`}>
+          {t("badge.singleSignOn")}
+        </Link>
+      )}
+    </>
+  );
+}
+
+/** Loads all people with the lines on their badges, in the order of the list. */
+export function useDescribedPeople(conferenceId: string) {
+  const { participants, ...loading } = useParticipants(conferenceId);
+  const [{ data, error }, refetch] = useQuery({
+    query: SecretariatBadgeNamesDocument,
+    variables: { id: conferenceId },
+  });
+  const names = data?.conference ?? null;
+  const described = useMemo(
+    () =>
+      participants && names
+        ? participants
+            .map((person) => ({
+              person,
+              lines: linesBelow(person.displayName, badgeLines(person, names, { language: language(), say: t })),
+            }))
+            .toSorted((a, b) => placeOf(a).localeCompare(placeOf(b), language()))
+        : null,
+    [participants, names],
+  );
+  const reload = (): void => {
+    loading.reload();
+    refetch();
+  };
+  return { described, names, error: loading.error ?? error, reload };
+}
+
+interface PeopleListProps {
+  readonly shown: readonly { readonly person: Participant; readonly lines: readonly string[] }[];
+  readonly chosen: ReadonlySet<string>;
+  readonly isBusy: boolean;
+  readonly onToggle: (id: string) => void;
+  readonly onAgain: (id: string) => void;
+}
+
+function PeopleList({ shown, chosen, isBusy, onToggle, onAgain }: PeopleListProps) {
+  return (
+    <ul className="sheet people">
+      {shown.map(({ person, lines }) => (
+        <li key={person.id}>
+          <label className="radio">
+            <input type="checkbox" checked={chosen.has(person.id)} onChange={() => onToggle(person.id)} />
+            <bdi>{person.displayName}</bdi>
+          </label>
+          <span className="quiet" dir="auto">
+            {lines.join(" · ")}
+            {person.hasAccessCode && (
+              <>
+                {" "}
+                <span className="state-mark">{t("badge.hasCode")}</span>
+              </>
+            )}
+          </span>
+          <button type="button" className="button is-small" disabled={isBusy} onClick={() => onAgain(person.id)}>
+            {t("badge.again")}
+            <span className="unseen"> {person.displayName}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Returns the lines below the name in one language: the delegation and the function, or the roles of the staff. */
+function badgeLines(person: Participant, names: Names, { language: tag, say }: Translator): readonly string[] {
+  const { delegate, appointments } = person;
+  const lines: string[] = [];
+  if (delegate) {
+    const delegation = names.delegations.find(({ id }) => id === delegate.delegation.id);
+    const country = delegation?.country?.names.find(({ locale }) => locale === tag.toUpperCase());
+    lines.push(country?.name ?? delegation?.organisation ?? "", say(`function.${delegate.function}`));
+  }
+  if (person.isSecretariat) lines.push(say("role.SECRETARIAT"));
+  for (const { role, roundTable } of appointments ?? [])
+    lines.push(`${say(`role.${role}`)} · ${names.roundTables.find(({ id }) => id === roundTable.id)?.[tag] ?? ""}`);
+  if (person.isCredentialsOfficer) lines.push(say("role.CREDENTIALS_OFFICER"));
+  return lines;
+}
+
+function ReplaceWarnings({ hasSingleSignOn }: { readonly hasSingleSignOn: boolean }) {
+  return (
+    <>
+      <p className="quiet">{t("badge.replacePrograms")}</p>
+      {hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
+    </>
+  );
+}
+
+function Checkbox(props: {
+  readonly label: string;
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+}) {
+  return (
+    <label className="radio">
+      <input type="checkbox" checked={props.checked} onChange={({ target }) => props.onChange(target.checked)} />
+      {props.label}
+    </label>
+  );
+}

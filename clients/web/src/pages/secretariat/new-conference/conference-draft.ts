@@ -1,0 +1,248 @@
+import { addDays, dateIn, daysBetween, localTime, withOffset } from "../../../parts/dates.js";
+
+export type LanguageTag = "ar" | "en" | "fr" | "es";
+export type Names = Partial<Record<LanguageTag, string>>;
+
+export interface AgendaItem {
+  readonly title: string;
+  readonly titles?: Names;
+  readonly kind: "INFORMATION" | "DISCUSSION" | "DECISION";
+  readonly minutes?: number;
+  /** The symbols of the conclusions from which the item originates. */
+  readonly earlierConclusions?: readonly string[];
+}
+
+export interface Region {
+  readonly code: string;
+  readonly names: Names;
+}
+
+/** A delegation, as in the conference file. Its people are enrolled later. */
+export interface Delegation {
+  readonly ref: string;
+  readonly country?: string;
+  readonly organisation?: string;
+  readonly names?: Names;
+  readonly kind: "MEMBER" | "OBSERVER";
+  readonly region?: string | undefined;
+  readonly bureau?: string;
+}
+
+interface RoundTable {
+  readonly ref: string;
+  readonly code: string;
+  readonly kind: "REGIONAL" | "PLENARY" | "PANEL" | "DRAFTING_GROUP";
+  readonly region?: string;
+  readonly title: string;
+  readonly titles?: Names;
+  readonly room?: string;
+  readonly agenda: readonly AgendaItem[];
+}
+
+/** A round table in the form. Its start follows the first day of the conference. */
+export interface DraftRoundTable extends RoundTable {
+  /** Days after the first day of the conference. */
+  readonly day: number;
+  /** Time of day at the conference, such as 09:30; empty if none is planned. */
+  readonly time: string;
+  readonly facilitator: string;
+  /** If true, `facilitator` is not used. */
+  readonly isChairedBySecretariat?: boolean;
+  /** Refs of the members with a seat; null for all members, or all of the region. */
+  readonly members: readonly string[] | null;
+  /** Refs of the observer delegations with a seat. */
+  readonly observers: readonly string[];
+}
+
+interface Conference {
+  readonly number: number | null;
+  readonly title: string;
+  readonly city: string;
+  readonly startsOn: string;
+  readonly endsOn: string;
+  readonly timeZone: string;
+  readonly workingLanguages: readonly LanguageTag[];
+  /** True if missing. */
+  readonly requiresCredentials?: boolean;
+}
+
+/** The name of a rule set that comes with Rotunda, or a whole rule set. The form never changes its rules. */
+export type RuleSet = string | { readonly code: string; readonly title: string };
+
+interface Shared {
+  readonly series: { readonly code: string; readonly title: string };
+  readonly conference: Conference;
+  readonly ruleSet: RuleSet;
+  readonly regions: readonly Region[];
+  readonly delegations: readonly Delegation[];
+}
+
+/** What `lastEditions` returns: a conference file for the next edition of a series. */
+export interface Edition extends Shared {
+  readonly conference: Conference & { readonly number: number };
+  readonly roundTables: readonly (RoundTable & { readonly startsAt?: string; readonly seats: readonly string[] })[];
+}
+
+/** The content of the form for a new conference. */
+export interface ConferenceDraft extends Shared {
+  /** Names on badges; empty for nobody. */
+  readonly secretariat: string;
+  readonly credentialsOfficer: string;
+  readonly roundTables: readonly DraftRoundTable[];
+  /** The agendas of the last edition by round table, if they are not taken over; otherwise null. */
+  readonly setAside: Readonly<Record<string, readonly AgendaItem[]>> | null;
+  /** A list of countries that is not added yet. */
+  readonly pastedList?: string;
+  readonly unclearNames?: readonly UnclearName[];
+}
+
+/** A name in a pasted list about which the user must decide. */
+export interface UnclearName {
+  readonly text: string;
+  /** The countries that it can mean. */
+  readonly countryCodes: readonly string[];
+  /** The region for which it was pasted; empty for none. */
+  readonly region: string;
+}
+
+/** Names for the staff, in the language of the user, until the real ones are known. */
+export interface StaffNames {
+  readonly secretariat: string;
+  readonly credentialsOfficer: string;
+  readonly facilitator: string;
+}
+
+/** Returns the form for the next edition of a series. */
+export function nextEdition(edition: Edition, staff: StaffNames): ConferenceDraft {
+  const { conference, delegations, roundTables, series, ruleSet, regions } = edition;
+  const { startsOn, timeZone } = conference;
+  return {
+    series,
+    ruleSet,
+    regions,
+    delegations,
+    conference,
+    secretariat: staff.secretariat,
+    credentialsOfficer: staff.credentialsOfficer,
+    roundTables: roundTables.map(({ startsAt, seats, ...roundTable }) => {
+      const start = startsAt === undefined ? null : localTime(startsAt, timeZone);
+      const members = delegations.filter((one) => belongsTo(one, roundTable)).map(({ ref }) => ref);
+      return {
+        ...roundTable,
+        day: start ? daysBetween(startsOn, start.date) : 0,
+        time: start?.time ?? "",
+        facilitator: staff.facilitator,
+        members: members.every((ref) => seats.includes(ref)) ? null : seats.filter((ref) => members.includes(ref)),
+        observers: seats.filter((ref) => !members.includes(ref)),
+      };
+    }),
+    setAside: null,
+  };
+}
+
+/** Whether a delegation is a member that can have a seat at a round table. */
+export const belongsTo = (
+  { kind, region }: Delegation,
+  roundTable: { readonly kind: string; readonly region?: string | undefined },
+): boolean => kind === "MEMBER" && (roundTable.kind !== "REGIONAL" || region === roundTable.region);
+
+/** Returns the conference file that the form describes. Fields are at the same paths as in the form, except for staff. */
+export function toConferenceFile(form: ConferenceDraft) {
+  const { startsOn, endsOn } = form.conference;
+  const conference = { ...form.conference, startsOn: dateIn(startsOn), endsOn: dateIn(endsOn) };
+  const draft = { ...form, conference };
+  const { series, ruleSet, regions, delegations, roundTables } = draft;
+  return {
+    format: "rotunda-conference/1",
+    // A new series has the title of its first conference. Only one field reports that this is missing.
+    series: { ...series, title: series.title || conference.title || "?" },
+    conference,
+    ruleSet,
+    regions: regions.map(({ code, names }) => ({ code, names: { ...missingNames(conference), ...names } })),
+    delegations: delegations.map((one) => ({ ...one, delegates: [] })),
+    staff: staffOf(draft),
+    roundTables: roundTables.map((one) => roundTableOf(one, draft)),
+  };
+}
+
+/** Returns an empty name in each working language, so that the server reports a missing name at its own path. */
+const missingNames = ({ workingLanguages }: Conference): Names =>
+  Object.fromEntries(workingLanguages.map((tag) => [tag, ""]));
+
+function staffOf({ conference, secretariat, credentialsOfficer, roundTables }: ConferenceDraft) {
+  const chairOf = (roundTable: string) => ({ role: "FACILITATOR", roundTable });
+  const chairs = roundTables.filter((one) => one.isChairedBySecretariat).map(({ ref }) => chairOf(ref));
+  return [
+    { ref: "secretariat", name: secretariat, roles: [{ role: "SECRETARIAT" }, ...chairs] },
+    ...(credentialsOfficer === "" || conference.requiresCredentials === false
+      ? []
+      : [{ ref: "credentials-officer", name: credentialsOfficer, roles: [{ role: "CREDENTIALS_OFFICER" }] }]),
+    ...roundTables.flatMap(({ ref, facilitator, isChairedBySecretariat }) =>
+      facilitator === "" || isChairedBySecretariat
+        ? []
+        : [{ ref: `facilitator-${ref}`, name: facilitator, roles: [chairOf(ref)] }],
+    ),
+  ];
+}
+
+function roundTableOf(roundTable: DraftRoundTable, { conference, delegations }: ConferenceDraft) {
+  const { ref, code, kind, region, title, titles, room, day, time, members, observers, agenda } = roundTable;
+  const { startsOn, timeZone, workingLanguages } = conference;
+  // Translations must be in working languages.
+  const inLanguages = (names: Names = {}): Names =>
+    Object.fromEntries(Object.entries(names).filter(([tag]) => workingLanguages.includes(tag as LanguageTag)));
+  const seated = members ?? delegations.filter((one) => belongsTo(one, roundTable)).map(({ ref }) => ref);
+  const all = kind === "REGIONAL" ? "REGION" : "ALL";
+  return {
+    ref,
+    code,
+    kind,
+    region,
+    title,
+    titles: inLanguages(titles),
+    ...(room && { room }),
+    ...(time !== "" && startsOn !== "" && { startsAt: withOffset(addDays(startsOn, day), time, timeZone) }),
+    seats: members === null && observers.length === 0 ? all : [...seated, ...observers],
+    agenda: agenda.map((item) => ({ ...item, titles: inLanguages(item.titles) })),
+  };
+}
+
+export const STEPS = ["conference", "delegations", "roundTables", "rules", "check"] as const;
+export type Step = (typeof STEPS)[number];
+
+/** A problem that the server found in the file, at the step and field of the form that cause it. */
+export interface Problem {
+  readonly step: Step;
+  /** The path of the field in the form, such as `/conference/city`. */
+  readonly path: string;
+  readonly message: string;
+  /** The language of the message, if it is not that of the user. */
+  readonly lang?: "en";
+}
+
+/** Returns where in the form the problems of its file are. */
+export function placeProblems(
+  draft: ConferenceDraft,
+  problems: readonly { readonly path: string; readonly message: string }[],
+): Problem[] {
+  const staff = staffOf(draft);
+  return problems.map(({ path, message }) => {
+    const problem = { message, lang: "en" } as const;
+    const [, part, index] = path.split("/");
+    if (part !== "staff") return { ...problem, step: STEP_OF[part ?? ""] ?? "check", path };
+    const ref = staff[Number(index)]?.ref;
+    const place = draft.roundTables.findIndex((one) => ref === `facilitator-${one.ref}`);
+    if (place >= 0) return { ...problem, step: "roundTables", path: `/roundTables/${place}/facilitator` };
+    const field = ref === "credentials-officer" ? "/credentialsOfficer" : "/secretariat";
+    return { ...problem, step: "delegations", path: field };
+  });
+}
+
+const STEP_OF: Readonly<Record<string, Step>> = {
+  series: "conference",
+  conference: "conference",
+  regions: "delegations",
+  delegations: "delegations",
+  roundTables: "roundTables",
+  ruleSet: "rules",
+};

@@ -1,0 +1,100 @@
+import { Problem } from "../../../parts/problem.js";
+import { type ChangeEvent, useId, useState } from "react";
+import { Link } from "wouter";
+import { t } from "../../../messages/messages.js";
+import { forgetFile } from "../parts/forget-file.js";
+import { ImportPreview } from "./import-preview.js";
+import { ImportWarnings } from "./import-warnings.js";
+import { Imported, PAGES_OF_WARNINGS } from "./imported.js";
+import { type Checked, type FileProblem, useConferenceImport, type Warning } from "./use-conference-import.js";
+import { WideOnly } from "../parts/wide-only.js";
+
+/**
+ * Imports a conference file. The server checks it first and shows a preview. Only administrators of the server see
+ * this.
+ */
+export default function ConferenceFile() {
+  const { check, importFile, isBusy, problem, imported } = useConferenceImport();
+  const label = useId();
+  const [file, setFile] = useState<string | null>(null);
+  const [checked, setChecked] = useState<Checked | null>(null);
+  const choose = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
+    const chosen = target.files?.[0];
+    setChecked(null);
+    if (!chosen) return;
+    const text = utf8Of(await chosen.arrayBuffer());
+    if (text === null) return setChecked({ kind: "unchecked", message: t("file.notUtf8", { name: chosen.name }) });
+    setFile(text);
+    setChecked(await check(text));
+  };
+  if (imported) return <Imported imported={imported} />;
+  const error = checked?.kind === "unchecked" ? checked.message : problem;
+  return (
+    <>
+      <h1>{t("file.title")}</h1>
+      <p>
+        {t("file.words")} <Link href="/conference/new">{t("file.toForm")}</Link>
+      </p>
+      <WideOnly>
+        <label htmlFor={label}>{t("file.choose")}</label>
+        <input
+          id={label}
+          type="file"
+          accept=".json,application/json"
+          onClick={forgetFile}
+          onChange={(event) => void choose(event)}
+        />
+        {checked?.kind === "invalid" && <FileProblems problems={checked.problems} />}
+        {checked?.kind === "valid" && <ImportPreview preview={checked.preview} />}
+        {checked?.kind === "valid" && <ImportWarnings warnings={checked.preview.warningDetails} wayOut={wayOut} />}
+        {checked?.kind === "valid" && !checked.preview.editionExists && (
+          <button
+            type="button"
+            className="button is-main"
+            disabled={isBusy}
+            onClick={() => void importFile(file!, checked.preview)}
+          >
+            {t("file.load")}
+          </button>
+        )}
+        <Problem message={error} />
+      </WideOnly>
+    </>
+  );
+}
+
+/** Returns null if the bytes are not UTF-8. `File.text()` would replace such letters without a word. */
+function utf8Of(bytes: ArrayBuffer): string | null {
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    // UTF-16 without a byte order mark is valid UTF-8 if it has only ASCII.
+    return text.includes("\0") ? null : text;
+  } catch {
+    return null;
+  }
+}
+
+function wayOut({ kind, path }: Warning) {
+  const page = PAGES_OF_WARNINGS[kind];
+  return (
+    <span className="quiet">
+      {t("warning.inFile")} <code dir="ltr">{path}</code> ·{" "}
+      {page ? t("warning.later", { page: t(page.label) }) : <Link href="/conference/new">{t("file.toForm")}</Link>}
+    </span>
+  );
+}
+
+function FileProblems({ problems }: { readonly problems: readonly FileProblem[] }) {
+  return (
+    <div className="notice is-wrong" role="alert">
+      <p>{t("file.problems", { count: problems.length })}</p>
+      <ul className="problems">
+        {problems.map(({ path, message }, place) => (
+          <li key={place}>
+            <code dir="ltr">{path === "" ? "/" : path}</code> <span lang="en">{message}</span>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+import { useId, useRef, useState } from "react";
+import { ReadCountryListDocument } from "../../../api/generated/set-up.js";
+import { t, tag } from "../../../messages/messages.js";
+import { useApp } from "../../../parts/app-context.js";
+import { causeOf, codeOf } from "../../../parts/failure.js";
+import { Problem } from "../../../parts/problem.js";
+import { addCountries, addDelegation, addList, removeAt } from "./changes.js";
+import type { ConferenceDraft, UnclearName } from "./conference-draft.js";
+import { useField, useForm } from "./form-context.js";
+import { RegionOptions } from "./regions.js";
+
+/** Adds the countries of a pasted list. Names that the server does not know for certain become questions. */
+export function PasteCountries() {
+  const { draft, change } = useForm();
+  const [attributes, fieldProblem] = useField("/pastedList");
+  const [chosenRegion, setRegion] = useState("");
+  const region = draft.regions.some(({ code }) => code === chosenRegion) ? chosenRegion : "";
+  const { add, isBusy, result, problem } = useCountryList(region);
+  const id = useId();
+  return (
+    <>
+      <div className="form-field">
+        <label htmlFor={id}>{t("paste.label")}</label>
+        <small className="quiet">{t("paste.words")}</small>
+        <textarea
+          {...attributes}
+          id={id}
+          rows={5}
+          dir="auto"
+          value={draft.pastedList ?? ""}
+          onChange={({ target }) => change({ ...draft, pastedList: target.value }, "/pastedList")}
+        />
+        {fieldProblem}
+      </div>
+      <div className="form-pasting">
+        {draft.regions.length > 0 && (
+          <label className="form-field">
+            <span>{t("paste.region")}</span>
+            <select value={region} onChange={({ target }) => setRegion(target.value)}>
+              <RegionOptions />
+            </select>
+          </label>
+        )}
+        <button type="button" className="button" disabled={isBusy} onClick={() => void add()}>
+          {t("paste.add")}
+        </button>
+        <p role="status">{result}</p>
+      </div>
+      <Problem message={problem} />
+      <Questions />
+    </>
+  );
+}
+
+function useCountryList(region: string) {
+  const { api } = useApp();
+  const { draft, change } = useForm();
+  const latest = useRef({ draft, change });
+  latest.current = { draft, change };
+  const [isBusy, setBusy] = useState(false);
+  const [result, setResult] = useState<string | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  const add = async (): Promise<void> => {
+    const text = draft.pastedList ?? "";
+    setBusy(true);
+    const { data, error } = await api.urql.query(ReadCountryListDocument, { text }).toPromise();
+    setBusy(false);
+    setResult(null);
+    const names = data?.readCountryList;
+    if (!names) return setProblem(error && codeOf(error) !== "BAD_USER_INPUT" ? causeOf(error) : t("paste.tooLong"));
+    setProblem(null);
+    const before = latest.current.draft;
+    const after = addList(before, names, region);
+    // What was typed meanwhile stays in the field.
+    latest.current.change(before.pastedList === text ? { ...after, pastedList: "" } : after);
+    const added = after.delegations.length - before.delegations.length;
+    const clear = names.filter(({ isClear }) => isClear).length;
+    setResult(t("paste.result", { added, known: clear - added, unclear: names.length - clear }));
+  };
+  return { add, isBusy, result, problem };
+}
+
+function Questions() {
+  const { unclearNames = [] } = useForm().draft;
+  if (unclearNames.length === 0) return null;
+  return (
+    <section className="notice is-warning form-questions" aria-label={t("paste.questions")}>
+      <p data-path="/unclearNames" tabIndex={-1}>
+        {t("paste.questions")}
+      </p>
+      <ul>
+        {unclearNames.slice(0, SHOWN_QUESTIONS).map((name, index) => (
+          <Question key={name.text} name={name} index={index} />
+        ))}
+      </ul>
+      {unclearNames.length > SHOWN_QUESTIONS && (
+        <p>{t("paste.more", { count: unclearNames.length - SHOWN_QUESTIONS })}</p>
+      )}
+      {unclearNames.length > 1 && <LeaveAllOut />}
+    </section>
+  );
+}
+
+/** Each question has a list of all countries, so the others follow as these are answered. */
+const SHOWN_QUESTIONS = 20;
+
+function LeaveAllOut() {
+  const { draft, change } = useForm();
+  return (
+    <button type="button" className="button is-small" onClick={() => change({ ...draft, unclearNames: [] })}>
+      {t("paste.leaveAllOut")}
+    </button>
+  );
+}
+
+function Question({ name, index }: { readonly name: UnclearName; readonly index: number }) {
+  const { draft, countries, change } = useForm();
+  const [chosen, choose] = useState("");
+  const { text, countryCodes, region } = name;
+  const answered: ConferenceDraft = { ...draft, unclearNames: removeAt(draft.unclearNames!, index) };
+  const { compare } = new Intl.Collator(tag());
+  const answer = (label: string, next: () => ConferenceDraft) => (
+    <button key={label} type="button" className="button is-small" onClick={() => change(next())}>
+      {label}
+    </button>
+  );
+  const countryAnswer = (code: string) =>
+    answer(t("paste.take", { name: `${countries.get(code)} (${code})` }), () => addCountries(answered, [code], region));
+  const question = t(countryCodes.length === 0 ? "paste.unknown" : "paste.ambiguous", { text });
+  return (
+    <li>
+      <div role="group" aria-label={question}>
+        <strong>{question}</strong>
+        {countryCodes.map(countryAnswer)}
+        <select aria-label={t("people.country")} value={chosen} onChange={({ target }) => choose(target.value)}>
+          <option value="">{t("paste.choose")}</option>
+          {[...countries]
+            .toSorted(([, a], [, b]) => compare(a, b))
+            .map(([code, label]) => (
+              <option key={code} value={code}>
+                {label}
+              </option>
+            ))}
+        </select>
+        {chosen !== "" && !countryCodes.includes(chosen) && countryAnswer(chosen)}
+        {countryCodes.length === 0 &&
+          answer(t("paste.organisation"), () => addDelegation(answered, { organisation: text }))}
+        {answer(t("paste.leaveOut"), () => answered)}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,142 @@
+import "./overview.css";
+import { useCallback, useMemo, useState } from "react";
+import {
+  SecretariatAccessDocument,
+  SecretariatDelegationsDocument,
+  SecretariatRoundTablesDocument,
+} from "../../../api/generated/secretariat.js";
+import { useApp } from "../../../parts/app-context.js";
+import { useNow } from "../../../parts/use-now.js";
+import { useQuery } from "../../../parts/use-query.js";
+import { locale, t } from "../../../messages/messages.js";
+import { LoadingContent } from "../../../parts/loading.js";
+import { Empty } from "../../../parts/empty.js";
+import { RoundTableRow } from "./round-table-row.js";
+import { shareSubscription } from "./share-subscription.js";
+import { TaskGroup, type TaskGroupProps } from "./task-group.js";
+import { findTasks, groupTasks, type Sitting } from "./tasks.js";
+import type { Conference, Delegation } from "../parts/types.js";
+
+/** All round tables at a glance, and what needs the secretariat now. The tasks come last, so that no row moves when one arises. */
+export function Overview({ conference }: { readonly conference: Conference }) {
+  const variables = { id: conference.id };
+  const [{ data, error }, refetch] = useQuery({ query: SecretariatRoundTablesDocument, variables });
+  const [sittings, setSittings] = useState<ReadonlyMap<string, Sitting>>(new Map());
+  const update = useCallback(
+    (sitting: Sitting) => setSittings((earlier) => new Map(earlier).set(sitting.id, sitting)),
+    [],
+  );
+  const now = useNow();
+  const transport = useTransport(conference.id);
+  const { roundTables, ruleSet } = data?.conference ?? {};
+  const people = usePeople(conference.id);
+  const found = roundTables?.flatMap(({ id }) => sittings.get(id) ?? []) ?? [];
+  const isComplete = people !== null && found.length === roundTables?.length;
+  return (
+    <>
+      <h1>{t("lobby.title")}</h1>
+      {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
+      {roundTables?.length === 0 && <Empty title={t("lobby.noTable")}>{t("lobby.noTableWords")}</Empty>}
+      {roundTables && roundTables.length > 0 && (
+        <div className="sheet">
+          <table className="list glance">
+            <Columns />
+            <tbody>
+              {roundTables.map(({ id, kind }) => (
+                <RoundTableRow
+                  key={id}
+                  id={id}
+                  appointsIn={conference.myParticipation?.isSecretariat ? conference.id : null}
+                  needsTranslations={ruleSet!.bodies.some((one) => one.kind === kind && one.hasLanguageGate)}
+                  now={now}
+                  transport={transport}
+                  onChange={update}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+      {isComplete && (
+        <Tasks
+          tasks={findTasks({ ...people, conference: conference.state, sittings: found, now })}
+          conference={conference}
+          delegations={people.pending}
+        />
+      )}
+    </>
+  );
+}
+
+/** Returns what the tasks need to know about delegations and delegates; null while it is loaded. */
+function usePeople(id: string) {
+  const requestPolicy = "cache-and-network";
+  const [{ data }] = useQuery({
+    query: SecretariatDelegationsDocument,
+    variables: { id, locale: locale() },
+    requestPolicy,
+  });
+  const [{ data: access, error }] = useQuery({ query: SecretariatAccessDocument, variables: { id }, requestPolicy });
+  const delegations = data?.conference?.delegations;
+  if (!delegations || !(access || error)) return null;
+  const sizeOf = ({ delegates }: Delegation): number => delegates.filter((one) => one.withdrawnAt === null).length;
+  const members = delegations.filter(({ kind }) => kind === "MEMBER");
+  const pending = members.filter(({ credentials }) => credentials === "PENDING");
+  return {
+    pending,
+    pendingIds: pending.map((one) => one.id),
+    members: { count: members.length, lackingCount: members.filter((one) => sizeOf(one) === 0).length },
+    delegates: {
+      count: delegations.reduce((sum, one) => sum + sizeOf(one), 0),
+      lackingCount: access?.conference?.delegateWithoutAccessCount ?? 0,
+    },
+  };
+}
+
+function Tasks({ tasks, ...props }: Omit<TaskGroupProps, "isFirst">) {
+  // Credentials officers can do nothing about the other tasks.
+  const isSecretariat = props.conference.myParticipation?.isSecretariat;
+  const groups = groupTasks(tasks.filter(({ kind }) => isSecretariat || kind === "EXAMINE_CREDENTIALS"));
+  return (
+    <>
+      <h2>{t("task.title", { count: groups.length })}</h2>
+      {groups.length === 0 && <p className="quiet">{t("task.noneWords")}</p>}
+      <ul className="sheet tasks">
+        {groups.map((equal, index) => (
+          <TaskGroup key={equal[0]!.kind} {...props} tasks={equal} isFirst={index === 0} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Columns() {
+  return (
+    <thead>
+      <tr>
+        <th scope="col">{t("glance.table")}</th>
+        <th scope="col">{t("glance.presence")}</th>
+        <th scope="col">{t("glance.agenda")}</th>
+        <th scope="col">{t("glance.speaker")}</th>
+        <th scope="col">{t("glance.now")}</th>
+        <th scope="col" className="glance-new">
+          {t("glance.ideas")}
+        </th>
+        <th scope="col" className="glance-new">
+          {t("glance.comments")}
+        </th>
+        <td />
+      </tr>
+    </thead>
+  );
+}
+
+/** The subscription that the rows share. When a drafting group is formed, it loads the list of round tables into the cache again. */
+function useTransport(id: string) {
+  const { api } = useApp();
+  return useMemo(() => {
+    const reload = (): void =>
+      void api.urql.query(SecretariatRoundTablesDocument, { id }, { requestPolicy: "network-only" }).toPromise();
+    return shareSubscription(api, id, reload);
+  }, [api, id]);
+}

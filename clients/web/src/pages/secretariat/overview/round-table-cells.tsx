@@ -1,0 +1,120 @@
+import { SecretariatBallotDocument } from "../../../api/generated/secretariat.js";
+import type { SecretariatRoundTableQuery } from "../../../api/generated/types.js";
+import { number } from "../../../messages/formats.js";
+import { t } from "../../../messages/messages.js";
+import { enumLabel } from "../../../parts/action.js";
+import { useApp, useFeedState, useTimes } from "../../../parts/app-context.js";
+import { turnoutOf, turnoutSentence } from "../../../parts/ballot/turnout.js";
+import { Countdown } from "../../../parts/countdown.js";
+import { Icon } from "../../../parts/icon.js";
+import { nameOf } from "../../../parts/names.js";
+import { useUnread } from "../../../features/unread/unread-store.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+
+export type RoundTable = NonNullable<SecretariatRoundTableQuery["roundTable"]>;
+
+interface CellProps {
+  readonly roundTable: RoundTable;
+  /** Whether the sitting begins later. */
+  readonly isPlanned: boolean;
+}
+
+/** What the overview shows of a round table beside its name. On a phone, `data-label` replaces the heading of the column. */
+export function RoundTableCells({ roundTable, isPlanned }: CellProps) {
+  const unread = useUnread();
+  const { agendaItems, state, speaker, presentCount } = roundTable;
+  const countIn = (subjects: readonly { readonly id: string }[]): number =>
+    subjects.reduce((sum, { id }) => sum + unread.idsOf(id).length, 0);
+  return (
+    <>
+      <td className="number" data-label={t("glance.presence")}>
+        {(!isPlanned || presentCount > 0) && <Presence roundTable={roundTable} />}
+      </td>
+      <td>
+        <span className="glance-item" dir="auto">
+          <Item roundTable={roundTable} isPlanned={isPlanned} />
+        </span>
+      </td>
+      <td data-label={t("glance.speaker")}>{state === "OPEN" && speaker && <bdi>{nameOf(speaker.delegation)}</bdi>}</td>
+      <td>
+        <Now roundTable={roundTable} isPlanned={isPlanned} />
+      </td>
+      <NewCount label={t("glance.ideas")} count={countIn(agendaItems)} />
+      <NewCount
+        label={t("glance.comments")}
+        count={countIn(agendaItems.flatMap(({ recommendations }) => recommendations))}
+      />
+    </>
+  );
+}
+
+/** The API names at most 100 unread ideas of an item, and as many comments on a text. */
+const MAX_COUNT = 99;
+
+function NewCount({ label, count }: { readonly label: string; readonly count: number }) {
+  return (
+    <td className="glance-new number" data-label={label}>
+      {count > 0 && <b dir="ltr">{count > MAX_COUNT ? `${number(MAX_COUNT)}+` : number(count)}</b>}
+    </td>
+  );
+}
+
+function Presence({ roundTable: { presentCount, quorum } }: { readonly roundTable: RoundTable }) {
+  return (
+    <span className="fact" data-short={!quorum.isMet || undefined}>
+      <Icon name={quorum.isMet ? "check" : "warning"} />
+      {t("glance.present", { present: presentCount, base: quorum.baseCount })}
+    </span>
+  );
+}
+
+function Item({ roundTable: { agendaItems, state, startsAt }, isPlanned }: CellProps) {
+  const times = useTimes();
+  if (isPlanned && startsAt) return times.moment(startsAt);
+  if (state === "SCHEDULED" || state === "CLOSED" || state === "CANCELLED") return enumLabel("tableState", state);
+  return agendaItems.findLast((one) => one.state === "UNDER_DISCUSSION")?.title ?? t("glance.noItem");
+}
+
+function Now({ roundTable, isPlanned }: CellProps) {
+  const { phase, upToDateUntil, ended } = useFeedState();
+  const { clock } = useApp();
+  const times = useTimes();
+  const { agendaItems, state, quorum, resumesAt } = roundTable;
+  if (phase === "behind" || ended) {
+    const at = times.clock(clock.now() - (performance.now() - upToDateUntil));
+    return <span role="status">{t("connection.behind", { at })}</span>;
+  }
+  const ballots = agendaItems.flatMap(({ recommendations }) => recommendations.flatMap((text) => text.ballots));
+  const ballot = ballots.find((one) => one.state === "OPEN" || one.state === "LOCKING");
+  if (ballot) return <OpenBallot id={ballot.id} />;
+  if (ballots.some((one) => one.state === "CLOSED")) return t("glance.result");
+  if (state === "SUSPENDED")
+    return resumesAt
+      ? t("page.resumesAt", { at: times.start(resumesAt, clock.now()) })
+      : enumLabel("tableState", state);
+  if (!isPlanned && (state === "SCHEDULED" || state === "OPEN") && !quorum.isMet)
+    return <span className="quiet">{t("glance.missing", { count: quorum.requiredCount - quorum.presentCount })}</span>;
+  return state === "OPEN" ? <span className="quiet">{enumLabel("tableState", state)}</span> : null;
+}
+
+function OpenBallot({ id }: { readonly id: string }) {
+  const { data } = useRoundTableQuery(
+    SecretariatBallotDocument,
+    { id },
+    { changedBy: (event) => event.__typename === "BallotLockingEvent" && event.ballot.id === id },
+  );
+  const ballot = data?.ballot;
+  return (
+    <span className="glance-ballot number">
+      <span className="state-mark is-voting">{t("lobby.voting")}</span>
+      {ballot?.closesAt && <Countdown until={ballot.closesAt} label={t("glance.closes")} />}
+      {ballot && (
+        <span className="glance-turnout">
+          {ballot.mode === "CONSENSUS"
+            ? t("mode.CONSENSUS")
+            : turnoutSentence(turnoutOf({ ...ballot, decision: null }, ballot.roundTable.seats))}
+        </span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,165 @@
+import { type FormEvent, useState } from "react";
+import {
+  PersonalDataAnonymiseDocument,
+  PersonalDataCorrectNameDocument,
+  PersonalDataDelegationsDocument,
+} from "../../../api/generated/personal-data.js";
+import { locale, t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { announceNow } from "../../../parts/announcer.js";
+import { Confirmation } from "../../../parts/confirmation.js";
+import { LimitedInput } from "../../../parts/limited-field.js";
+import { Loading } from "../../../parts/loading.js";
+import { nameOf, searchable } from "../../../parts/names.js";
+import { Problem } from "../../../parts/problem.js";
+import { useQuery } from "../../../parts/use-query.js";
+import { type Participant, useParticipants } from "../parts/use-participants.js";
+
+const MAX_SHOWN = 20;
+
+interface PeopleProps {
+  readonly conferenceId: string;
+  readonly onShowTexts: (person: Participant) => void;
+  readonly onChanged: () => void;
+}
+
+/** Finds a participant by name, also one who has left, and offers what can be done for them. */
+export function People({ conferenceId, onShowTexts, onChanged }: PeopleProps) {
+  const { participants, error, reload } = useParticipants(conferenceId);
+  const [{ data }] = useQuery({
+    query: PersonalDataDelegationsDocument,
+    variables: { id: conferenceId, locale: locale() },
+  });
+  const [typed, setTyped] = useState("");
+  const words = searchable(typed).split(/\s+/).filter(Boolean);
+  const matches = ({ displayName }: Participant): boolean =>
+    words.every((word) => searchable(displayName).includes(word));
+  const found = words.length === 0 ? [] : (participants?.filter(matches) ?? []);
+  const placeOf = ({ delegate, isSecretariat }: Participant): string => {
+    const delegation = data?.conference?.delegations.find(({ id }) => id === delegate?.delegation.id);
+    return delegation ? nameOf(delegation) : isSecretariat ? t("privacy.secretariat") : "";
+  };
+  const changed = (name: string | null): void => {
+    if (name !== null) setTyped(name);
+    reload();
+    onChanged();
+  };
+  return (
+    <section className="panel desk-part" aria-labelledby="privacy-people">
+      <h2 id="privacy-people">{t("privacy.people")}</h2>
+      <label className="search">
+        {t("privacy.findPerson")}
+        <input type="search" dir="auto" value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+      </label>
+      {!participants && <Loading error={error} retry={reload} />}
+      <p className="quiet small" role="status">
+        {participants && words.length > 0 && t("privacy.peopleFound", { count: found.length })}{" "}
+        {found.length > MAX_SHOWN && t("privacy.typeMore")}
+      </p>
+      <ul>
+        {found.slice(0, MAX_SHOWN).map((person) => (
+          <Person
+            key={person.id}
+            person={person}
+            place={placeOf(person)}
+            onShowTexts={onShowTexts}
+            onChanged={changed}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface PersonProps extends Pick<PeopleProps, "onShowTexts"> {
+  readonly person: Participant;
+  readonly place: string;
+  /** Gets the corrected name, so that the person stays in the list. */
+  readonly onChanged: (name: string | null) => void;
+}
+
+function Person({ person, place, onShowTexts, onChanged }: PersonProps) {
+  const anonymise = useAction(PersonalDataAnonymiseDocument);
+  const [open, setOpen] = useState<"name" | "anonymise" | null>(null);
+  const { id: participationId, displayName: name } = person;
+  const done = (corrected: string | null): void => {
+    setOpen(null);
+    announceNow(t(corrected === null ? "privacy.PERSON_ANONYMISED" : "privacy.NAME_CORRECTED"));
+    onChanged(corrected);
+  };
+  const confirm = async (): Promise<void> => {
+    if ((await anonymise.run({ input: { participationId } }))?.kind === "done") done(null);
+  };
+  return (
+    <li aria-label={name}>
+      <span>
+        <bdi>{name}</bdi> <span className="quiet">{place}</span>
+      </span>
+      <span className="row-of-buttons">
+        <button
+          type="button"
+          className="button is-small"
+          aria-expanded={open === "name"}
+          onClick={() => setOpen("name")}
+        >
+          {t("privacy.correct")}
+        </button>
+        <button type="button" className="button is-small" onClick={() => onShowTexts(person)}>
+          {t("privacy.showTexts")}
+        </button>
+        <button
+          type="button"
+          className="button is-small"
+          aria-expanded={open === "anonymise"}
+          onClick={() => setOpen("anonymise")}
+        >
+          {t("privacy.anonymise")}
+        </button>
+      </span>
+      {open === "name" && <NameForm person={person} onCancel={() => setOpen(null)} onDone={done} />}
+      {open === "anonymise" && (
+        <Confirmation
+          label={t("privacy.anonymiseNow")}
+          action={anonymise}
+          onCancel={() => setOpen(null)}
+          onConfirm={() => void confirm()}
+        >
+          {t("privacy.anonymiseWords")}
+        </Confirmation>
+      )}
+    </li>
+  );
+}
+
+interface NameFormProps {
+  readonly person: Participant;
+  readonly onCancel: () => void;
+  readonly onDone: (name: string) => void;
+}
+
+function NameForm({ person, onCancel, onDone }: NameFormProps) {
+  const correct = useAction(PersonalDataCorrectNameDocument);
+  const [name, setName] = useState(person.displayName);
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const outcome = await correct.run({ input: { participationId: person.id, name } });
+    if (outcome?.kind === "done") onDone(outcome.success.participation.displayName);
+  };
+  return (
+    <form className="desk-form is-row" onSubmit={(event) => void submit(event)}>
+      <label>
+        {t("privacy.rightName")}
+        <LimitedInput value={name} limit={200} dir="auto" onChange={({ target }) => setName(target.value)} />
+      </label>
+      <span className="row-of-buttons">
+        <button type="button" className="button" onClick={onCancel}>
+          {t("page.cancel")}
+        </button>
+        <button type="submit" className="button is-main" disabled={correct.isBusy || name.trim() === ""}>
+          {t("privacy.saveName")}
+        </button>
+      </span>
+      <Problem message={correct.problem} />
+    </form>
+  );
+}

@@ -1,0 +1,72 @@
+import { useState } from "react";
+import { SecretariatOpenHallScreenDocument } from "../../../api/generated/secretariat.js";
+import { useTimes } from "../../../parts/app-context.js";
+import { CopyButton } from "../../../parts/copy-button.js";
+import { useAction } from "../../../parts/action.js";
+import { Dialog } from "../../../parts/dialog.js";
+import { language, t } from "../../../messages/messages.js";
+import { signInLink } from "../../../parts/routes.js";
+import { Qr } from "../../../parts/qr-code.js";
+import { Problem } from "../../../parts/problem.js";
+
+/** Creates a sign-in link for a hall screen. The link cannot be shown again later. */
+export function HallScreenDialog(props: {
+  readonly roundTableId: string;
+  readonly title: string;
+  readonly onClose: () => void;
+}) {
+  const { roundTableId, title, onClose } = props;
+  const open = useAction(SecretariatOpenHallScreenDocument);
+  const times = useTimes();
+  const [access, setAccess] = useState<{ readonly link: string; readonly expiresAt: string } | null>(null);
+  const createLink = async (replace: boolean): Promise<void> => {
+    const outcome = await open.run({ input: { roundTableId, replace } });
+    if (outcome?.kind !== "done") return;
+    const { accessCode, expiresAt } = outcome.success;
+    setAccess({ link: signInLink(accessCode, `/${language()}/hall/${roundTableId}`), expiresAt });
+  };
+  return (
+    <Dialog
+      title={t("screen.title", { table: title })}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.close")}
+          </button>
+          <button type="button" className="button" disabled={open.isBusy} onClick={() => void createLink(true)}>
+            {t("screen.replace")}
+          </button>
+          {access ? (
+            <a className="button is-main" href={access.link} target="_blank" rel="noopener noreferrer">
+              {t("screen.open")}
+            </a>
+          ) : (
+            <button
+              type="button"
+              className="button is-main"
+              disabled={open.isBusy}
+              onClick={() => void createLink(false)}
+            >
+              {t("screen.make")}
+            </button>
+          )}
+        </>
+      }
+    >
+      <p>{t("screen.words")}</p>
+      {access && (
+        <>
+          <Qr text={access.link} label={t("screen.qr")} />
+          <p className="secret-link" dir="ltr">
+            {access.link}
+          </p>
+          <CopyButton text={access.link} />
+          <p>{t("screen.once")}</p>
+          <p className="quiet">{t("screen.until", { at: times.moment(access.expiresAt) })}</p>
+        </>
+      )}
+      <Problem message={open.problem} />
+    </Dialog>
+  );
+}

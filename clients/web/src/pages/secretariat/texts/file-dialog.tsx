@@ -1,0 +1,67 @@
+import { TextsFileTranslationDocument } from "../../../api/generated/texts.js";
+import type { Locale } from "../../../api/generated/types.js";
+import { t } from "../../../messages/messages.js";
+import { useAction } from "../../../parts/action.js";
+import { Dialog } from "../../../parts/dialog.js";
+import { Problem } from "../../../parts/problem.js";
+import { type Row, type Text, TITLE, withoutBlankLines } from "./translation.js";
+
+interface FileDialogProps {
+  readonly text: Text;
+  readonly to: Locale;
+  readonly rows: readonly Row[];
+  /** Whether only the title of a checked translation is added. */
+  readonly isFinal: boolean;
+  readonly onFiled: () => void;
+  readonly onClose: () => void;
+}
+
+/** Files a translation. It asks whether somebody has compared it with the original, because it is final then. */
+export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDialogProps) {
+  const file = useAction(TextsFileTranslationDocument);
+  const run = async (isConformed: boolean): Promise<void> => {
+    const translations = rows.map((one) => ({ ...one, text: withoutBlankLines(one.translation) }));
+    const title = translations.find(({ key }) => key === TITLE)!;
+    const outcome = await file.run({
+      input: {
+        recommendationId: text.id,
+        expectedVersion: text.currentVersion.number,
+        locale: to,
+        isConformed,
+        title: title.text,
+        expectedTitle: title.filed,
+        paragraphs: translations.flatMap(({ key, text: translation, filed }) =>
+          key === TITLE ? [] : [{ paragraphId: key, text: translation, expectedText: filed }],
+        ),
+      },
+    });
+    if (outcome?.kind !== "done") return;
+    onFiled();
+    onClose();
+  };
+  return (
+    <Dialog
+      title={t("translate.question")}
+      onClose={onClose}
+      actions={
+        <>
+          <button type="button" className="button" onClick={onClose}>
+            {t("page.back")}
+          </button>
+          {!isFinal && (
+            <button type="button" className="button" disabled={file.isBusy} onClick={() => void run(false)}>
+              {t("translate.asDraft")}
+            </button>
+          )}
+          <button type="button" className="button is-main" disabled={file.isBusy} onClick={() => void run(true)}>
+            {t("translate.asFinal")}
+          </button>
+        </>
+      }
+    >
+      <p>{t("translate.finalWords")}</p>
+      {!isFinal && <p>{t("translate.draftWords")}</p>}
+      <Problem message={file.problem} />
+    </Dialog>
+  );
+}

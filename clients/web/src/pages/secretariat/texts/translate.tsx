@@ -1,0 +1,278 @@
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { Link } from "wouter";
+import { TextsPlaceDocument, TextsTranslationDocument } from "../../../api/generated/texts.js";
+import { textIdOf } from "../../../live/event-subjects.js";
+import type { Locale } from "../../../api/generated/types.js";
+import { list } from "../../../messages/formats.js";
+import { locale, t } from "../../../messages/messages.js";
+import { enumLabel } from "../../../parts/action.js";
+import { useTimes } from "../../../parts/app-context.js";
+import { useDialogs } from "../../../parts/dialog.js";
+import { causeOf } from "../../../parts/failure.js";
+import { Loading } from "../../../parts/loading.js";
+import { useDraft } from "../../../parts/use-draft.js";
+import { useQuery } from "../../../parts/use-query.js";
+import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
+import type { Conference } from "../parts/types.js";
+import { AmendmentTranslations } from "./amendment-translations.js";
+import { FileDialog } from "./file-dialog.js";
+import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
+import { isVotable } from "./text-state.js";
+import { labelOf, TranslationRow } from "./translation-row.js";
+import {
+  directionOf,
+  lostTexts,
+  nextRow,
+  readTyped,
+  type Row,
+  rowsOf,
+  type Text,
+  TITLE,
+  titleIn,
+  type Typed,
+} from "./translation.js";
+
+interface TranslateProps {
+  readonly conference: Conference;
+  readonly textId: string;
+  /** The language of the translation. */
+  readonly to: Locale;
+}
+
+/** Translates a text paragraph by paragraph, beside the original. */
+export function Translate({ textId, ...props }: TranslateProps) {
+  const [{ data, fetching, error }] = useQuery({ query: TextsPlaceDocument, variables: { id: textId } });
+  const roundTableId = data?.recommendation?.agendaItem.roundTable.id;
+  if (!roundTableId)
+    return <p role="status">{fetching ? t("page.loading") : error ? causeOf(error) : t("refusal.NOT_FOUND")}</p>;
+  return (
+    <FollowedRoundTable id={roundTableId}>
+      {(roundTable) => <LoadedText {...props} textId={textId} roundTable={roundTable} />}
+    </FollowedRoundTable>
+  );
+}
+
+function LoadedText({ textId, ...props }: TranslateProps & { readonly roundTable: RoundTable }) {
+  const { data, error, refetch } = useRoundTableQuery(
+    TextsTranslationDocument,
+    { id: textId },
+    { changedBy: (event) => changesTexts(event) && textIdOf(event) === textId },
+  );
+  const text = data?.recommendation;
+  return text ? <Translation {...props} text={text} /> : <Loading error={error} retry={refetch} />;
+}
+
+interface TranslationProps {
+  readonly conference: Conference;
+  readonly roundTable: RoundTable;
+  readonly text: Text;
+  readonly to: Locale;
+}
+
+function Translation({ conference, roundTable, text, to }: TranslationProps) {
+  const times = useTimes();
+  const { originalLocale, languages } = text.currentVersion;
+  const [from, setFrom] = useState<Locale>(originalLocale);
+  const { typed, write, remove } = useTypedTranslation(text.id, to);
+  const canFile = isVotable(text);
+  const { conformity, title } = languages.find((one) => one.locale === to) ?? {};
+  const isFinal = conformity === "CONFORMED" || conformity === "ORIGINAL";
+  // A checked translation without a title can still get one.
+  const needsTitle = isFinal && title === null;
+  const isEditable = (key: string): boolean => canFile && (!isFinal || (needsTitle && key === TITLE));
+  const rows = rowsOf(text, from, to, typed, isEditable);
+  const changed = rows.filter(({ key, changes }) => changes && isEditable(key));
+  const lost = lostTexts(rows, typed);
+  const paragraphs = rows.filter(({ key }) => key !== TITLE);
+  return (
+    <>
+      <div className="translation-head">
+        <div>
+          <p className="small quiet">
+            <bdi>{roundTable.title}</bdi>
+            {roundTable.startsAt && <> · {times.moment(roundTable.startsAt)}</>}
+          </p>
+          <h1 dir="auto">{titleIn(text, locale())}</h1>
+        </div>
+        {Object.keys(typed).some(isEditable) && <p className="quiet">{t("translate.notFiled")}</p>}
+      </div>
+      {changed.length > 0 && (
+        <p className="notice is-warning" role="status">
+          {t("translate.changed", { paragraphs: list(changed.map(labelOf)) })}
+        </p>
+      )}
+      <div className="sheet">
+        <div className="both translation-languages">
+          <label>
+            {t("translate.from")}
+            <select value={from} onChange={({ target }) => setFrom(target.value as Locale)}>
+              {languages
+                .filter((one) => one.conformity !== null && one.locale !== to)
+                .map((one) => (
+                  <option key={one.locale} value={one.locale}>
+                    {t("translate.language", {
+                      language: enumLabel("language", one.locale),
+                      state: enumLabel("conformity", one.conformity!),
+                    })}
+                  </option>
+                ))}
+            </select>
+          </label>
+          <strong>
+            {t("translate.progress", {
+              language: enumLabel("language", to),
+              done: paragraphs.filter(({ isDone }) => isDone).length,
+              total: paragraphs.length,
+            })}
+          </strong>
+        </div>
+        <Rows rows={rows} from={from} original={originalLocale} to={to} isEditable={isEditable} write={write}>
+          <FileButton text={text} to={to} rows={rows} isFinal={isFinal} onFiled={remove} />
+        </Rows>
+      </div>
+      {canFile && conformity && conformity !== "ORIGINAL" && (
+        <AmendmentTranslations textId={text.id} to={to} rows={rows} />
+      )}
+      {lost.length > 0 && <LostTexts texts={lost} to={to} />}
+      {isFinal && !needsTitle && <Finished conference={conference} text={text} to={to} />}
+    </>
+  );
+}
+
+/** What the user has typed for a text in one language. It stays until it was filed. */
+function useTypedTranslation(textId: string, to: Locale) {
+  const draft = useDraft(`translated text ${to} ${textId}`);
+  const typed = readTyped(draft.text);
+  const write = (key: string, one: Typed): void => draft.write(JSON.stringify({ ...typed, [key]: one }));
+  return { typed, write, remove: draft.remove };
+}
+
+interface RowsProps {
+  readonly rows: readonly Row[];
+  readonly from: Locale;
+  readonly original: Locale;
+  readonly to: Locale;
+  readonly isEditable: (key: string) => boolean;
+  readonly write: (key: string, typed: Typed) => void;
+  /** Shown when everything is translated. */
+  readonly children: ReactNode;
+}
+
+/** The paragraphs. One is open at a time: the one that the user has chosen, or else the first that is not done. */
+function Rows({ rows, isEditable, write, children, ...languages }: RowsProps) {
+  const editable = rows.filter(({ key }) => isEditable(key));
+  const [chosen, setChosen] = useState(() => nextRow(editable, null)?.key ?? null);
+  const open = editable.find(({ key }) => key === chosen) ?? nextRow(editable, null);
+  const file = useRef<HTMLDivElement>(null);
+  const [isFinished, setFinished] = useState(false);
+  const [hasChosen, setHasChosen] = useState(false);
+  const isComplete = editable.length > 0 && !open;
+  useEffect(() => {
+    if (isFinished && isComplete) file.current?.querySelector("button")?.focus();
+  }, [isFinished, isComplete]);
+  const choose = (key: string): void => {
+    setHasChosen(true);
+    setChosen(key);
+  };
+  const goOn = (row: Row): void => {
+    const isDone = row.translation.trim() !== "";
+    if (isDone) write(row.key, { text: row.translation, original: row.original, seen: row.filed, isDone });
+    const next = nextRow(editable, row.key);
+    setHasChosen(true);
+    setChosen(next?.key ?? (isDone ? null : row.key));
+    setFinished(next === null && isDone);
+  };
+  return (
+    <>
+      <ol className="translation">
+        {rows.map((row) => (
+          <TranslationRow
+            key={row.key}
+            row={row}
+            {...languages}
+            isOpen={row.key === open?.key}
+            takesFocus={hasChosen}
+            onOpen={isEditable(row.key) ? () => choose(row.key) : null}
+            onType={(text) => {
+              setChosen(row.key);
+              setFinished(false);
+              write(row.key, { text, original: row.translatedFrom, seen: row.seen, isDone: false });
+            }}
+            onChoose={(text) => {
+              setChosen(row.key);
+              write(row.key, { text, original: row.translatedFrom, seen: row.filed, isDone: false });
+            }}
+            onNext={() => goOn(row)}
+          />
+        ))}
+      </ol>
+      {isComplete ? (
+        <div className="translation-file" ref={file}>
+          {children}
+        </div>
+      ) : (
+        editable.length > 0 && (
+          <div className="translation-file">
+            <p className="quiet">{t("translate.then")}</p>
+          </div>
+        )
+      )}
+    </>
+  );
+}
+
+interface FileButtonProps {
+  readonly text: Text;
+  readonly to: Locale;
+  readonly rows: readonly Row[];
+  readonly isFinal: boolean;
+  readonly onFiled: () => void;
+}
+
+function FileButton(props: FileButtonProps) {
+  const openDialog = useDialogs();
+  return (
+    <button
+      type="button"
+      className="button is-main"
+      onClick={() => openDialog((close) => <FileDialog {...props} onClose={close} />)}
+    >
+      {t("translate.file")}
+    </button>
+  );
+}
+
+/** Keeps what was typed and can no longer be filed, because it may fit elsewhere. */
+function LostTexts({ texts, to }: { readonly texts: readonly string[]; readonly to: Locale }) {
+  return (
+    <section className="notice is-warning">
+      <p>{t("translate.lost")}</p>
+      {texts.map((text) => (
+        <p key={text} lang={to.toLowerCase()} dir={directionOf(to)}>
+          {text}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+/** Says that the translation is final and leads to the next language, or back to the texts. */
+function Finished({ conference, text, to }: Pick<TranslationProps, "conference" | "text" | "to">) {
+  const { languages, originalLocale } = text.currentVersion;
+  const next = languages.find((one) => one.conformity === null || one.conformity === "DRAFT" || one.title === null);
+  const page = `/conference/${conference.id}/texts`;
+  return (
+    <div className="translation-end">
+      {to !== originalLocale && <p role="status">{t("translate.final")}</p>}
+      {next && isVotable(text) ? (
+        <Link className="button is-main" href={`${page}/${text.id}/${next.locale.toLowerCase()}`}>
+          {t("texts.translate", { language: enumLabel("language", next.locale) })}
+        </Link>
+      ) : (
+        <Link className="button is-main" href={page}>
+          {t("texts.all")}
+        </Link>
+      )}
+    </div>
+  );
+}

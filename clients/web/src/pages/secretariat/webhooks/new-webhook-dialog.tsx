@@ -1,0 +1,107 @@
+import { type FormEvent, useId, useState } from "react";
+import type { WebhookEventType } from "../../../api/generated/types.js";
+import { SecretariatCreateWebhookDocument } from "../../../api/generated/webhooks.js";
+import { t } from "../../../messages/messages.js";
+import { enumLabel, useAction } from "../../../parts/action.js";
+import { CopyButton } from "../../../parts/copy-button.js";
+import { Dialog } from "../../../parts/dialog.js";
+import { Problem } from "../../../parts/problem.js";
+
+const EVENT_TYPES: readonly WebhookEventType[] = [
+  "DECISION_DECLARED",
+  "BALLOT_ANNULLED",
+  "CONCLUSIONS_PUBLISHED",
+  "BALLOT_OPENED",
+  "BALLOT_CLOSED",
+  "BALLOT_CANCELLED",
+  "MOTION_DECLARED",
+  "MOTION_ANNULLED",
+  "MOTION_OPENED",
+  "MOTION_CLOSED",
+  "MOTION_CANCELLED",
+  "ROUND_TABLE_OPENED",
+  "ROUND_TABLE_OPENING_UNDONE",
+  "ROUND_TABLE_SUSPENDED",
+  "ROUND_TABLE_RESUMED",
+  "ROUND_TABLE_CLOSED",
+];
+
+interface NewWebhookProps {
+  readonly conferenceId: string;
+  readonly reload: () => void;
+  readonly onClose: () => void;
+}
+
+/** Creates a webhook, then shows its secret. The secret cannot be shown again later. */
+export function NewWebhookDialog({ conferenceId, reload, onClose }: NewWebhookProps) {
+  const form = useId();
+  const create = useAction(SecretariatCreateWebhookDocument);
+  const [url, setUrl] = useState("");
+  const [eventTypes, setEventTypes] = useState<WebhookEventType[]>(["DECISION_DECLARED", "BALLOT_ANNULLED"]);
+  const [secret, setSecret] = useState<string | null>(null);
+  const submit = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const outcome = await create.run({ input: { conferenceId, url, eventTypes, idempotencyKey: create.key() } });
+    if (outcome?.kind === "done") setSecret(outcome.success.secret);
+    reload();
+  };
+  const choose = (type: WebhookEventType, isChosen: boolean): void =>
+    setEventTypes(EVENT_TYPES.filter((one) => (one === type ? isChosen : eventTypes.includes(one))));
+  if (secret) return <SecretDialog secret={secret} onClose={onClose} />;
+  const actions = (
+    <>
+      <button type="button" className="button" onClick={onClose}>
+        {t("page.cancel")}
+      </button>
+      <button type="submit" form={form} className="button is-main" disabled={create.isBusy}>
+        {t("webhooks.create")}
+      </button>
+    </>
+  );
+  return (
+    <Dialog title={t("webhooks.add")} onClose={onClose} actions={actions} wide>
+      <form id={form} className="webhook-form" onSubmit={(event) => void submit(event)}>
+        <label>
+          <span>{t("webhooks.url")}</span>
+          <input type="url" dir="ltr" required value={url} onChange={({ target }) => setUrl(target.value)} />
+        </label>
+        <Problem message={create.problem} />
+        <p className="notice is-warning">{t("webhooks.audience")}</p>
+        <fieldset>
+          <legend>{t("webhooks.events")}</legend>
+          {EVENT_TYPES.map((type) => (
+            <label key={type} className="tick">
+              <input
+                type="checkbox"
+                required={eventTypes.length === 0}
+                checked={eventTypes.includes(type)}
+                onChange={({ target }) => choose(type, target.checked)}
+              />
+              {enumLabel("webhookEvent", type)}
+            </label>
+          ))}
+        </fieldset>
+      </form>
+    </Dialog>
+  );
+}
+
+function SecretDialog({ secret, onClose }: { readonly secret: string; readonly onClose: () => void }) {
+  // The first button gets the focus. A second press of Enter must not close the dialog.
+  const actions = (
+    <>
+      <CopyButton text={secret} />
+      <button type="button" className="button" onClick={onClose}>
+        {t("page.close")}
+      </button>
+    </>
+  );
+  return (
+    <Dialog title={t("webhooks.secret")} onClose={onClose} actions={actions}>
+      <p>{t("webhooks.secretOnce")}</p>
+      <p className="secret-link" dir="ltr">
+        {secret}
+      </p>
+    </Dialog>
+  );
+}
