@@ -9,6 +9,7 @@ import { DelegateService } from "./delegate.service.js";
 import { EnrolmentService } from "./enrolment.service.js";
 import * as accreditationEvents from "./accreditation.events.js";
 
+/** A change never affects who may vote in an open ballot. */
 export const accreditationModule: DomainModule = {
   events: [accreditationEvents],
   create: ({ database, transactions, codes }) => ({

@@ -2,7 +2,7 @@ import { Field, ID, InputType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { BallotMode, VoteChoice } from "./ballot.enums.js";
-import { BallotTermsInput } from "./ballot-terms.types.js";
+import { BallotTermsInput } from "./ballot-terms.inputs.js";
 
 @InputType({ description: "The question of a ballot in one language." })
 class TranslatedQuestionInput {

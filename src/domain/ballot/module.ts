@@ -51,6 +51,10 @@ import { MotionMutations } from "./motions/motion.mutations.js";
 
 motionEvents.declareBallotEvents([ballotEvents, procedureEvents, secretEvents]);
 
+/**
+ * A delegation has at most one vote in a ballot. No stored data links a secret vote to its delegation. Clients see the
+ * ballot on a motion only if they ask for it. README.md describes the way of a vote.
+ */
 export const ballotModule: DomainModule = {
   entities: [
     Ballot,

@@ -8,6 +8,7 @@ import { ConferenceBilateralsResolver, SittingBilateralsResolver } from "./bilat
 import { BilateralMutations } from "./bilaterals.mutations.js";
 import { deleteOldRequests } from "./delete-old-requests.js";
 
+/** Only the heads and alternates of two delegations learn that they meet. */
 export const bilateralsModule: DomainModule = {
   entities: [BilateralRequest, BilateralAttendee, BilateralArrangement],
   hooks: { onProgrammeChange: cancelImpossibleMeetings },

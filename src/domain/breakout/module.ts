@@ -37,6 +37,7 @@ import { RankingMutations } from "./ranking.mutations.js";
 import { RankingService } from "./ranking.service.js";
 import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
 
+/** With hidden names, only staff learn who posted an idea. Other regions learn only the report. */
 export const breakoutModule: DomainModule = {
   entities: [
     Breakout,

@@ -9,6 +9,7 @@ import { CommentMutations } from "./comment.mutations.js";
 import { CommentService } from "./comment.service.js";
 import { UnreadCommentsResolver } from "./unread-comments.fields.js";
 
+/** Threads have one level. The audit trail records each wording as a salted hash. */
 export const commentsModule: DomainModule = {
   entities: [Comment, CommentEdit],
   events: [commentEvents],

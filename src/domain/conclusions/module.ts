@@ -12,6 +12,7 @@ import {
 import { ConclusionsMutations } from "./conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions.service.js";
 
+/** Participants see the conclusions only after they are published or the conference is closed. */
 export const conclusionsModule: DomainModule = {
   entities: [Conclusions, ConclusionPreamble, ConclusionItem],
   events: [conclusionsEvents],

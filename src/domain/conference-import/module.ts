@@ -7,6 +7,7 @@ import { ConferenceImportService } from "./conference-import.service.js";
 import { ConferenceLoader } from "./conference-loader.service.js";
 import { EditionsResolver } from "./editions/editions.fields.js";
 
+/** A file is imported completely or not at all. */
 export const conferenceImportModule: DomainModule = {
   create: ({ transactions, codes, keys }) => ({
     resolvers: [

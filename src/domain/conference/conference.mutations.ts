@@ -99,7 +99,10 @@ export class ConferenceMutations {
     return OpenConference.success({ conference: await this.conferences.open(viewer, conferenceId) });
   }
 
-  @mutation(CloseConference, "Closes a conference and publishes its conclusions. Only its secretariat may do this.")
+  @mutation(
+    CloseConference,
+    "Closes a conference. All participants can then read the texts that the plenary has endorsed, or, after publishConclusions, those in the published document. Closing does not publish that document. Only the secretariat of the conference may do this.",
+  )
   async closeConference(
     @input(CloseConferenceInput) { conferenceId }: CloseConferenceInput,
     @currentViewer viewer: Viewer,

@@ -15,9 +15,7 @@ export class ConferenceService {
     return this.changeState(viewer, conferenceId, ConferenceState.PLANNED, ConferenceState.IN_SESSION);
   }
 
-  /**
-   * Closes a conference, which publishes its conclusions. Rejected while one of its round tables is open or suspended.
-   */
+  /** Closes a conference. Rejected while one of its round tables is open or suspended. */
   close(viewer: Viewer, conferenceId: string): Promise<Conference> {
     return this.changeState(
       viewer,

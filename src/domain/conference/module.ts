@@ -32,6 +32,7 @@ import { ConferenceApiTokenService } from "./api-tokens.service.js";
 import * as conferenceEvents from "./conference.events.js";
 import { Series } from "./series.entity.js";
 
+/** A rule set never changes once it exists. Names of countries, regions and bureaus belong to one conference. */
 export const conferenceModule: DomainModule = {
   entities: [
     Series,

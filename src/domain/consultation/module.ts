@@ -19,6 +19,10 @@ import { ThemeMutations } from "./theme.mutations.js";
 import { ThemeService } from "./theme.service.js";
 import * as consultationEvents from "./consultation.events.js";
 
+/**
+ * A submitted answer counts until a newer one is submitted. Only the own delegation and, after the close, the
+ * secretariat see it. Nothing shown to others is about fewer than 5 bureaus.
+ */
 export const consultationModule: DomainModule = {
   entities: [Consultation, ConsultationQuestion, BureauAnswer, AnswerPart, Theme, ThemeMention, AgendaSource],
   events: [consultationEvents],

@@ -22,6 +22,10 @@ import {
   SummarySentenceResolver,
 } from "./summary-record/summary-record.fields.js";
 
+/**
+ * A file is read through the GraphQL schema as the viewer, so it shows nothing that the API hides. An emblem is stored
+ * only after it was decoded and written again.
+ */
 export const documentsModule: DomainModule = {
   entities: [SummaryNote, Emblem],
   create: ({ transactions }) => {

@@ -18,6 +18,7 @@ import { AgreedParagraphsResolver, ParagraphFocusResolver, RoundTableFocusResolv
 import { ParagraphsMutations } from "./paragraphs.mutations.js";
 import { ParagraphsService } from "./paragraphs.service.js";
 
+/** An opposed amendment is never agreed. An agreement is a ballot like any other. */
 export const draftingModule: DomainModule = {
   entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup],
   events: [paragraphsEvents, groupEvents],

@@ -7,6 +7,7 @@ import { FeedService } from "./feed.service.js";
 import { ConferenceCursorsResolver } from "./live-cursors.fields.js";
 import { OwnBallotEventsResolver } from "./own-ballot-events.resolver.js";
 
+/** Only people who are admitted to a round table receive its events. A filter reveals nothing that the events hide. */
 export const feedModule: DomainModule = {
   create({ database, events }) {
     declareEventKinds(events);

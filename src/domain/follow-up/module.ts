@@ -13,6 +13,7 @@ import {
 import { FollowUpMutations } from "./follow-up.mutations.js";
 import { FollowUpService } from "./follow-up.service.js";
 
+/** Lists and numbers contain only actions that the viewer may read. */
 export const followUpModule: DomainModule = {
   entities: [Action, AgendaConclusion, ProgressReport],
   create: ({ transactions }) => ({

@@ -7,6 +7,7 @@ import { ParagraphOrigin, RecommendationOrigin } from "./lineage.entity.js";
 import { ParagraphLineageResolver, RecommendationLineageResolver } from "./lineage.fields.js";
 import { MergeService } from "./merge.service.js";
 
+/** A text of the plenary keeps the origin of each paragraph. */
 export const forwardingModule: DomainModule = {
   entities: [RecommendationOrigin, ParagraphOrigin],
   events: [forwardingEvents],

@@ -8,6 +8,9 @@ import { IdentityResolver } from "./identity.resolver.js";
 import { OneTimeCode } from "./one-time-code.entity.js";
 import { RefreshToken, SignInSession } from "./sign-in-session.entity.js";
 
+/**
+ * Codes and tokens are stored only as hashes. An account takes part in one conference, and an administrator in none.
+ */
 export const identityModule: DomainModule = {
   entities: [Account, ApiToken, AccessCode, OneTimeCode, SignInSession, RefreshToken, ClientMutation],
   events: [apiTokenEvents],

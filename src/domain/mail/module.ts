@@ -9,6 +9,10 @@ import { ConferenceMailResolver, MailRecipientResolver } from "./mail.fields.js"
 import { MailMutations } from "./mail.mutations.js";
 import { MailService } from "./mail.service.js";
 
+/**
+ * The links of a person belong to one row of `access_code`. The secretariat cannot see whether a person has used a link
+ * or asked for a new one.
+ */
 export const mailModule: DomainModule = {
   entities: [Contact, Mail, MailLink],
   events: [mailEvents],

@@ -10,6 +10,10 @@ import { NoticeResolver, ViewerNoticesResolver } from "./notice.fields.js";
 import { MyNoticesResolver } from "./notice.resolver.js";
 import { NoticeService } from "./notice.service.js";
 
+/**
+ * A notice is a row and nothing else: no event, and no entry in the audit trail. Each read checks what its reader may
+ * see now.
+ */
 export const noticesModule: DomainModule = {
   entities: [Notice, Announcement],
   events: [announcementEvents],

@@ -11,6 +11,7 @@ import {
 } from "./personal-data.fields.js";
 import { PersonalDataMutations } from "./personal-data.mutations.js";
 
+/** Triggers and verifier accept only an erasure that is recorded. A text that had a ballot is never erased. */
 export const personalDataModule: DomainModule = {
   entities: [PersonalDataRecord, DeletedConference],
   events: [events],

@@ -28,6 +28,7 @@ import { QuestionListService } from "./question-list.service.js";
 import * as presentationEvents from "./presentation.events.js";
 import { SlidesService } from "./slides.service.js";
 
+/** Nobody learns who asked a question without a name, or who answered what in a poll. */
 export const presentationsModule: DomainModule = {
   entities: [
     Presentation,

@@ -16,6 +16,7 @@ import { cancelSittingsOf, ProgrammeService } from "./programme.service.js";
 import * as programmeEvents from "./programme.events.js";
 import { Sitting } from "./sitting.entity.js";
 
+/** People learn nothing about the sittings of round tables that do not admit them. */
 export const programmeModule: DomainModule = {
   entities: [Sitting, CalendarFeed],
   events: [programmeEvents],

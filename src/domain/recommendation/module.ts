@@ -56,6 +56,9 @@ import * as amendmentEvents from "./amendments/amendment.events.js";
 import * as recommendationEvents from "./recommendation.events.js";
 import { RemovalMutations } from "./removal.mutations.js";
 
+/**
+ * A paragraph keeps its id through all versions of a text. Only the server reads pasted texts and numbers paragraphs.
+ */
 export const recommendationModule: DomainModule = {
   entities: [
     Recommendation,

@@ -22,7 +22,7 @@ import { insertText, type NewText } from "./insert-text.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { hashedContent } from "./paragraphs.rules.js";
 import { RecommendationProposedEvent, RecommendationTakenUpEvent } from "./recommendation.events.js";
-import type { NewRecommendationInput, ProposeRecommendationInput } from "./recommendation.types.js";
+import type { NewRecommendationInput, ProposeRecommendationInput } from "./text.inputs.js";
 import type { Note } from "./reading/read-text.rules.js";
 import { addSponsor, requireSponsors } from "./sponsorship.service.js";
 import { MAX_TITLE_LENGTH, requireParagraphs } from "./text-input.js";

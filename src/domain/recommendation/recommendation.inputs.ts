@@ -1,5 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
-import { NewRecommendationInput } from "./recommendation.types.js";
+import { NewRecommendationInput } from "./text.inputs.js";
 
 @InputType({ description: "Input for withdrawing a recommendation." })
 export class WithdrawRecommendationInput {

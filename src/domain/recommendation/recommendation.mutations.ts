@@ -16,7 +16,7 @@ import {
   WithdrawSponsorshipInput,
 } from "./recommendation.inputs.js";
 import type { RecommendationService } from "./recommendation.service.js";
-import { ProposeRecommendationInput, ReviseRecommendationInput } from "./recommendation.types.js";
+import { ProposeRecommendationInput, ReviseRecommendationInput } from "./text.inputs.js";
 import type { SponsorshipService } from "./sponsorship.service.js";
 import { ConcurrentEdit } from "./concurrent-edit.errors.js";
 

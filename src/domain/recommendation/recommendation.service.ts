@@ -22,7 +22,7 @@ import {
   RecommendationRevisedEvent,
   RecommendationWithdrawnEvent,
 } from "./recommendation.events.js";
-import type { ReviseRecommendationInput } from "./recommendation.types.js";
+import type { ReviseRecommendationInput } from "./text.inputs.js";
 import { isEditable, isVotable } from "./recommendation.rules.js";
 import { endSponsorships, leaveSponsors, sponsorsOf } from "./sponsorship.service.js";
 import { type CurrentText, readCurrentText, replaceText } from "./text-versions.js";

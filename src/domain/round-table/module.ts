@@ -32,6 +32,7 @@ import {
 import { SittingService } from "./sitting.service.js";
 import * as roundTableEvents from "./round-table.events.js";
 
+/** To a person who is not admitted, a round table looks like one that does not exist. */
 export const roundTableModule: DomainModule = {
   entities: [
     RoundTable,

@@ -5,6 +5,7 @@ import { IdentityLinkService } from "./identity-link.service.js";
 import * as identityLinkEvents from "./identity-link.events.js";
 import { singleSignOnRoutes } from "./single-sign-on.route.js";
 
+/** A link is a row of `access_code`, so it ends whenever all codes of the person are revoked or replaced. */
 export const singleSignOnModule: DomainModule = {
   events: [identityLinkEvents],
   create(dependencies) {

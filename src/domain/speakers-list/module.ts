@@ -16,6 +16,7 @@ import { SpeakingTurnMutations } from "./speaking-turn.mutations.js";
 import { SpeakingTurnService } from "./speaking-turn.service.js";
 import * as speakersListEvents from "./speakers-list.events.js";
 
+/** The chair gives the floor to one delegation at a time; only a point of order interrupts it. */
 export const speakersListModule: DomainModule = {
   entities: [SpeakersList, Intervention],
   events: [speakersListEvents],

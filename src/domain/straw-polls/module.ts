@@ -5,6 +5,7 @@ import { AgendaItemStrawPollsResolver, RoundTableStrawPollResolver, StrawPollRes
 import { StrawPollMutations } from "./straw-poll.mutations.js";
 import { closeStrawPollOf, StrawPollService } from "./straw-poll.service.js";
 
+/** Answers are public in the round table and decide nothing. */
 export const strawPollsModule: DomainModule = {
   entities: [StrawPoll, StrawPollAnswer],
   events: [strawPollEvents],

@@ -7,6 +7,7 @@ import { WebhookMutations } from "./webhook.mutations.js";
 import { WebhookService } from "./webhook.service.js";
 import * as webhookEvents from "./webhook.events.js";
 
+/** A committed event has one delivery per webhook. No result is sent before it is announced. */
 export const webhooksModule: DomainModule = {
   entities: [Webhook, WebhookDelivery],
   events: [webhookEvents],

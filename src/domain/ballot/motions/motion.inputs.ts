@@ -1,5 +1,5 @@
 import { Field, ID, InputType } from "type-graphql";
-import { BallotTermsInput } from "../ballot-terms.types.js";
+import { BallotTermsInput } from "../ballot-terms.inputs.js";
 import { MotionKind } from "./motion.enums.js";
 import { MAX_SEPARATE_PARAGRAPHS } from "../motion.rules.js";
 

@@ -1,5 +1,5 @@
 import { Field, ID, InputType, Int } from "type-graphql";
-import { NewRecommendationInput, RevisionInput } from "../recommendation.types.js";
+import { NewRecommendationInput, RevisionInput } from "../text.inputs.js";
 
 @InputType({ description: "Input for creating a private draft. Without `text` and `paragraphs`, it is empty." })
 export class CreatePrivateDraftInput extends NewRecommendationInput {}
