@@ -1,0 +1,48 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, relative } from "node:path";
+import { afterAll, expect, it } from "@jest/globals";
+import { packageRoot } from "../../src/platform/package-root.js";
+
+const folder = mkdtempSync(join(tmpdir(), "rotunda-imports-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** For each rule, imports that break only this one. They import types, which are the easiest to overlook. */
+const SERVER = {
+  "no-cycles": ["ballot/a.service > ballot/a.inputs", "ballot/a.inputs > ballot/a.service"],
+  "only-modules-import-mutations": ["ballot/b.service > ballot/b.mutations"],
+  "recommendation-imports-only-earlier-modules": ["recommendation/a > comments/a"],
+};
+const WEB = {
+  "web-folders-do-not-import-the-entry": ["live/a > app"],
+  "features-do-not-import-pages": ["features/reading/a > pages/hall/a"],
+  "shared-code-imports-no-page-or-feature": ["api/a > features/notices/a"],
+  "no-cycles-between-web-folders": [
+    "features/drafting/a > features/drafting-group/a",
+    "features/drafting-group/b > features/drafting/b",
+  ],
+  "pages-do-not-import-their-parents": ["pages/secretariat/mail/a > pages/secretariat/a"],
+  "parts-do-not-import-their-sub-folders": ["parts/a > parts/text/a"],
+};
+
+it("the import check refuses cycles and imports against the layers", () => {
+  writeFileSync(join(folder, "tsconfig.json"), "{}");
+  for (const line of Object.values(SERVER).flat()) addImport("src/domain", line);
+  for (const line of Object.values(WEB).flat()) addImport("clients/web/src", line);
+  const { stdout, stderr } = spawnSync(
+    join(packageRoot(), "node_modules/.bin/depcruise"),
+    ["src", "clients", "--output-type", "json", "--config", join(packageRoot(), ".dependency-cruiser.cjs")],
+    { cwd: folder, encoding: "utf8" },
+  );
+  expect(stderr).toBe("");
+  const { summary } = JSON.parse(stdout) as { summary: { violations: { rule: { name: string } }[] } };
+  expect(new Set(summary.violations.map(({ rule }) => rule.name))).toEqual(new Set(Object.keys({ ...SERVER, ...WEB })));
+});
+
+function addImport(base: string, line: string): void {
+  const [from, to] = line.split(" > ").map((name) => join(folder, base, name)) as [string, string];
+  for (const file of [from, to]) mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${from}.ts`, `import type { A } from "./${relative(dirname(from), to)}.js";\n`);
+  writeFileSync(`${to}.ts`, "export type A = 1;\n", { flag: "a" });
+}
