@@ -59,7 +59,12 @@ const constants = Object.entries(schemaTypes).map(
 );
 writeFileSync(join(output, "schema-types.js"), constants.join(""));
 cpSync(join(source, "schema-types.d.ts"), join(output, "schema-types.d.ts"));
-cpSync(join(source, "README.md"), join(output, "README.md"));
+// This package lacks the manual, so links to it become the names of its pages.
+const readme = readFileSync(join(source, "README.md"), "utf8");
+writeFileSync(
+  join(output, "README.md"),
+  readme.replace(/\[([^\]]+)\]\(\.\.\/\.\.\/([^)]+)\)/g, "$1 (`$2` of Rotunda)"),
+);
 cpSync(join(root, "LICENSE"), join(output, "LICENSE"));
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const manifest = { version, ...JSON.parse(readFileSync(join(source, "package.json"), "utf8")) };

@@ -29,7 +29,7 @@ export async function startupBanner(options: BannerOptions): Promise<string> {
     `  Rotunda is ready at ${address}/graphql   (started in ${(milliseconds / 1000).toFixed(1)} s; data in ${data})`,
     "",
   ];
-  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/using/files.md")}.`, "");
+  if (!PDF_FONTS) lines.push(`  ${PDF_MISSING} See ${packageFile("docs/reference/formats.md")}.`, "");
   const entrance = demo ? "watch a round table live, or enter with one click" : "sign in with an access code";
   if (config.web) lines.push(`  Web app     ${address}/   (${entrance})`, "");
   if (config.playground && config.introspection)

@@ -8,6 +8,7 @@ import { basename, join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { packageRoot, packageVersion } from "../../src/platform/package-root.js";
 import { Client } from "../support/client.js";
+import { hintsOf, linksOf } from "../support/doc-links.js";
 import { download } from "../support/files.js";
 import { volume } from "../support/quick.mjs";
 
@@ -137,8 +138,13 @@ describe("the npm package rotunda", () => {
       const demo = await terminal.start("npx rotunda start");
       expect(demo.walkthrough).toBe(`npx rotunda walkthrough --url http://127.0.0.1:${demo.port}/graphql`);
       await followBanner(terminal, demo);
-      for (const file of ["docs/reference/conference-file.md", "docs/using/files.md", ".env.example"])
-        expect([file, existsSync(join(terminal.cwd, "node_modules/rotunda", file))]).toEqual([file, true]);
+      const installed = join(terminal.cwd, "node_modules/rotunda");
+      const named = readdirSync(installed, { recursive: true, encoding: "utf8" }).flatMap((file) => {
+        if (/^(dist\/src\/.*\.js|\.env\.example)$/.test(file)) return hintsOf(installed, file);
+        return /^(?!node_modules\/|dist\/).*\.md$/.test(file) ? linksOf(installed, file) : [];
+      });
+      expect(named).toEqual(expect.arrayContaining(["docs/using/take-part.md", ".env.example"]));
+      expect(named.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
     },
     600_000,
   );
@@ -184,6 +190,7 @@ describe("the npm package rotunda-sdk", () => {
     run(`mv ${join(packageRoot(), archive!)} sdk.tgz && npm install ./sdk.tgz graphql-ws@6 graphql@16 ws@8`, {
       cwd: project,
     });
+    expect(linksOf(join(project, "node_modules/rotunda-sdk"), "README.md")).toEqual([]);
     writeFileSync(
       join(project, "app.ts"),
       `import { createClient } from "graphql-ws";

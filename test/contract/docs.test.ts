@@ -1,10 +1,12 @@
 import { describe, expect, it } from "@jest/globals";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { readGroups } from "../../clients/reference/modules.mjs";
 import { readConfig } from "../../src/config.js";
 import type { Infrastructure } from "../../src/server/infrastructure.js";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { startupBanner } from "../../src/server/startup-banner.js";
+import { hintsOf, linksOf } from "../support/doc-links.js";
 import { exampleOperations } from "../support/operations.js";
 
 const root = packageRoot();
@@ -20,7 +22,10 @@ function filesBelow(folder: string): string[] {
 }
 
 const FILES = filesBelow("");
-const DOCS = FILES.filter((path) => /^([A-Z]+\.md|docs\/.*\.md|data\/demo\/README\.md)$/.test(path));
+const PAGES = FILES.filter((path) => path.endsWith(".md"));
+const DOCS = FILES.filter((path) =>
+  /^([A-Z]+\.md|(docs|src)\/.*\.md|clients\/web\/README\.md|data\/demo\/README\.md)$/.test(path),
+);
 /** Created at run time, or examples of files that do not exist here. */
 const NOT_IN_THE_TREE = /^(dist|\.data|node_modules|traces)\b|^(watch\.mjs|\.env)$/;
 /** Shell variables in examples. */
@@ -48,18 +53,14 @@ const anchorsOf = (doc: string): string[] =>
   );
 const isInTree = (path: string): boolean => FILES.some((file) => file === path || file.endsWith(`/${path}`));
 
-describe.each(DOCS)("%s", (doc) => {
-  it("mentions only existing npm commands", () => {
-    const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
-    const commands = [...codeOf(doc).matchAll(/\bnpm (?:run (?:--silent )?)?([a-z][\w:-]*)/g)].map(([, name]) => name!);
-    expect(commands.filter((name) => !(name in scripts) && !["run", "ci", "pack", "install"].includes(name))).toEqual(
-      [],
-    );
-  });
+/** npm adds the last two to every package. */
+const PACKAGED = [...(JSON.parse(read("package.json")) as { files: string[] }).files, "README.md", "LICENSE"];
+const isPackaged = (path: string): boolean =>
+  existsSync(join(root, path)) && PACKAGED.some((entry) => `${path}/`.startsWith(`${entry}/`));
 
-  it("has no broken links", () => {
-    const links = [...proseOf(doc).matchAll(/\]\((?!https?:|#)([^)#\s]+)[^)]*\)/g)].map(([, target]) => target!);
-    expect(links.filter((target) => !existsSync(join(root, dirname(doc), target)))).toEqual([]);
+describe.each(PAGES)("%s", (doc) => {
+  it("links only to files that exist, also in the npm package", () => {
+    expect(linksOf(root, doc).filter((path) => !isPackaged(path))).toEqual([]);
   });
 
   it("links only to existing headings", () => {
@@ -68,6 +69,32 @@ describe.each(DOCS)("%s", (doc) => {
       ([, file, anchor]) => !anchorsOf(file ? join(dirname(doc), file) : doc).includes(anchor!),
     );
     expect(broken.map(([link]) => link)).toEqual([]);
+  });
+});
+
+// Released migrations never change, so their comments keep the paths of their time.
+it("hints, descriptions and comments name only pages that the npm package has", () => {
+  const sources = FILES.filter((path) =>
+    /^((src|clients|scripts|schema|deploy|bench)\/.*[^/]|compose\.yaml|\.env\.example)$/.test(path),
+  );
+  const named = sources.flatMap((file) => hintsOf(root, file));
+  expect(named).toContain("docs/using/set-up.md");
+  expect(named.filter((path) => !isPackaged(path))).toEqual([]);
+});
+
+it("docs/README.md links to every page of the manual", () => {
+  const linked = linksOf(root, "docs/README.md");
+  const pages = PAGES.filter((path) => /^docs\/(?!decisions\/|README)/.test(path));
+  expect(pages.filter((path) => !linked.includes(path))).toEqual([]);
+});
+
+describe.each(DOCS)("%s", (doc) => {
+  it("mentions only existing npm commands", () => {
+    const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
+    const commands = [...codeOf(doc).matchAll(/\bnpm (?:run (?:--silent )?)?([a-z][\w:-]*)/g)].map(([, name]) => name!);
+    expect(commands.filter((name) => !(name in scripts) && !["run", "ci", "pack", "install"].includes(name))).toEqual(
+      [],
+    );
   });
 
   it("mentions only existing files and folders", () => {
@@ -98,7 +125,7 @@ describe.each(DOCS)("%s", (doc) => {
   });
 
   it("contains no local paths or registries", () => {
-    expect(read(doc)).not.toMatch(/\/(work|root|tmp|var\/tmp)\/|registry\.|localhost:\d/);
+    expect(read(doc)).not.toMatch(/\/(work|root|tmp|var\/tmp)\/|registry\.|localhost:(?!4040)\d/);
   });
 });
 
@@ -138,12 +165,19 @@ describe("docs/api/playground.md", () => {
 });
 
 describe("ARCHITECTURE.md", () => {
+  it("has the groups and the order of src/domain/modules.ts", () => {
+    const groups = [...read("ARCHITECTURE.md").matchAll(/^### (.+)\n([^#]+)/gm)];
+    const listed = groups.flatMap(([, group, list]) => list!.match(/(?<=^- `)[\w-]+/gm)!.map((id) => [id, group]));
+    expect(groups).toHaveLength(6);
+    expect(listed).toEqual([...readGroups(join(root, "src/domain"))]);
+  });
+
   it("describes every module", () => {
     const foldersIn = (folder: string): string[] =>
       FILES.filter((path) => path.endsWith("/") && dirname(path) === folder);
     const modules = [
       ...foldersIn("src").filter((path) => path !== "src/domain/"),
-      ...foldersIn("src/domain"),
+      ...foldersIn("src/domain").map((path) => `${basename(path)}/`),
       ...foldersIn("src/platform").map((path) => `${basename(path)}/`),
     ];
     expect(modules.length).toBeGreaterThan(20);

@@ -22,6 +22,6 @@ export async function* checkFonts(names = NAMES): AsyncFindings {
     ? ok("fonts", `PDF files can show names in ${Object.keys(names).join(", ")}.`)
     : warning(
         "fonts",
-        `PDF files show codes such as [U+738B] for names in ${languages.join(", ")}. On Debian, install fonts-noto-core and fonts-noto-cjk. See ${packageFile("docs/using/files.md")}.`,
+        `PDF files show codes such as [U+738B] for names in ${languages.join(", ")}. On Debian, install fonts-noto-core and fonts-noto-cjk. See ${packageFile("docs/reference/formats.md")}.`,
       );
 }

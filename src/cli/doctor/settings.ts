@@ -16,7 +16,7 @@ export function* checkInstallation({ web, maxSockets }: Config): Findings {
     const remedy = isClone() ? `Run \`npm run build\` in ${packageRoot()}` : "Install Rotunda again";
     yield error("WEB", `The web app was not built. ${remedy}, or set WEB=off.`);
   }
-  if (!PDF_FONTS) yield warning("installation", `${PDF_MISSING} See ${packageFile("docs/using/files.md")}.`);
+  if (!PDF_FONTS) yield warning("installation", `${PDF_MISSING} See ${packageFile("docs/reference/formats.md")}.`);
   const limits = existsSync("/proc/self/limits") ? readFileSync("/proc/self/limits", "utf8") : "";
   const allowed = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity);
   const needed = 2 * maxSockets + 500; // WebSockets, other connections, and the server's own files
