@@ -22,7 +22,7 @@ const WEB = {
     "features/drafting/a > features/drafting-group/a",
     "features/drafting-group/b > features/drafting/b",
   ],
-  "pages-do-not-import-their-parents": ["pages/secretariat/mail/a > pages/secretariat/a"],
+  "sub-folders-do-not-import-their-parents": ["pages/secretariat/mail/a > pages/secretariat/a"],
   "parts-do-not-import-their-sub-folders": ["parts/a > parts/text/a"],
 };
 

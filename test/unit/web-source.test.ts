@@ -171,7 +171,7 @@ function queriesWithoutSpread(text: string): string[] {
 
 describe("the delegate page, open on 200 phones", () => {
   const delegates = [...filesOf(".ts"), ...filesOf(".tsx")].filter(({ file }) =>
-    /^(pages.delegate|features.(delegation|amendments|writing.text-form))/.test(file),
+    /^(pages.delegate|features.(delegation|amendments|writing.text-form)|parts.text)/.test(file),
   );
 
   it("repeats queries after events", () => {

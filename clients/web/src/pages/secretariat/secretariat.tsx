@@ -36,7 +36,7 @@ const Mail = lazy(() => withMessages("mail", import("./mail/mail.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("./webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("./new-conference/new-conference.js")));
 
-/** The pages that are shown here. parts/desk-pages.ts puts them into the groups of the navigation. */
+/** The pages that are shown here. features/frame/desk-pages.ts puts them into the groups of the navigation. */
 const PAGES = [
   "overview",
   "programme",
