@@ -37,7 +37,7 @@ const ITEMS = `
 
 export const conclusionsByConference = rowBy(Conclusions, "conferenceId");
 
-/** Returns the document of each conference; null if there is none. The caller must apply conclusions.policy.ts. */
+/** Returns the document of each conference; null if there is none. The caller checks who may read it. */
 export async function documentOf(
   reader: Reader,
   conferenceIds: readonly string[],
