@@ -1,10 +1,10 @@
 import { QUESTION } from "../script-breakout.js";
-import { deed, type Deed, ideasOfStory, otherLanguages, type Scene } from "./scene.js";
+import { action, type Action, ideasOfStory, otherLanguages, type Scene } from "./scene.js";
 import { FURTHER_IDEAS } from "./script.js";
 import { type Ballot, type Breakout, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
 
 /** A step of the simulated chair. Times are in seconds. */
-export interface Step extends Deed {
+export interface Step extends Action {
   readonly name: string;
   /** How long it must have been the next step. */
   readonly after: number;
@@ -146,7 +146,7 @@ function* textSteps(scene: Scene, text: Text): Steps {
     const mover = scene.cast.find(({ delegationId }) => delegationId === proposedBy.id)?.head;
     if (mover && opponentIds.length > supporterIds.length)
       yield {
-        ...deed(scene, mover, "WithdrawAmendment", { amendmentId }),
+        ...action(scene, mover, "WithdrawAmendment", { amendmentId }),
         name: "WithdrawAmendment",
         after: 4,
         rest: 2,
@@ -175,5 +175,5 @@ function* textSteps(scene: Scene, text: Text): Steps {
 const LIVE_VOTE = { mode: "RECORDED", tallyVisibility: "LIVE" };
 
 function step(scene: Scene, name: string, input: object, after: number): Step {
-  return { ...deed(scene, scene.chair, name, input), name, after };
+  return { ...action(scene, scene.chair, name, input), name, after };
 }

@@ -1,6 +1,6 @@
 import { textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
-import { type Activity, deed, type Deed, ideasOfStory, inTurn, type Scene } from "./scene.js";
+import { type Activity, action, type Action, ideasOfStory, inTurn, type Scene } from "./scene.js";
 import { type Breakout, nodesOf } from "./state.js";
 
 /** Returns what the delegations do in the open breakout: they post and support ideas, and name their priorities. */
@@ -8,24 +8,24 @@ export function breakoutActivities(scene: Scene): Activity[] {
   const breakout = scene.item?.breakout;
   if (!breakout?.isOpen) return [];
   return [
-    { name: "ideas", seconds: 1.4, deeds: breakout.ranking ? [] : postIdeas(scene, breakout) },
-    { name: "support for ideas", seconds: 0.3, deeds: supportIdeas(scene, breakout) },
-    { name: "priorities", seconds: 6 / scene.cast.length, deeds: namePriorities(scene, breakout) },
+    { name: "ideas", seconds: 1.4, actions: breakout.ranking ? [] : postIdeas(scene, breakout) },
+    { name: "support for ideas", seconds: 0.3, actions: supportIdeas(scene, breakout) },
+    { name: "priorities", seconds: 6 / scene.cast.length, actions: namePriorities(scene, breakout) },
   ];
 }
 
-function postIdeas(scene: Scene, { id: breakoutId, ideas }: Breakout): Deed[] {
+function postIdeas(scene: Scene, { id: breakoutId, ideas }: Breakout): Action[] {
   const { locale } = scene;
   const authorIds = new Set(nodesOf(ideas).map(({ delegation }) => delegation?.id));
   return ideasOfStory(scene)
     .filter(({ author }) => !authorIds.has(author.delegationId))
     .map(({ author, kind, body }) =>
-      deed(scene, author.head, "PostIdea", { breakoutId, kind, locale, body: textIn(body, locale) }),
+      action(scene, author.head, "PostIdea", { breakoutId, kind, locale, body: textIn(body, locale) }),
     );
 }
 
 /** The newest idea comes first, so that a visitor sees an answer at once. */
-function supportIdeas(scene: Scene, { ideas }: Breakout): Deed[] {
+function supportIdeas(scene: Scene, { ideas }: Breakout): Action[] {
   return nodesOf(ideas)
     .reverse()
     .flatMap(({ id: ideaId, delegation, supportCount }) => {
@@ -33,12 +33,12 @@ function supportIdeas(scene: Scene, { ideas }: Breakout): Deed[] {
       const count = others.length === scene.cast.length ? 7 : SeededRandom.forPart(1, ideaId).int(1, 6);
       return others
         .slice(supportCount, count)
-        .map(({ head }) => deed(scene, head, "SupportIdea", { ideaId, isSupported: true }));
+        .map(({ head }) => action(scene, head, "SupportIdea", { ideaId, isSupported: true }));
     });
 }
 
 /** Most delegations name the story's first topic, because its text is about that one. */
-function namePriorities(scene: Scene, { ranking, topics }: Breakout): Deed[] {
+function namePriorities(scene: Scene, { ranking, topics }: Breakout): Action[] {
   if (!ranking?.isOpen) return [];
   const favourite = topics.filter(({ title }) => title === scene.story.topics[0]!.title.en);
   const random = SeededRandom.forPart(1, ranking.id);
@@ -46,6 +46,6 @@ function namePriorities(scene: Scene, { ranking, topics }: Breakout): Deed[] {
     const liked = new Set([...(turn % 6 === 5 ? [] : favourite), ...random.shuffled(topics)]);
     const count = Math.min(ranking.priorityCount, Math.max(1, topics.length - 1));
     const topicIds = [...liked].slice(0, count).map(({ id }) => id);
-    return deed(scene, head, "NamePriorities", { rankingId: ranking.id, topicIds });
+    return action(scene, head, "NamePriorities", { rankingId: ranking.id, topicIds });
   });
 }

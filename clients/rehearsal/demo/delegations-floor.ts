@@ -2,42 +2,46 @@ import { SeededRandom } from "../random.js";
 import type { Choice } from "../script-types.js";
 import { castSealed } from "../votes.js";
 import { opponentsOf } from "./delegations-text.js";
-import { type Activity, deed, type Deed, inTurn, type Member, type Scene } from "./scene.js";
+import { type Activity, action, type Action, inTurn, type Member, type Scene } from "./scene.js";
 import type { Ballot } from "./state.js";
 
 /** Returns what the delegations do when the chair turns to them: they ask for the floor, answer a straw poll and vote. */
 export function floorActivities(scene: Scene): Activity[] {
   const { ballot, cast } = scene;
   return [
-    { name: "floor", seconds: 0.5, deeds: requestFloor(scene) },
-    { name: "straw poll", seconds: 6 / cast.length, deeds: answerStrawPoll(scene) },
-    { name: "votes", seconds: 10 / cast.length, deeds: ballot && ballot.state !== "CLOSED" ? vote(scene, ballot) : [] },
+    { name: "floor", seconds: 0.5, actions: requestFloor(scene) },
+    { name: "straw poll", seconds: 6 / cast.length, actions: answerStrawPoll(scene) },
+    {
+      name: "votes",
+      seconds: 10 / cast.length,
+      actions: ballot && ballot.state !== "CLOSED" ? vote(scene, ballot) : [],
+    },
   ];
 }
 
-function requestFloor(scene: Scene): Deed[] {
+function requestFloor(scene: Scene): Action[] {
   const { item, speechCount } = scene;
   if (!item?.speakersList.isOpen) return [];
   const heardIds = new Set(item.speakersList.interventions.map(({ delegation }) => delegation.id));
   return inTurn(scene, item.id)
     .slice(0, speechCount)
     .filter(({ delegationId }) => !heardIds.has(delegationId))
-    .map(({ head }) => deed(scene, head, "RequestFloor", { agendaItemId: item.id, kind: "STATEMENT" }));
+    .map(({ head }) => action(scene, head, "RequestFloor", { agendaItemId: item.id, kind: "STATEMENT" }));
 }
 
-function answerStrawPoll(scene: Scene): Deed[] {
+function answerStrawPoll(scene: Scene): Action[] {
   if (!scene.openStrawPoll) return [];
   const { id: strawPollId, options, answers } = scene.openStrawPoll;
   const answeredIds = new Set(answers.map(({ delegation }) => delegation.id));
   const random = SeededRandom.forPart(1, strawPollId);
   return inTurn(scene, strawPollId).flatMap(({ delegationId, head }) => {
     const option = random.maybe(0.5) ? 1 : random.int(1, options.length);
-    return answeredIds.has(delegationId) ? [] : deed(scene, head, "AnswerStrawPoll", { strawPollId, option });
+    return answeredIds.has(delegationId) ? [] : action(scene, head, "AnswerStrawPoll", { strawPollId, option });
   });
 }
 
 /** Nobody objects to a consensus. In a roll call, only those vote who were called. */
-function vote(scene: Scene, ballot: Ballot): Deed[] {
+function vote(scene: Scene, ballot: Ballot): Action[] {
   const { id: ballotId, mode, calledDelegations, eligibleDelegations } = ballot;
   if (mode === "CONSENSUS") return [];
   const waiting = eligibleDelegations.filter(({ hasVoted }) => !hasVoted).map(({ delegation }) => delegation.id);
@@ -49,7 +53,7 @@ function vote(scene: Scene, ballot: Ballot): Deed[] {
     )
     .map((member) => {
       const choice = choiceOf(member);
-      if (mode !== "SECRET") return deed(scene, member.head, "CastVote", { ballotId, choice });
+      if (mode !== "SECRET") return action(scene, member.head, "CastVote", { ballotId, choice });
       const run = (): Promise<unknown> => castSealed(scene.simulation, member.head, ballotId, choice);
       return { key: `${ballotId} ${member.delegationId}`, run };
     });

@@ -1,5 +1,5 @@
 import { textIn } from "../phrases.js";
-import { type Activity, deed, type Deed, inTurn, type Member, otherLanguages, type Scene } from "./scene.js";
+import { type Activity, action, type Action, inTurn, type Member, otherLanguages, type Scene } from "./scene.js";
 import { CHANGES, FIRST_WORDS, REMARKS, REPLY, withWords } from "./script.js";
 import { type Amendment, isOpen, isUndecided, type Item, nodesOf, type Text } from "./state.js";
 
@@ -17,11 +17,11 @@ export function textActivities(scene: Scene): Activity[] {
   const isUntouched = own?.currentVersion.number === 1 && own.ballots.length === 0;
   const writing = isUntouched ? [...postRemarks(scene, own), ...proposeChanges(scene, own)] : [];
   return [
-    { name: "proposal", seconds: 1, deeds: proposeText(scene, item) },
-    { name: "sponsors", seconds: 0.7, deeds: texts.flatMap((text) => sponsor(scene, text)) },
-    { name: "writing", seconds: 1.6, deeds: writing },
-    { name: "replies", seconds: 1, deeds: item.recommendations.flatMap((text) => answerComments(scene, text)) },
-    { name: "positions", seconds: 4 / cast.length, deeds: texts.flatMap((text) => takePositions(scene, text)) },
+    { name: "proposal", seconds: 1, actions: proposeText(scene, item) },
+    { name: "sponsors", seconds: 0.7, actions: texts.flatMap((text) => sponsor(scene, text)) },
+    { name: "writing", seconds: 1.6, actions: writing },
+    { name: "replies", seconds: 1, actions: item.recommendations.flatMap((text) => answerComments(scene, text)) },
+    { name: "positions", seconds: 4 / cast.length, actions: texts.flatMap((text) => takePositions(scene, text)) },
   ];
 }
 
@@ -34,7 +34,7 @@ export function opponentsOf(scene: Scene, { id, proposedBy }: Amendment): Set<Me
 }
 
 /** The text follows the ranking, or the breakout if the chair ends it without one. */
-function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Deed[] {
+function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Action[] {
   const { simulation, story, locale, cast } = scene;
   const isDue = breakout && (!breakout.isOpen || breakout.ranking?.isOpen === false);
   if (!isDue || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
@@ -73,16 +73,16 @@ function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations
   return [{ key: `text ${agendaItemId}`, run }];
 }
 
-function sponsor(scene: Scene, { id: recommendationId, sponsors, ballots }: Text): Deed[] {
+function sponsor(scene: Scene, { id: recommendationId, sponsors, ballots }: Text): Action[] {
   if (ballots.length > 0) return [];
   const sponsorIds = new Set(sponsors.map(({ delegation }) => delegation.id));
   return scene.cast
     .slice(-SPONSOR_COUNT)
     .filter(({ delegationId }) => !sponsorIds.has(delegationId))
-    .map(({ head }) => deed(scene, head, "SponsorRecommendation", { recommendationId }));
+    .map(({ head }) => action(scene, head, "SponsorRecommendation", { recommendationId }));
 }
 
-function postRemarks(scene: Scene, { id: recommendationId, comments, currentVersion }: Text): Deed[] {
+function postRemarks(scene: Scene, { id: recommendationId, comments, currentVersion }: Text): Action[] {
   const { locale, cast } = scene;
   const authorIds = new Set(nodesOf(comments).map(({ author }) => author.delegation?.id));
   return REMARKS.flatMap(({ paragraph, body }, index) => {
@@ -90,11 +90,11 @@ function postRemarks(scene: Scene, { id: recommendationId, comments, currentVers
     const { paragraphId } = currentVersion.paragraphs[paragraph]!;
     // The page that watches the meeting is an observer, and reads only public comments.
     const input = { recommendationId, paragraphId, locale, body: textIn(body, locale), audience: "PUBLIC" };
-    return authorIds.has(delegationId) ? [] : deed(scene, head, "CommentOnParagraph", input);
+    return authorIds.has(delegationId) ? [] : action(scene, head, "CommentOnParagraph", input);
   });
 }
 
-function proposeChanges(scene: Scene, { id: recommendationId, amendments, currentVersion }: Text): Deed[] {
+function proposeChanges(scene: Scene, { id: recommendationId, amendments, currentVersion }: Text): Action[] {
   const { simulation, story, cast } = scene;
   const { originalLocale, paragraphs } = currentVersion;
   return CHANGES.flatMap(({ paragraph, words }, index) => {
@@ -120,7 +120,7 @@ function proposeChanges(scene: Scene, { id: recommendationId, amendments, curren
 }
 
 /** Each comment that begins a thread finds support, and that of a visitor gets a reply too. */
-function answerComments(scene: Scene, { id: recommendationId, comments }: Text): Deed[] {
+function answerComments(scene: Scene, { id: recommendationId, comments }: Text): Action[] {
   const { locale, cast } = scene;
   const all = nodesOf(comments);
   return all.toReversed().flatMap(({ id, parentId, author, supportCount }) => {
@@ -130,14 +130,14 @@ function answerComments(scene: Scene, { id: recommendationId, comments }: Text):
     const reply = { recommendationId, parentId: id, locale, body: textIn(REPLY, locale) };
     const supporters = cast.slice(-2).slice(supportCount);
     return [
-      ...(needsReply ? [deed(scene, cast[0]!.head, "CommentOnParagraph", reply)] : []),
-      ...supporters.map(({ head }) => deed(scene, head, "SupportComment", { commentId: id, isSupported: true })),
+      ...(needsReply ? [action(scene, cast[0]!.head, "CommentOnParagraph", reply)] : []),
+      ...supporters.map(({ head }) => action(scene, head, "SupportComment", { commentId: id, isSupported: true })),
     ];
   });
 }
 
 /** Half of the room answers the amendments to the paragraph on the screens, and those of visitors at once. */
-function takePositions(scene: Scene, { amendments }: Text): Deed[] {
+function takePositions(scene: Scene, { amendments }: Text): Action[] {
   const { cast, focus } = scene;
   const isOfVisitor = ({ proposedBy }: Amendment): boolean =>
     !cast.some(({ delegationId }) => delegationId === proposedBy.id);
@@ -153,8 +153,8 @@ function takePositions(scene: Scene, { amendments }: Text): Deed[] {
       const input = { amendmentId, wordingHash, stance: opponents.has(member) ? "OPPOSE" : "SUPPORT" };
       return answeredIds.has(member.delegationId)
         ? []
-        : { turn, deed: deed(scene, member.head, "TakePosition", input) };
+        : { turn, action: action(scene, member.head, "TakePosition", input) };
     });
   });
-  return turns.sort((a, b) => a.turn - b.turn).map((one) => one.deed);
+  return turns.sort((a, b) => a.turn - b.turn).map((one) => one.action);
 }

@@ -29,23 +29,23 @@ export interface Member {
 }
 
 /** Something that a simulated person does once. */
-export interface Deed {
+export interface Action {
   /** Identifies it among everything that happens at the round table. */
   readonly key: string;
   /** Resolves to null if the server has refused it. */
   readonly run: () => Promise<unknown>;
 }
 
-/** The deeds of one kind that are due, such as the votes of a ballot. */
+/** The actions of one kind that are due, such as the votes of a ballot. */
 export interface Activity {
   readonly name: string;
   /** The time between two of them. */
   readonly seconds: number;
-  readonly deeds: readonly Deed[];
+  readonly actions: readonly Action[];
 }
 
-/** Returns a deed that sends one mutation. */
-export function deed({ simulation }: Scene, person: Person, name: string, input: object): Deed {
+/** Returns an action that sends one mutation. */
+export function action({ simulation }: Scene, person: Person, name: string, input: object): Action {
   return { key: `${name} ${person.ref} ${JSON.stringify(input)}`, run: () => simulation.mutate(person, name, input) };
 }
 

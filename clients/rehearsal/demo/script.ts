@@ -88,7 +88,7 @@ export const REPLY: Translations = {
   ar: "شكرا لكم. هل تقترحون صياغة؟ نحن مستعدون لتأييدها.",
 };
 
-export const ACTION: Translations = {
+export const FOLLOW_UP_ACTION: Translations = {
   en: "Name the contact point and train a deputy (invented).",
   fr: "Désigner le point de contact et former un suppléant (fictif).",
   es: "Designar el punto de contacto y formar a un suplente (ficticio).",

@@ -7,7 +7,7 @@ import { assistance, chairSteps, preparations, type Step } from "./chair.js";
 import { breakoutActivities } from "./delegations-breakout.js";
 import { floorActivities } from "./delegations-floor.js";
 import { textActivities } from "./delegations-text.js";
-import type { Activity, Deed, Member, Scene } from "./scene.js";
+import type { Activity, Action, Member, Scene } from "./scene.js";
 import type { Story } from "./script.js";
 import { readState } from "./state.js";
 
@@ -53,7 +53,7 @@ export class Sitting {
   private readonly tried = new Set<string>();
   /** The steps of the chair among them that failed. They are tried again when no other step is left. */
   private readonly failedSteps: string[] = [];
-  /** When the next deed of each activity is due. All times are seconds of the simulation. */
+  /** When the next action of each activity is due. All times are seconds of the simulation. */
   private readonly dueAt = new Map<string, number>();
   private next: { readonly key: string; readonly since: number } | null = null;
   private restsUntil = 0;
@@ -86,9 +86,9 @@ export class Sitting {
     for (let count = 0; count < times && !isStopping();) {
       const scene = await this.readScene();
       if (!scene) return;
-      const deeds = this.activities(scene).flatMap((activity) => activity.deeds);
-      await Promise.all(deeds.map((one) => this.perform(one)));
-      if (deeds.length > 0) continue;
+      const actions = this.activities(scene).flatMap((activity) => activity.actions);
+      await Promise.all(actions.map((one) => this.perform(one)));
+      if (actions.length > 0) continue;
       const step = this.nextStep(scene);
       if (!step) return;
       await this.perform(step);
@@ -101,7 +101,7 @@ export class Sitting {
     const scene = await this.readScene();
     if (!scene) return;
     const now = (performance.now() / 1_000) * this.setting.simulation.pace.speed;
-    const activities = this.activities(scene).filter(({ deeds }) => deeds.length > 0);
+    const activities = this.activities(scene).filter(({ actions }) => actions.length > 0);
     const due = activities.flatMap((activity) => this.takeDue(activity, now));
     await Promise.all(due.map((one) => this.perform(one)));
     const step = this.nextStep(scene);
@@ -122,15 +122,15 @@ export class Sitting {
     const others = scene.ballot ? [] : [...breakoutActivities(scene), ...textActivities(scene)];
     return [...floorActivities(scene), ...others].map((activity) => ({
       ...activity,
-      deeds: activity.deeds.filter(({ key }) => !this.tried.has(key)),
+      actions: activity.actions.filter(({ key }) => !this.tried.has(key)),
     }));
   }
 
-  private takeDue({ name, seconds, deeds }: Activity, now: number): Deed[] {
+  private takeDue({ name, seconds, actions }: Activity, now: number): Action[] {
     // A slow turn is made up for, but the time before an activity has begun is not.
     const planned = this.dueAt.get(name) ?? now;
     const start = now - planned > 2 ? now : planned;
-    const due = deeds.slice(0, Math.max(0, Math.floor((now - start) / seconds) + 1));
+    const due = actions.slice(0, Math.max(0, Math.floor((now - start) / seconds) + 1));
     this.dueAt.set(name, start + due.length * seconds);
     return due;
   }
@@ -141,7 +141,7 @@ export class Sitting {
     return steps.find(({ key }) => !this.tried.has(key));
   }
 
-  private perform({ key, run }: Deed): Promise<unknown> {
+  private perform({ key, run }: Action): Promise<unknown> {
     this.tried.add(key);
     return run();
   }

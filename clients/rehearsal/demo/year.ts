@@ -2,7 +2,7 @@ import { arrangeMeetings, requestMeetings } from "../bilaterals.js";
 import { type Locale, textIn } from "../phrases.js";
 import { SeededRandom } from "../random.js";
 import type { Simulation } from "../simulation.js";
-import { ACTION } from "./script.js";
+import { FOLLOW_UP_ACTION } from "./script.js";
 import { VISITORS_DELEGATION } from "./sitting.js";
 
 interface FollowUp {
@@ -47,7 +47,7 @@ async function reportProgress(
   if (!conclusion || conclusion.actions.edges.length > 0) return;
   for (const [index, who] of countries.entries()) {
     const head = simulation.head(who);
-    const input = { conclusionId: conclusion.id, text: textIn(ACTION, locale) };
+    const input = { conclusionId: conclusion.id, text: textIn(FOLLOW_UP_ACTION, locale) };
     const planned = await simulation.mutate<{ action: { id: string } }>(head, "PlanAction", input);
     const status = ["IN_PROGRESS", "DONE", null, "DONE"][index % 4];
     if (planned && status)
