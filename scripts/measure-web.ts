@@ -4,16 +4,14 @@
  * Chromium, and prints long tasks, frames per second and memory. Also prints file sizes and loading times on a slow
  * phone.
  */
-import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Browser, type CDPSession, chromium, type Page } from "playwright-core";
 import { play, type Progress } from "../clients/rehearsal/play.js";
 import { packageRoot } from "../src/platform/package-root.js";
+import { withDemoServer } from "./demo-server.js";
 
 const { values } = parseArgs({
   options: {
@@ -36,27 +34,6 @@ const COUNTING = `
 interface Counts {
   readonly long: number[];
   readonly frames: number;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
-
-async function startServer(port: number, dataDir: string): Promise<ChildProcess> {
-  const child = spawn(process.execPath, [join(packageRoot(), "dist/src/main.js")], {
-    env: { PATH: process.env["PATH"], PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: "error" },
-    stdio: ["ignore", "ignore", "inherit"],
-  });
-  for (let tries = 0; tries < 240; tries += 1) {
-    const response = await fetch(`http://127.0.0.1:${port}/readyz`).catch(() => null);
-    if (response?.ok) return child;
-    await sleep(250);
-  }
-  throw new Error("The server did not start.");
 }
 
 /** Returns the size of the JavaScript heap after garbage collection, in bytes. */
@@ -178,21 +155,16 @@ function sizes(): void {
   for (const { file, gzip, br } of files.slice(0, 14)) console.log(`${file.padEnd(44)} gzip ${gzip}  br ${br}`);
 }
 
-const dataDir = mkdtempSync(join(tmpdir(), "rotunda-measure-web-"));
-const port = await freePort();
-const origin = `http://127.0.0.1:${port}`;
-const server = await startServer(port, dataDir);
 const browser = await chromium.launch({
   executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
   args: ["--no-sandbox", "--headless", "--disable-gpu", "--enable-precise-memory-info"],
 });
 try {
   sizes();
-  await paint(browser, origin);
-  for (let seed = 1; Date.now() < end; seed += 1) await measureConference(browser, origin, seed);
+  await withDemoServer(async (origin) => {
+    await paint(browser, origin);
+    for (let seed = 1; Date.now() < end; seed += 1) await measureConference(browser, origin, seed);
+  });
 } finally {
   await browser.close();
-  server.kill("SIGINT");
-  await new Promise((resolve) => server.once("exit", resolve));
-  rmSync(dataDir, { recursive: true, force: true });
 }

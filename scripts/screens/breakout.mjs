@@ -3,7 +3,7 @@ const PHONE_SIZES = [
   [390, 844],
   [1440, 900],
 ];
-const BOARD_SIZES = [
+export const BOARD_SIZES = [
   [360, 800],
   [1024, 768],
   [1440, 900],

@@ -1,3 +1,4 @@
+/** @import { Browser, Page } from "playwright-core" */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -13,10 +14,17 @@ const PAGE_SIZES = [
 export class Camera {
   #paintTimes = {};
 
-  constructor(browser, origin, directory) {
+  /**
+   * @param {Browser} browser
+   * @param {string} origin
+   * @param {string} directory
+   * @param {Record<string, number[]>} [selection] Takes only these screens, as NAME.png: in this size, light and English.
+   */
+  constructor(browser, origin, directory, selection) {
     this.browser = browser;
     this.origin = origin;
     this.directory = directory;
+    this.selection = selection;
     mkdirSync(directory, { recursive: true });
   }
 
@@ -27,29 +35,45 @@ export class Camera {
    * picture. It must work in all languages, so it finds elements by their class.
    */
   async take(name, { path = "/", code, sizes = PAGE_SIZES, ready = "h1", act = async () => undefined }) {
-    for (const language of ["en", "ar"]) {
-      const [width, height] = sizes.at(-1);
-      const context = await this.browser.newContext({ viewport: { width, height }, timezoneId: "Europe/Paris" });
-      const page = await context.newPage();
-      page.setDefaultTimeout(20_000);
+    const { selection } = this;
+    if (selection && !selection[name]) return;
+    if (selection) sizes = [selection[name]];
+    for (const language of selection ? ["en"] : ["en", "ar"]) {
       const hash = code ? `#code=${encodeURIComponent(code)}` : "";
-      await page.goto(`${this.origin}/${language}${path}${hash}`);
+      const page = await this.open(`/${language}${path}${hash}`, sizes.at(-1));
       await page.locator(ready).first().waitFor();
       await page.waitForTimeout(SETTLE);
       if (language === "en") this.#paintTimes[name] = await paintTimesOf(page);
       await act(page, language);
       for (const [width, height] of sizes) {
         await page.setViewportSize({ width, height });
-        for (const colorScheme of ["light", "dark"]) {
+        for (const colorScheme of selection ? ["light"] : ["light", "dark"]) {
           await page.emulateMedia({ colorScheme });
           await page.evaluate(chooseTheme, colorScheme);
           await page.waitForTimeout(150);
-          const file = `${name}-${width}-${colorScheme}${language === "ar" ? "-ar" : ""}.png`;
-          await page.screenshot({ path: join(this.directory, file) });
+          const variant = `-${width}-${colorScheme}${language === "ar" ? "-ar" : ""}`;
+          await this.save(page, selection ? name : name + variant);
         }
       }
-      await context.close();
+      await page.close();
     }
+    if (!selection) console.log(name);
+  }
+
+  /** @type {(path: string, size: number[]) => Promise<Page>} */
+  async open(path, [width, height]) {
+    const page = await this.browser.newPage({ viewport: { width, height }, timezoneId: "Europe/Paris" });
+    await page.goto(this.origin + path);
+    return page;
+  }
+
+  /** @type {(page: Page, name: string) => Promise<void>} Selected pictures are committed, so they get only 256 colours. */
+  async save(page, name) {
+    const file = join(this.directory, `${name}.png`);
+    const picture = await page.screenshot();
+    if (!this.selection) return writeFileSync(file, picture);
+    const { default: sharp } = await import("sharp");
+    await sharp(picture).png({ palette: true, dither: 0 }).toFile(file);
     console.log(name);
   }
 

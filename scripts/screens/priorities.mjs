@@ -1,3 +1,4 @@
+import { BOARD_SIZES } from "./breakout.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
 
 const LOCALES = ["EN", "AR", "FR", "ES"];
@@ -18,11 +19,6 @@ const REGIONS = {
   europe: [41, [null, 18, 29, 12, 32, 22]],
   "middle-east-north-africa": [14, [9, 6, 7, 5, 3, 11]],
 };
-const SIZES = [
-  [360, 800],
-  [1024, 768],
-  [1440, 900],
-];
 
 /** Lets all regions rank and report again, arranges them, and shows them in the plenary. */
 export async function takePriorities(camera, { hall, conferenceId }, url) {
@@ -33,7 +29,7 @@ export async function takePriorities(camera, { hall, conferenceId }, url) {
   }
   const { id } = await takeUpItem(url, "plenary");
   await arrangeRows(await signIn(url, "demo-secretariat"), id);
-  const page = { path: `/table/${id}`, sizes: SIZES, ready: ".regions tbody" };
+  const page = { path: `/table/${id}`, sizes: BOARD_SIZES, ready: ".regions tbody" };
   await camera.take("breakout-5-regions", { ...hall, path: `/hall/${id}`, code: "demo-observer", ready: page.ready });
   await camera.take("breakout-5-phone", { ...page, code: "demo-delegate-zm" });
   await camera.take("breakout-5-facilitator", { ...page, code: "demo-facilitator-plenary" });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { takeBreakout } from "./breakout.mjs";
 import { takeStrawPoll } from "./straw-poll.mjs";
-import { Camera } from "./camera.mjs";
+import { takePlayground } from "./docs.mjs";
 import { mutate, signIn } from "./demo-client.mjs";
 import { takePriorities } from "./priorities.mjs";
 import { planSittings } from "./programme.mjs";
@@ -18,20 +18,19 @@ const DELEGATE_SIZES = [
 ];
 
 /** Runs a sitting of the African round table and takes pictures of every screen on the way. */
-export async function takeScreens(browser, url, directory) {
-  const camera = new Camera(browser, new URL(url).origin, directory);
+export async function takeScreens(camera, url) {
   const sitting = await loadSitting(url);
   await camera.take("sign-in", {});
   await camera.take("lobby", { code: "demo-delegate-zm" });
   await takeDiscussion(camera, sitting);
-  await takeStrawPoll(camera, sitting);
+  if (!camera.selection) await takeStrawPoll(camera, sitting);
   await takeVote(camera, sitting);
   await takeBreakout(camera, sitting);
   await takeSecretariat(camera, sitting);
   await takeProgramme(camera, sitting, url);
   await takePriorities(camera, sitting, url);
   await takeBreak(camera, sitting);
-  camera.writePaintTimes();
+  if (!camera.selection) camera.writePaintTimes();
 }
 
 /** The round table, with its chair and delegates as API clients. */
@@ -166,7 +165,8 @@ async function takeVote(
   await camera.take("facilitator-4-ballot", facilitator);
   await camera.take("lobby-in-session", { code: "demo-delegate-zm" });
   await camera.take("secretariat-in-session", { path: `/conference/${conferenceId}`, code: "demo-secretariat" });
-  await vote(ballot.id, 27, 34);
+  const castLastVotes = () => vote(ballot.id, 27, 34);
+  await (camera.selection ? takePlayground(camera, castLastVotes) : castLastVotes());
   await asChair("closeBallot", { ballotId: ballot.id });
   await camera.take("facilitator-5-result", facilitator);
   await asChair("declareDecision", { ballotId: ballot.id });

@@ -2,14 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { openRanking } from "../support/breakout.js";
 import { BreakoutRoundTable, expectUsable } from "./breakout-round-table.js";
 import { AFRICAN_COUNTRIES } from "./demo-round-table.js";
-import {
-  describeInBrowser,
-  expectText,
-  expectValue,
-  openEnvironment,
-  takePicture,
-  type TestEnvironment,
-} from "./environment.js";
+import { describeInBrowser, expectText, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 
 describeInBrowser("the steps of the chair during a breakout", () => {
   let environment: TestEnvironment;
@@ -32,7 +25,6 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     const step = page.locator(".track [data-now]");
     await step.getByRole("button", { name: "Report to the plenary" }).click();
     await expectText(step, "End the breakout");
-    await takePicture(page, "end-breakout");
     await page.getByRole("main").getByRole("button", { name: "Connect the posts" }).click();
     await expectText(step, "Back to the board");
     await page.getByText("Other steps").click();
@@ -57,7 +49,6 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await table.openBreakout();
     await failure.waitFor();
     await page.getByRole("heading", { name: "Speakers" }).waitFor();
-    await takePicture(page, "without-board");
     await expectUsable(page, "the page without the board");
     await step.getByRole("button", { name: "Vote on the text" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();

@@ -21,7 +21,6 @@ import {
   expectText,
   expectValue,
   openEnvironment,
-  takePicture,
   type TestEnvironment,
   type Visit,
 } from "./environment.js";
@@ -134,7 +133,6 @@ describeInBrowser("the drafting screens", () => {
     await takeStep(chair, "Agree on “Invites”");
     await expectText(rapporteur.getByRole("dialog").getByRole("alert"), /has changed[^]*Invites bureaus/);
     expect(await wording.inputValue()).toContain("nine");
-    await takePicture(rapporteur, "drafting-aloud");
     await expectUsable(rapporteur, "a change said aloud");
     await button(rapporteur, "Start from this wording").click();
     await expectValue(() => wording.inputValue(), PARAGRAPHS[5]!.replace("Urges", "Invites"));
@@ -232,7 +230,6 @@ describeInBrowser("the drafting screens", () => {
       `[${PARAGRAPHS[1]} (delete · Ethiopia)]`,
     ])
       expect(shown).toContain(brackets);
-    await takePicture(chair, "drafting-kinds");
     const pages = {
       chair: await open("demo-facilitator-africa", { width: 1024, height: 768, language: "ar" }),
       narrow: await open("demo-facilitator-africa", { ...PHONE, width: 360, language: "ar" }),
@@ -243,7 +240,6 @@ describeInBrowser("the drafting screens", () => {
       await page.getByText(ARABIC["drafting.nobodyOpposes"]!).first().waitFor();
       const direction = `getComputedStyle(document.querySelector(".brackets .paragraph-line")).direction`;
       expect([name, await page.evaluate(direction)]).toEqual([name, "ltr"]);
-      await takePicture(page, `drafting-kinds-${name}-ar`);
       await expectUsable(page, name);
     }
     await pages.hall.context().close();
@@ -268,7 +264,6 @@ describeInBrowser("the drafting screens", () => {
     const directions = `[...document.querySelectorAll(".brackets .paragraph-line")].map((one) => getComputedStyle(one).direction)`;
     expect(await phone.evaluate(directions)).toEqual(["rtl", "ltr"]);
     await changeOn(phone, "ثلاثة").waitFor();
-    await takePicture(phone, "drafting-phone-ar");
   });
 
   it("do not show an agreement as a result on the ordinary pages", async () => {
@@ -296,12 +291,10 @@ describeInBrowser("the drafting screens", () => {
     const overflow = `[".hall", ".hall-stage", ".hall-text-columns"].map((name) => document.querySelector(name))
       .map((one) => Math.max(one.scrollHeight - one.clientHeight, one.scrollWidth - one.clientWidth) > 1)`;
     await hall.getByText("3 more changes").waitFor();
-    await takePicture(hall, "drafting-hall-many");
     await expectValue(() => hall.evaluate(overflow), [false, false, false]);
     await room.focus(2);
     await expectText(hall.locator(".hall-page"), /1.+2/);
     await expectCount(hall.locator(".drafting-positions"), 0);
-    await takePicture(hall, "drafting-hall-long");
     await hall.context().close();
   });
 

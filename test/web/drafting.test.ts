@@ -14,14 +14,7 @@ import {
   takeStep,
   TITLE,
 } from "./drafting-round-table.js";
-import {
-  describeInBrowser,
-  expectCount,
-  expectText,
-  openEnvironment,
-  takePicture,
-  type TestEnvironment,
-} from "./environment.js";
+import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
 
 const ADDED = "Offers the help of bureaus that are already connected;";
 
@@ -169,10 +162,7 @@ describeInBrowser("drafting on the screen", () => {
         await expectText(page.locator("main"), /21 support[^]*6 oppose|6 oppose[^]*21 support/);
       expect(loads()).toBe(before);
       await expectText(chair.locator(".in-focus mark"), comment.quote);
-      for (const [name, page] of Object.entries({ chair, phone, hall })) {
-        await takePicture(page, `drafting-${name}`);
-        await expectUsable(page, name);
-      }
+      for (const [name, page] of Object.entries({ chair, phone, hall })) await expectUsable(page, name);
       await takeStep(chair, "Agree on “Invites”");
     });
 

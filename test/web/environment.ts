@@ -1,9 +1,7 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect } from "@jest/globals";
 import type { Browser, BrowserContext, BrowserType, Locator, Page, Request } from "playwright-core";
-import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
 import { volume } from "../support/quick.mjs";
 import { type OpenServer, openServer } from "../support/server.js";
@@ -233,17 +231,6 @@ export async function expectValue(read: () => Promise<unknown>, expected: unknow
     return true;
   };
   await eventually("a value", check).catch(check);
-}
-
-/** The folder for the pictures of the documentation. Only `npm run pictures` sets it. */
-export const PICTURES = process.env["PICTURES"];
-
-/** Takes a picture for the documentation, if they are wanted. */
-export async function takePicture(page: Page, name: string): Promise<void> {
-  if (!PICTURES) return;
-  await page.mouse.move(0, 0);
-  await page.waitForTimeout(2_000); // until fonts and events are shown
-  await page.screenshot({ path: join(packageRoot(), PICTURES, `${name}.png`) });
 }
 
 /** Expects that axe finds no violation of WCAG 2.2 AA, and that no width hides a control. */

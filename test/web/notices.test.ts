@@ -14,7 +14,6 @@ import {
   expectTexts,
   expectValue,
   openEnvironment,
-  takePicture,
   type TestEnvironment,
   type Visit,
 } from "./environment.js";
@@ -61,15 +60,12 @@ describeInBrowser("notices", () => {
     await send.click();
     await expectText(desk.page.locator("article").first(), /Africa\s+The group photo is taken at noon/);
     await expectAccessible(desk.page, "the form");
-    await takePicture(desk.page, "announcements");
 
     await expectText(phone.page.locator(".latest-notice"), /تُلتقط الصورة الجماعية/);
     await expectText(phone.page.locator("#say-politely"), /تُلتقط الصورة الجماعية/);
     expect(requests.filter((body) => body.includes("OwnNotices"))).toEqual([]);
     await expectAccessible(phone.page, "the announcement");
-    await takePicture(phone.page, "announcement-ar");
     await lobby.page.getByRole("button", { name: "What is new: 1 unread" }).click();
-    await takePicture(lobby.page, "notices-lobby");
     await lobby.page.getByRole("button", { name: "Mark as read" }).click();
     await expectCount(phone.page.locator(".latest-notice, .bell-count"), 0);
 
@@ -103,13 +99,11 @@ describeInBrowser("notices", () => {
       await page.emulateMedia({ colorScheme });
       await expectAccessible(page, `the list, ${colorScheme}`);
     }
-    await takePicture(page, "notices");
     const arabic = await visit("demo-delegate-ke", path, { ...PHONE, language: "ar" });
     await arabic.page.locator(".bell").click();
     await expectCount(rowsOn(arabic.page), 3);
     await expectAccessible(arabic.page, "the list in Arabic");
     await expectNoSidewaysScroll(arabic.page, "the list in Arabic");
-    await takePicture(arabic.page, "notices-ar");
 
     await page.getByRole("link", { name: /mentioned your delegation/ }).press("Enter");
     await page.locator(".room-side").getByText("could you share your experience").waitFor();
@@ -141,8 +135,6 @@ describeInBrowser("notices", () => {
     await expectText(page.locator(".bell-count"), "1");
     expect([await choice.boundingBox(), await page.locator(".latest-notice").count()]).toEqual([before, 0]);
     await expectText(chair.page.locator(".bell-count"), "1");
-    await takePicture(chair.page, "notices-chair");
-    await takePicture(page, "notices-ballot");
     await expectCount(hall.page.locator(".bell-place"), 0);
     await roundTable.cancelBallot(ballotId);
     for (const one of [context, chair.context, hall.context]) await one.close();
@@ -201,7 +193,6 @@ describeInBrowser("notices", () => {
     await expectTexts(list.locator("li:not([data-present]) bdi"), ["Kenya"]);
     await expectText(list.locator("summary"), "Delegations present: 48 of 49");
     await expectAccessible(page, "the delegations");
-    await takePicture(page, "present");
     const kenya = await environment.client("demo-delegate-ke");
     await expectSuccess(kenya.mutate("checkIn", { roundTableId: roundTable.id }));
     await expectCount(list.locator("li[data-present]"), 49);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Browser, Page } from "playwright-core";
 import { useServer } from "../support/server.js";
 import { contractOperation } from "../support/contract.js";
-import { takePicture, describeInBrowser, launchBrowser } from "./environment.js";
+import { describeInBrowser, launchBrowser } from "./environment.js";
 import { PlaygroundPage } from "./playground-page.js";
 
 describeInBrowser("the built playground with the real server", () => {
@@ -86,7 +86,6 @@ describeInBrowser("the built playground with the real server", () => {
     await heads[1]!.execute("CastVote", { ballotId, choice: "AGAINST" });
     await ide.answered('"voted": 2');
     expect(await ide.answer()).toMatch(/"voted": 2.*"voted": 1/s);
-    await takePicture(page, "playground");
     expect(errors).toEqual([]);
   });
 });

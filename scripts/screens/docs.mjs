@@ -1,0 +1,49 @@
+/** @import { Camera } from "./camera.mjs" */
+
+/** @type {Record<string, number[]>} The screens that the documentation shows, with their width and height. */
+export const DOCS_PICTURES = {
+  "facilitator-1-before": [1440, 810],
+  "facilitator-2-discussion": [1440, 810],
+  "facilitator-4-ballot": [1440, 810],
+  "delegate-1-now": [360, 720],
+  "delegate-2-vote": [360, 720],
+  "breakout-1-board": [1440, 900],
+  "breakout-2-idea": [416, 900],
+  "breakout-3-priorities": [416, 900],
+  "breakout-4-ranking": [1440, 810],
+  "breakout-5-regions": [1440, 810],
+};
+
+/** @type {(camera: Camera) => Promise<void>} Also prints how long a visitor waits for the first vote. */
+export async function takeLiveDemo(camera) {
+  const page = await camera.open("/en", [1440, 760]);
+  page.setDefaultTimeout(180_000);
+  await page.getByRole("button", { name: "Watch a round table live" }).click();
+  const clickedAt = performance.now();
+  const votes = page.locator('.hall li [data-mark="FOR"]');
+  await votes.first().waitFor();
+  console.log(`From the click to the first vote: ${((performance.now() - clickedAt) / 1000).toFixed(1)} s`);
+  // The meeting begins with the last vote of its first item. The second item is played from its start.
+  await page.locator(".hall").getByText("Online fraud").first().waitFor();
+  await page.locator(".hall-topics > li").nth(2).waitFor();
+  await camera.save(page, "live-breakout");
+  await page.locator(".hall", { hasText: /(1[3-9]|[2-4]\d)\s*oppose/ }).waitFor();
+  await camera.save(page, "live-brackets");
+  await votes.nth(21).waitFor();
+  await camera.save(page, "live-vote");
+}
+
+/** @type {(camera: Camera, castVotes: () => Promise<void>) => Promise<void>} */
+export async function takePlayground(camera, castVotes) {
+  const page = await camera.open("/graphql#role=facilitator", [1280, 800]);
+  await page.getByText("tabs are ready").waitFor();
+  for (const [tab, response] of Object.entries({ Me: "viewer", Room: "liveCursor", LiveVotes: "VoteCastEvent" })) {
+    await page.getByRole("tab", { name: new RegExp(`^${tab}\\b`) }).click();
+    await page.waitForTimeout(1_000); // GraphiQL reads the operation of a tab a moment after it is shown
+    await page.getByRole("button", { name: /^Execute query/ }).click();
+    if (tab === "LiveVotes") await castVotes();
+    await page.locator(".result-window", { hasText: response }).waitFor();
+  }
+  await camera.save(page, "playground");
+  await page.close();
+}
