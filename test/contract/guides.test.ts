@@ -1,0 +1,38 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { packageRoot } from "../../src/platform/package-root.js";
+
+const read = (path: string): string => readFileSync(join(packageRoot(), path), "utf8");
+
+const WITH_PICTURES = ["docs/using/chair-a-sitting.md", "docs/using/take-part.md"];
+const GUIDES = [...WITH_PICTURES, "docs/using/around-the-sittings.md"];
+const MESSAGES = new Set(
+  readdirSync(join(packageRoot(), "clients/web/messages"))
+    .flatMap((part) => Object.values<string>(JSON.parse(read(`clients/web/messages/${part}/en.json`))))
+    .map((message) => message.replace(/\{\w+\}/g, "{}")),
+);
+/** What the guides put in the placeholder of a message. A wildcard would let "{a}: {b}" match wrong labels. */
+const EXAMPLE = /(Angola|A\.1|\d+)$/;
+/** Such as openBallot, RoundTable, GraphQL, ROLL_CALL and API. Names of one word, such as "ballot", are also English. */
+const API_NAME = /\w*[a-z][A-Z]\w*|\b[A-Z][A-Z_]{2,}\b/g;
+const BOLD = /\*\*([^*]+)\*\*/g;
+
+describe.each(GUIDES)("%s", (guide) => {
+  const text = read(guide).replace(/\s+/g, " ");
+
+  it("has only labels of the web app in bold", () => {
+    const labels = [...text.matchAll(BOLD)].map(([, label]) => label!);
+    expect(labels.length).toBeGreaterThan(10);
+    expect(labels.filter((label) => !MESSAGES.has(label.replace(EXAMPLE, "{}")))).toEqual([]);
+  });
+
+  it("contains no code and no name of the API", () => {
+    expect(text.match(/`[^`]*`|<code/g)).toBeNull();
+    expect(text.replace(BOLD, "").match(API_NAME)).toBeNull();
+  });
+});
+
+it.each(WITH_PICTURES)("%s has pictures", (guide) => {
+  expect(read(guide)).toMatch(/!\[[^\]]+\]\(\.\.\/pictures\/[\w-]+\.png\)/);
+});
