@@ -1,6 +1,7 @@
 import { createClient, type Client as SocketClient } from "graphql-ws";
 import { createClient as createStreamClient } from "graphql-sse";
 import { WebSocket } from "ws";
+import { ACCESS_TOKEN_SECONDS } from "../../src/platform/auth/tokens.js";
 import { contractOperation } from "./contract.js";
 
 /** A response of the API. `data` and `errors` are loosely typed, because tests state what they expect. */
@@ -28,16 +29,26 @@ export interface Watch {
 /** An API client of one person: HTTP with fetch, subscriptions with graphql-ws. */
 export class Client {
   private socket: SocketClient | null = null;
+  private renewal: { readonly accessCode: string; readonly dueAt: number } | null = null;
 
   /** `address`: the client address that a server behind a proxy sees. */
   constructor(
     readonly url: string,
-    readonly token?: string,
+    public token?: string,
     readonly address?: string,
   ) {}
 
+  /** Signs in now, and again before a request if the token is about to expire: a long test can outlive it. */
+  async signIn(accessCode: string): Promise<this> {
+    const dueAt = performance.now() + (ACCESS_TOKEN_SECONDS - 60) * 1000;
+    this.token = await new Client(this.url, undefined, this.address).accessToken(accessCode);
+    this.renewal = { accessCode, dueAt };
+    return this;
+  }
+
   /** Sends any document over HTTP. */
   async send(query: string, variables: object = {}, operationName?: string): Promise<GraphQLResponse> {
+    if (this.renewal && performance.now() > this.renewal.dueAt) await this.signIn(this.renewal.accessCode);
     const response = await fetch(this.url, {
       method: "POST",
       headers: {

@@ -127,8 +127,8 @@ export class OpenServer implements TestServer {
     return client;
   }
 
-  async signIn(accessCode: string): Promise<Client> {
-    return this.client(await this.client().accessToken(accessCode));
+  signIn(accessCode: string): Promise<Client> {
+    return this.client().signIn(accessCode);
   }
 
   /** The access code of an administrator of the server. */
