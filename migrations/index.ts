@@ -76,6 +76,7 @@ import { AllowErasure1764000240000 } from "./1764000240000-AllowErasure.js";
 import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.js";
 import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
+import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -157,4 +158,5 @@ export const MIGRATIONS = [
   EraseDraftTitles1764000240100,
   EraseDraftTexts1764000240200,
   IndexReplacedTokens1764000240300,
+  RecordMover1764000270000,
 ];

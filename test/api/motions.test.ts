@@ -3,7 +3,8 @@ import { buildSchema, parse, validate } from "graphql";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
-import { downloadRows } from "../support/files.js";
+import { docxParagraphs } from "../support/file-contents.js";
+import { download, downloadRows } from "../support/files.js";
 import { openMotion, proposeStructuredText, STRUCTURED_PARAGRAPHS, voteAndDeclare } from "../support/motions.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -62,6 +63,55 @@ async function record(): Promise<string[]> {
   return sections.flatMap(({ sentences }: any) => sentences.map((one: any) => one.text));
 }
 
+describe("the record of a motion", () => {
+  async function sheetOf(ballotId: string): Promise<string> {
+    const response = await download(chair, `/files/ballot-result/${ballotId}/en.docx`);
+    return (await docxParagraphs(new Uint8Array(await response.arrayBuffer()))).join("|");
+  }
+
+  async function delegationOf(code: string): Promise<string> {
+    const sql = "SELECT id FROM delegation WHERE conference_id = $1 AND country_code = $2";
+    return (await server.sql(sql, [conference.id, code]))[0].id;
+  }
+
+  it("has its own symbol and its mover", async () => {
+    const [{ id }, movedById] = [await propose(), await delegationOf("KE")];
+    const first = await openMotion(roundTable, id);
+    await expectSuccess(chair.mutate("cancelBallot", { ballotId: first.ballotId, reason: "Too early" }));
+    const input = { recommendationId: id, kind: "NO_ACTION", idempotencyKey: "moved" };
+    const unseated = await chair.mutate("openMotion", { ...input, movedById: await delegationOf("CA") });
+    expect(unseated.reason).toBe("VALUE_UNKNOWN");
+    const { ballotId } = await openMotion(roundTable, id, null, { ...input, movedById });
+    expect((await chair.mutate("openMotion", input)).code).toBe("IDEMPOTENCY_CONFLICT");
+    await voteAndDeclare(roundTable, ballotId, TIE);
+    const { symbol, motions } = await recommendationOf(zambia, id, "symbol motions { symbol movedBy { id } }");
+    expect(motions).toEqual([
+      { symbol: `${symbol}/MOTION.1`, movedBy: null },
+      { symbol: `${symbol}/MOTION.2`, movedBy: { id: movedById } },
+    ]);
+    expect(await record()).toContainEqual(expect.stringMatching(/^Motion \S+MOTION\.2: .* moved by Kenya\.$/));
+    expect(await sheetOf(ballotId)).toMatch(/MOTION\.2.*Moved by\|Kenya/s);
+    const [row] = await downloadRows(chair, "ballot-result", ballotId);
+    expect(row).toMatchObject({ symbol, motion_symbol: `${symbol}/MOTION.2`, country_code: "KE" });
+    const events = "SELECT kind FROM live_event WHERE topic_id = $1 AND body->>'movedById' = $2";
+    expect(await server.sql(events, [roundTable.id, movedById])).toEqual([{ kind: "MOTION_OPENED" }]);
+    await expect(server.sql("UPDATE ballot SET moved_by_id = NULL WHERE id = $1", [ballotId])).rejects.toThrow();
+  });
+
+  it("lists as absent who did not vote and was away at the close, whoever comes back later", async () => {
+    const { ballotId } = await openMotion(roundTable, (await propose()).id);
+    await expectSuccess(zambia.mutate("castVote", { ballotId, choice: "AGAINST" }));
+    for (const head of [zambia, kenya]) await expectSuccess(head.mutate("checkOut", { roundTableId: roundTable.id }));
+    await voteAndDeclare(roundTable, ballotId, []);
+    for (const head of [zambia, kenya]) await expectSuccess(head.mutate("checkIn", { roundTableId: roundTable.id }));
+    expect(await sheetOf(ballotId)).toMatch(/No \(1\)\|Zambia\|Not voted \(2\)\|[^|]+\|Absent \(1\)\|Kenya/);
+    const rows = await downloadRows(chair, "ballot-result", ballotId);
+    expect(rows.filter((row: any) => row.is_absent === "true")).toMatchObject([
+      { country_code: "KE", choice: "NOT_VOTED" },
+    ]);
+  });
+});
+
 describe("a motion to take no action", () => {
   it("sets the text aside when it is declared carried, until it is annulled", async () => {
     const { id } = await propose();
@@ -73,7 +123,9 @@ describe("a motion to take no action", () => {
     expect(await read(id, zambia)).toEqual({ state: "DEFERRED", results: ["CARRIED"], version: 1, texts: ALL });
     expect((await chair.mutate("openBallot", { recommendationId: id })).reason).toBe("RECOMMENDATION_STATE");
     expect(await record()).toContainEqual(
-      expect.stringMatching(/^Motion: Shall no action be taken on .* Carried: no action is taken on the text: 1 for/),
+      expect.stringMatching(
+        /^Motion \S+: Shall no action be taken on .* Carried: no action is taken on the text: 1 for/,
+      ),
     );
     expect((await downloadRows(chair, "ballot-result", ballotId))[0]).toMatchObject({
       record: "MOTION",

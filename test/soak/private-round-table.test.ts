@@ -77,6 +77,7 @@ const INNER_IDS = [
   "themeId",
   "onBehalfOfId",
   "chairId",
+  "movedById",
 ];
 /** priorities.test.ts, notices.test.ts and personal-data.test.ts test who may use these ids. */
 const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId"];

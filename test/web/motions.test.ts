@@ -31,6 +31,7 @@ describeInBrowser("motions", () => {
     const chair = await visit("facilitator-africa", `/table/${roundTable.id}/text/${id}`, 1024);
     const phone = await visit("head-zm", `/table/${roundTable.id}`, 360);
     const hall = await visit("observer-africa", `/hall/${roundTable.id}`, 1920);
+    const home = await visit("head-ke", "/", 360);
     const dialog = chair.getByRole("dialog");
     const lastBallot = async (): Promise<string> =>
       (await recommendationOf(roundTable.chair, id, "motions { ballot { id } }")).motions.at(-1).ballot.id;
@@ -41,19 +42,24 @@ describeInBrowser("motions", () => {
       await dialog.getByRole("checkbox", { name: "Asks members" }).check();
       await expectCount(dialog.locator("input[type=checkbox]:checked"), 3);
       await expectText(dialog, "Yes keeps the chosen paragraphs.");
+      await dialog.getByLabel("Moved by").selectOption({ label: "Kenya" });
       await expectAccessible(chair);
       await dialog.getByRole("button", { name: "Open the vote", exact: true }).click();
       for (const page of [chair, phone, hall]) {
         await expectText(page.locator("body"), "Keep this in the text?");
         await expectText(page.locator("body"), "(b) To share their rosters;");
       }
+      await expectText(home, "Vote open");
       await choose(phone, "FOR");
       await send(phone);
       await waitForRecordedVote(phone, "FOR");
       const ballotId = await lastBallot();
       await expectSuccess(roundTable.heads.get("head-ke")!.mutate("castVote", { ballotId, choice: "AGAINST" }));
       await expectText(hall.locator(".hall-count"), "2 of 4");
+      const last = [...roundTable.heads.values()].at(-1)!;
+      await expectSuccess(last.mutate("checkOut", { roundTableId: roundTable.id }));
       await expectSuccess(roundTable.chair.mutate("closeBallot", { ballotId }));
+      await expectCount(home.getByText("Vote open"), 0);
       await expectText(chair.locator(".verdict"), "Not retained");
       await chair.getByRole("button", { name: "Announce the result" }).click();
       for (const page of [phone, hall]) await expectText(page.locator("body"), "Not retained");
@@ -63,6 +69,7 @@ describeInBrowser("motions", () => {
         sheet.locator("main"),
         /Shall paragraph 1 of \S+ be retained\?[^]*Yes keeps this part[^]*Not retained/,
       );
+      await expectText(sheet, /MOTION\.1[^]*Moved by\s+Kenya[^]*Not voted \(1\)[^]*Absent \(1\)/);
     });
 
     await step("the proposer can still withdraw the text", async () => {

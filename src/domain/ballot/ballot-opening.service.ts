@@ -27,8 +27,12 @@ export class BallotOpeningService {
     return this.openOn(viewer, input, null);
   }
 
-  async openMotion(viewer: Viewer, { kind, paragraphIds, ...input }: OpenMotionInput): Promise<OpenedBallot> {
-    return this.openOn(viewer, input, requireMotion(kind, paragraphIds));
+  async openMotion(
+    viewer: Viewer,
+    { kind, paragraphIds, movedById, ...input }: OpenMotionInput,
+  ): Promise<OpenedBallot> {
+    const mover = movedById == null ? {} : { movedById: requireId(movedById) };
+    return this.openOn(viewer, input, { ...requireMotion(kind, paragraphIds), ...mover });
   }
 
   private async openOn(viewer: Viewer, input: OpenBallotInput, motion: MotionRequest | null): Promise<OpenedBallot> {

@@ -5,6 +5,7 @@ import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -45,6 +46,7 @@ import type { MotionKind } from "./motions/motion.enums.js";
     WHEN 'SEPARATE_VOTE' THEN motion_id IS NOT NULL AND amendment_id IS NULL AND motion_paragraph_ids IS NOT NULL
     ELSE num_nonnulls(motion_id, motion_kind, motion_paragraph_ids) = 0 END`,
 )
+@Check("ballot_mover", "moved_by_id IS NULL OR motion_id IS NOT NULL")
 export class Ballot {
   @Field(() => ID, { description: "Identifier." })
   @PrimaryColumn({ type: "uuid" })
@@ -71,6 +73,12 @@ export class Ballot {
   /** The paragraphs of a separate vote with their sub-paragraphs, in the order of the text. */
   @Column({ type: "uuid", array: true, nullable: true })
   motionParagraphIds!: string[] | null;
+
+  /** The delegation that moved the motion, if the chair named one. */
+  @Index()
+  @ForeignKey(() => Delegation)
+  @Column({ type: "uuid", nullable: true })
+  movedById!: string | null;
 
   @Column({ type: "integer" })
   versionNumber!: number;

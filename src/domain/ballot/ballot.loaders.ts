@@ -1,6 +1,7 @@
 import type { Reader } from "../../platform/database/database.js";
-import { type Context, joinKey } from "../../platform/graphql/context.js";
+import { type Context, joinKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { type BallotCounts, countBallots } from "./ballot-counts.js";
@@ -17,6 +18,26 @@ export const ballotsOf = rowsBy(Ballot, "recommendationId", { where: "motion_id 
 
 /** The same with the ballots on motions. */
 export const allBallotsOf = rowsBy(Ballot, "recommendationId", { orderBy: "opened_at, id" });
+
+/** Motions are numbered in the order of their opening, with cancelled ones, so a symbol never changes. */
+export async function motionSymbol(context: Context, { id, recommendationId }: Ballot): Promise<string> {
+  const [text, number] = await Promise.all([
+    context.load(recommendationById, recommendationId),
+    context.load(motionNumbers, id),
+  ]);
+  return `${text!.symbol}/MOTION.${number}`;
+}
+
+async function motionNumbers(reader: Reader, ballotIds: readonly string[]): Promise<number[]> {
+  const rows: { id: string; number: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT b.id, count(*)::int AS number FROM ballot b JOIN ballot e USING (round_table_id, recommendation_id)
+       WHERE b.id = ANY($1) AND e.motion_id IS NOT NULL AND (e.opened_at, e.id) <= (b.opened_at, b.id) GROUP BY b.id`,
+      [ballotIds],
+    ),
+  );
+  return orderByKey(ballotIds, rows, (row) => row.id).map((row) => row!.number);
+}
 
 /** Counts by ballot. The caller must check which of them the viewer may see. */
 export async function countsOf(reader: Reader, ballotIds: readonly string[]): Promise<(BallotCounts | null)[]> {

@@ -38,7 +38,7 @@ export abstract class MotionEvent<More extends Payload = NoPayload> extends Roun
 }
 
 @roundTableEvent("MOTION_OPENED", actorForEveryone, "The chair put a motion to the vote; delegations can vote now.")
-export class MotionOpenedEvent extends MotionEvent {}
+export class MotionOpenedEvent extends MotionEvent<{ movedById?: string }> {}
 
 @roundTableEvent(
   "MOTION_VOTE_RECORDED",

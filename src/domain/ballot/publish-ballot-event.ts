@@ -11,7 +11,7 @@ import * as motions from "./motion.events.js";
 export function publishBallotEvent<Own extends Payload, Given extends Own>(
   tx: Transaction,
   Class: EventClass<Own>,
-  { id, roundTableId, motionId }: Ballot,
+  { id, roundTableId, motionId, movedById }: Ballot,
   payload: Given & { readonly [Key in Exclude<keyof Given, keyof Own>]: never },
   options: EventOptions = {},
 ): void {
@@ -19,7 +19,8 @@ export function publishBallotEvent<Own extends Payload, Given extends Own>(
   if (motionId === null) return tx.publish<Own, Given>(Class, topicIds, payload, options);
   const ballotEventKind = kindOf(Class);
   const MotionClass = (MOTION_EVENTS[ballotEventKind] ?? motions.MotionUpdatedEvent) as EventClass<Payload>;
-  const extended: Payload = { ...payload, motionId, ballotEventKind };
+  const mover = ballotEventKind === "BALLOT_OPENED" && movedById !== null ? { movedById } : {};
+  const extended: Payload = { ...payload, ...mover, motionId, ballotEventKind };
   tx.publish(MotionClass, topicIds, extended, options);
 }
 

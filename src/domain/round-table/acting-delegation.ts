@@ -26,11 +26,21 @@ export async function requireActingDelegation(
   if (delegationId === ownId) return { delegationId, isByStaff: false };
   if (viewerRoleOf(admission) !== "STAFF")
     refuseViewer("STAFF_ONLY", `Only the staff of the round table can ${action} for another delegation.`);
+  await requireSeatedMember(tx, admission.roundTableId, delegationId, "onBehalfOfId");
+  return { delegationId, isByStaff: true };
+}
+
+/** `field` is the field of the input that names the delegation. */
+export async function requireSeatedMember(
+  tx: EntityManager,
+  roundTableId: string,
+  delegationId: string,
+  field: string,
+): Promise<void> {
   const seats: unknown[] = await tx.query(
     "SELECT FROM seat WHERE round_table_id = $1 AND delegation_id = $2 AND delegation_kind = 'MEMBER'",
-    [admission.roundTableId, delegationId],
+    [roundTableId, delegationId],
   );
   if (seats.length === 0)
-    refuseInput("VALUE_UNKNOWN", "onBehalfOfId", "This is not a member delegation with a seat at this round table.");
-  return { delegationId, isByStaff: true };
+    refuseInput("VALUE_UNKNOWN", field, "This is not a member delegation with a seat at this round table.");
 }

@@ -11,6 +11,7 @@ import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { readCurrentText } from "../../recommendation/text-versions.js";
 import { refuseInput, refuseState } from "../../refusals.js";
+import { requireSeatedMember } from "../../round-table/acting-delegation.js";
 import type { Ballot } from "../ballot.entity.js";
 import type { BallotSubject } from "../ballot-subject.js";
 import { hasOperativeParagraph } from "../operative.rules.js";
@@ -22,7 +23,12 @@ import { divide, MAX_SEPARATE_PARAGRAPHS } from "../motion.rules.js";
 import { requireNoAmendmentUnderVote } from "../../recommendation/amendments/amendment-checks.js";
 
 /** What the chair asks for. `paragraphIds` is empty unless it is a separate vote. */
-export type MotionRequest = { readonly kind: MotionKind; readonly paragraphIds: readonly string[] };
+export type MotionRequest = {
+  readonly kind: MotionKind;
+  readonly paragraphIds: readonly string[];
+  /** Never null, so that a request without a mover matches an idempotency key that 0.3.0 stored. */
+  readonly movedById?: string;
+};
 
 /** Throws `InvalidInput` if the paragraphs do not fit the kind of motion. */
 export function requireMotion(kind: MotionKind, given: readonly string[] | null | undefined): MotionRequest {
@@ -45,9 +51,10 @@ export function requireMotion(kind: MotionKind, given: readonly string[] | null 
 export async function motionAsSubject(
   tx: EntityManager,
   recommendation: Recommendation,
-  { kind, paragraphIds: chosen }: MotionRequest,
-): Promise<BallotSubject & Pick<Ballot, "motionId" | "motionKind" | "motionParagraphIds">> {
+  { kind, paragraphIds: chosen, movedById }: MotionRequest,
+): Promise<BallotSubject & Pick<Ballot, "motionId" | "motionKind" | "motionParagraphIds" | "movedById">> {
   const { id, symbol, title, titleTranslations } = recommendation;
+  if (movedById) await requireSeatedMember(tx, recommendation.roundTableId, movedById, "movedById");
   if (await previousRound(tx, id, null))
     refuseState("TEXT_PUT_TO_VOTE", recommendation, "The whole text was voted on. Only another round can follow.");
   await requireNoAmendmentUnderVote(tx, recommendation);
@@ -58,6 +65,7 @@ export async function motionAsSubject(
     motionId: uuidv7(),
     motionKind: kind,
     motionParagraphIds: paragraphIds,
+    movedById: movedById ?? null,
     versionNumber: version.number,
     versionHash: version.hash,
     warnings: [],

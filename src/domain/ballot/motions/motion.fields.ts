@@ -4,6 +4,8 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { rejectArgument } from "../../../platform/graphql/input.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
+import { Delegation } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { countParagraphs } from "../../recommendation/numbering.rules.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById, versionsOf } from "../../recommendation/recommendation.loaders.js";
@@ -12,7 +14,7 @@ import { REFERENCE_ROWS, shiftedBy } from "../../recommendation/shifted-referenc
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { Ballot } from "../ballot.entity.js";
 import { BallotState, Outcome } from "../ballot.enums.js";
-import { allBallotsOf, decisionOf } from "../ballot.loaders.js";
+import { allBallotsOf, decisionOf, motionSymbol } from "../ballot.loaders.js";
 import { maySeeDecision } from "../ballot.policy.js";
 import { meaningOfYes } from "../meaning-of-yes.rules.js";
 import { hasOperativeParagraph } from "../operative.rules.js";
@@ -24,6 +26,24 @@ const LANGUAGE = { nullable: true, description: "The language of the paragraphs;
 
 @Resolver(() => Motion)
 export class MotionResolver {
+  @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The symbol of the text with the number of the motion: `/MOTION.2` ends that of the second one. It never changes.",
+  })
+  symbol(@Root() { ballot }: Motion, @Ctx() context: Context): Promise<string> {
+    return motionSymbol(context, ballot);
+  }
+
+  @shareable
+  @FieldResolver(() => Delegation, {
+    nullable: true,
+    description: "The delegation that moved the motion; null if the chair named none.",
+  })
+  movedBy(@Root() { ballot }: Motion, @Ctx() context: Context): Promise<Delegation | null> | null {
+    return ballot.movedById === null ? null : context.load(delegationById, ballot.movedById);
+  }
+
   @shareable
   @FieldResolver(() => Recommendation, { description: "The text that the motion is about." })
   async recommendation(@Root() { ballot }: Motion, @Ctx() context: Context): Promise<Recommendation> {

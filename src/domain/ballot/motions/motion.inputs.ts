@@ -22,4 +22,11 @@ export class OpenMotionInput extends BallotTermsInput {
     description: `Only for a SEPARATE_VOTE: 1 to ${MAX_SEPARATE_PARAGRAPHS} values of \`Paragraph.paragraphId\`, which are decided together with their sub-paragraphs. Amendments that depend on them must be decided first.`,
   })
   paragraphIds?: string[] | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "The delegation that moved the motion: a member with a seat at the round table. Omit it if the chair puts the motion of its own accord.",
+  })
+  movedById?: string | null;
 }

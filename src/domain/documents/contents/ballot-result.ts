@@ -5,6 +5,7 @@ import { type Block, type DataTable, type Document, optionalBlock } from "../doc
 import { isMessageKey, type MessageKey, type Result, Wording } from "../wording.js";
 import {
   DELEGATION,
+  DELEGATION_NAME,
   delegationCells,
   nameOf,
   pagesOf,
@@ -18,14 +19,15 @@ import type { MotionResult } from "../../ballot/motions/motion.enums.js";
 
 export async function readBallotResult(query: Query, locale: Locale): Promise<Document> {
   const ballot = await query<Ballot>(BALLOT);
-  const { roundTable, decision } = ballot;
+  const { roundTable, decision, motion } = ballot;
   const wording = new Wording(locale, roundTable.conference.timeZone);
   const votes = sortByName(votesOf(ballot), wording);
   const { symbol } = ballot.amendment ?? ballot.recommendation;
-  const suffix = ballot.motion ? "MOTION" : ballot.round > 1 ? `VOTE.${ballot.round}` : "VOTE";
+  const suffix = ballot.round > 1 ? `VOTE.${ballot.round}` : "VOTE";
+  const heading = { title: wording.text("ballot.title"), symbol: motion?.symbol ?? `${symbol}/${suffix}` };
   return {
-    reference: ballot.motion ? `${symbol}/motion` : ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol,
-    pages: pagesOf(wording, { title: wording.text("ballot.title"), symbol: `${symbol}/${suffix}` }, roundTable, [
+    reference: motion?.symbol ?? (ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol),
+    pages: pagesOf(wording, heading, roundTable, [
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
       ...optionalBlock("paragraph", ballot.meaningOfYes),
@@ -33,7 +35,7 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
         "strong",
         !ballot.declaredAt && wording.text(decision ? "ballot.notAnnouncedYet" : "ballot.notAnnounced"),
       ),
-      ...optionalBlock("strong", decision && wording.result(ballot.mode, decision, ballot.motion?.result)),
+      ...optionalBlock("strong", decision && wording.result(ballot.mode, decision, motion?.result)),
       ...optionalBlock("paragraph", decision && quorumSentence(decision, wording)),
       factsOf(ballot, wording),
       ...votesByChoice(votes, wording),
@@ -47,16 +49,19 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   };
 }
 
-type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" };
+type Vote = WithDelegation & { choice: `${VoteChoice}` | "NOT_VOTED" | "ABSENT" };
 
 /** Returns nothing if the viewer may not see the votes, because a hidden vote must not be listed as a missing one. */
 function votesOf({ mode, votes, eligibleDelegations }: Ballot): Vote[] {
   if (!votes || mode === BallotMode.CONSENSUS) return [];
-  return eligibleDelegations.map(({ delegation, vote }) => ({ delegation, choice: vote?.choice ?? "NOT_VOTED" }));
+  return eligibleDelegations.map(({ delegation, vote, wasPresentAtClose }) => ({
+    delegation,
+    choice: vote?.choice ?? (wasPresentAtClose === false ? "ABSENT" : "NOT_VOTED"),
+  }));
 }
 
 function votesByChoice(votes: readonly Vote[], wording: Wording): Block[] {
-  return (["FOR", "AGAINST", "ABSTAIN", "NOT_VOTED"] as const).flatMap((choice): Block[] => {
+  return (["FOR", "AGAINST", "ABSTAIN", "NOT_VOTED", "ABSENT"] as const).flatMap((choice): Block[] => {
     const names = votes.filter((vote) => vote.choice === choice).map(nameOf);
     if (names.length === 0) return [];
     return [
@@ -84,7 +89,9 @@ function statementsOf({ objections, intentions }: Ballot, wording: Wording): Blo
 }
 
 function factsOf(ballot: Ballot, wording: Wording): Block {
+  const mover = moverOf(ballot);
   const facts: [MessageKey, string | number | null | undefined][] = [
+    ["ballot.movedBy", mover && nameOf(mover)],
     ["ballot.state", wording.text(`ballotState.${ballot.state}`)],
     ["ballot.mode", wording.text(`mode.${ballot.mode}`)],
     ["ballot.majority", majorityOf(ballot, wording)],
@@ -97,6 +104,9 @@ function factsOf(ballot: Ballot, wording: Wording): Block {
   const rows = facts.flatMap(([key, value]) => (value == null ? [] : [[wording.text(key), String(value)]]));
   return { kind: "table", widths: [40, 60], rows };
 }
+
+const moverOf = ({ motion }: Ballot): WithDelegation | null =>
+  motion?.movedBy ? { delegation: motion.movedBy } : null;
 
 /** Returns the name of a standard majority, or the fraction that the rule set defines. */
 function majorityOf({ majority, majorityRule }: Ballot, wording: Wording): string {
@@ -117,19 +127,31 @@ function quorumSentence(decision: Decision, wording: Wording): string {
 
 function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[]): DataTable {
   const { id, question, mode, state, decision, objections, intentions } = ballot;
-  const common = { ballot_id: id, symbol, mode, state };
+  const common = { ballot_id: id, symbol, mode, state, motion_symbol: ballot.motion?.symbol };
+  const mover = moverOf(ballot);
   const rowsOf = (record: string, rows: readonly (WithDelegation & { choice?: string; remark?: string | null })[]) =>
     rows.map((row) => ({ record, ...common, ...delegationCells(row), choice: row.choice, text: row.remark }));
   const tally = mode === BallotMode.CONSENSUS ? null : decision?.tally;
   return {
-    columns: "record symbol country_code delegation choice outcome for against abstain text mode state ballot_id".split(
-      " ",
-    ),
+    columns:
+      "record symbol country_code delegation choice outcome for against abstain text mode state ballot_id is_absent motion_symbol".split(
+        " ",
+      ),
     rows: [
       ballot.motion
-        ? { record: "MOTION", ...common, text: question, outcome: ballot.motion.result, ...tally }
+        ? {
+            record: "MOTION",
+            ...common,
+            ...(mover && delegationCells(mover)),
+            text: question,
+            outcome: ballot.motion.result,
+            ...tally,
+          }
         : { record: "RESULT", ...common, text: question, outcome: decision?.outcome, ...tally },
-      ...rowsOf("VOTE", votes),
+      // Programs rely on the four values of `choice`, so absence has a column of its own.
+      ...rowsOf("VOTE", votes).map((row) =>
+        row.choice === "ABSENT" ? { ...row, choice: "NOT_VOTED", is_absent: true } : { ...row, is_absent: false },
+      ),
       ...rowsOf("OBJECTION", objections),
       ...rowsOf("INTENTION", intentions ?? []),
     ],
@@ -143,7 +165,7 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
     roundTable { ${ROUND_TABLE} }
     recommendation { symbol }
     amendment { symbol }
-    motion { result }
+    motion { symbol result movedBy { ${DELEGATION_NAME} } }
     meaningOfYes(locale: $locale)
     decision {
       outcome objectionCount threshold quorum quorumBase quorumCount quorumMeasure presentCountAtClose
@@ -151,7 +173,7 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
       proof { hash }
     }
     votes { __typename }
-    eligibleDelegations { vote { choice } ${DELEGATION} }
+    eligibleDelegations { wasPresentAtClose vote { choice } ${DELEGATION} }
     objections { remark: reason ${DELEGATION} }
     intentions { choice remark: statement ${DELEGATION} }
   }
@@ -176,11 +198,11 @@ interface Ballot {
   roundTable: RoundTableData;
   recommendation: { symbol: string };
   amendment: { symbol: string } | null;
-  motion: { result: MotionResult | null } | null;
+  motion: { symbol: string; result: MotionResult | null; movedBy: WithDelegation["delegation"] | null } | null;
   meaningOfYes: string | null;
   decision: Decision | null;
   votes: unknown[] | null;
-  eligibleDelegations: (WithDelegation & { vote: { choice: VoteChoice } | null })[];
+  eligibleDelegations: (WithDelegation & { wasPresentAtClose: boolean | null; vote: { choice: VoteChoice } | null })[];
   objections: (WithDelegation & { remark: string | null })[];
   intentions: (Vote & { remark: string | null })[] | null;
 }

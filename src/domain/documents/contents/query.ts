@@ -34,7 +34,9 @@ export interface RoundTableData {
   readonly conference: ConferenceData;
 }
 
-export const DELEGATION = "delegation { kind organisation country { code name(locale: $locale) } }";
+export const DELEGATION_NAME = "kind organisation country { code name(locale: $locale) }";
+
+export const DELEGATION = `delegation { ${DELEGATION_NAME} }`;
 
 export interface WithDelegation {
   readonly delegation: {

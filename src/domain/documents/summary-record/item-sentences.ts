@@ -2,7 +2,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
-import { allBallotsOf, decisionOf } from "../../ballot/ballot.loaders.js";
+import { allBallotsOf, decisionOf, motionSymbol } from "../../ballot/ballot.loaders.js";
 import { maySeeDecision, maySeeVotes } from "../../ballot/ballot.policy.js";
 import { intentionsOf } from "../../ballot/procedure/procedure.loaders.js";
 import { tallyOf } from "../../ballot/proof.js";
@@ -209,8 +209,14 @@ class SentenceWriter {
     const result = [counted, ...(await this.intentions(source))].join(" ");
     const [at, mode] = [source.closedAt!, wording.text(`mode.${source.mode}`)];
     const question = textIn(wording.locale, source.question, source.questionTranslations);
-    if (source.motionId !== null)
-      return [{ source: new Motion(source), text: wording.text("record.motion", { question, mode, result }), at }];
+    if (source.motionId !== null) {
+      const parts = [
+        wording.text("record.motion", { symbol: await motionSymbol(context, source), question, mode, result }),
+      ];
+      if (source.movedById)
+        parts.push(wording.text("record.moved", { name: await delegationName(context, wording, source.movedById) }));
+      return [{ source: new Motion(source), text: parts.join(" "), at }];
+    }
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
     return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];

@@ -10,6 +10,7 @@ import { locale, t } from "../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../parts/action.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
+import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -30,6 +31,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
   const open = useAction(FacilitatorOpenMotionDocument);
   const [kind, setKind] = useState<MotionKind>("NO_ACTION");
   const [chosen, choose] = useState<readonly string[]>([]);
+  const [movedById, setMover] = useState<string | null>(null);
   const [isChanging, change] = useState(false);
   const { rules, terms, setters, deadline } = useTerms(kind);
   const { mode, majority, tallyVisibility } = terms;
@@ -44,6 +46,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
       recommendationId: text.id,
       kind,
       paragraphIds,
+      movedById,
       closesAt,
       ...termsOf(mode, majority, tallyVisibility),
     };
@@ -77,6 +80,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
       <form id="motion" className="form" onSubmit={(event) => void submit(event)}>
         <Kinds title={text.title} kind={kind} onChoose={setKind} />
         <p className="notice">{t(mode === "CONSENSUS" ? `motions.consensus.${kind}` : `motions.yes.${kind}`)}</p>
+        <Mover id={movedById} onChoose={setMover} />
         {kind === "SEPARATE_VOTE" && <ParagraphChoice textId={text.id} chosen={chosen} onChoose={choose} />}
         {isChanging && (
           <Terms terms={terms} rules={rules} isAnotherRound={false} {...setters}>
@@ -127,6 +131,24 @@ function Kinds(props: {
         </label>
       ))}
     </fieldset>
+  );
+}
+
+function Mover({ id, onChoose }: { readonly id: string | null; readonly onChoose: (id: string | null) => void }) {
+  const { seats } = useRoundTable().roundTable;
+  const members = seats.map(({ delegation }) => delegation).filter(({ kind }) => kind === "MEMBER");
+  return (
+    <label>
+      {t("sheet.movedBy")}
+      <select value={id ?? ""} onChange={({ target }) => onChoose(target.value || null)}>
+        <option value="">{t("motions.noMover")}</option>
+        {members.map((delegation) => (
+          <option key={delegation.id} value={delegation.id}>
+            {nameOf(delegation)}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 

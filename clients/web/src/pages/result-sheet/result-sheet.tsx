@@ -37,8 +37,7 @@ export default function ResultSheet({ id }: { readonly id: string }) {
 }
 
 function Sheet({ ballot }: { readonly ballot: Ballot }) {
-  const times = useTimes();
-  const { roundTable, recommendation, amendment, decision, declaredAt } = ballot;
+  const { roundTable, recommendation, amendment, motion, decision, declaredAt } = ballot;
   return (
     <main className="page result-sheet">
       <p className="no-print row-of-buttons">
@@ -56,11 +55,11 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
         </p>
         <h1 dir="auto">{ballot.localQuestion}</h1>
         <p dir="auto">
-          <bdi dir="ltr">{(amendment ?? recommendation).symbol}</bdi> · {recommendation.title}
+          <bdi dir="ltr">{(motion ?? amendment ?? recommendation).symbol}</bdi> · {recommendation.title}
         </p>
       </header>
       {ballot.meaningOfYes && <p>{ballot.meaningOfYes}</p>}
-      {ballot.motion?.division && (
+      {motion?.division && (
         <p className="passage is-lines" dir="auto">
           {separatedLines(ballot)}
         </p>
@@ -81,32 +80,46 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
       ) : (
         <p className="sheet-verdict">{enumLabel("ballotState", ballot.state)}</p>
       )}
-      <dl>
-        <dt>{t("sheet.mode")}</dt>
-        <dd>{enumLabel("mode", ballot.mode)}</dd>
-        <dt>{t("sheet.opened")}</dt>
-        <dd>{times.moment(ballot.openedAt)}</dd>
-        {ballot.closedAt && (
-          <>
-            <dt>{t("sheet.closed")}</dt>
-            <dd>{times.moment(ballot.closedAt)}</dd>
-          </>
-        )}
-        {declaredAt && (
-          <>
-            <dt>{t("sheet.announced")}</dt>
-            <dd>{times.moment(declaredAt)}</dd>
-          </>
-        )}
-        {decision?.proof?.hash && (
-          <>
-            <dt>{t("sheet.hash")}</dt>
-            <dd dir="ltr">{decision.proof.hash}</dd>
-          </>
-        )}
-      </dl>
+      <Facts ballot={ballot} />
       {declaredAt && <Votes ballot={ballot} />}
     </main>
+  );
+}
+
+function Facts({ ballot }: { readonly ballot: Ballot }) {
+  const times = useTimes();
+  const { motion, decision, declaredAt } = ballot;
+  return (
+    <dl>
+      {motion?.movedBy && (
+        <>
+          <dt>{t("sheet.movedBy")}</dt>
+          <dd>{nameOf(motion.movedBy)}</dd>
+        </>
+      )}
+      <dt>{t("sheet.mode")}</dt>
+      <dd>{enumLabel("mode", ballot.mode)}</dd>
+      <dt>{t("sheet.opened")}</dt>
+      <dd>{times.moment(ballot.openedAt)}</dd>
+      {ballot.closedAt && (
+        <>
+          <dt>{t("sheet.closed")}</dt>
+          <dd>{times.moment(ballot.closedAt)}</dd>
+        </>
+      )}
+      {declaredAt && (
+        <>
+          <dt>{t("sheet.announced")}</dt>
+          <dd>{times.moment(declaredAt)}</dd>
+        </>
+      )}
+      {decision?.proof?.hash && (
+        <>
+          <dt>{t("sheet.hash")}</dt>
+          <dd dir="ltr">{decision.proof.hash}</dd>
+        </>
+      )}
+    </dl>
   );
 }
 
@@ -114,15 +127,20 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
 function Votes({ ballot }: { readonly ballot: Ballot }) {
   const { eligibleDelegations: all, mode } = ballot;
   if (mode === "SECRET" || mode === "CONSENSUS" || all.every(({ vote }) => vote === null)) return null;
-  return ([...CHOICES, null] as const).map((choice) => {
+  return ([...CHOICES, "none", "absent"] as const).map((choice) => {
     const voters = sortByName(
-      all.filter(({ vote }) => (vote?.choice ?? null) === choice).map(({ delegation }) => delegation),
+      all
+        .filter(
+          ({ vote, wasPresentAtClose }) =>
+            (vote?.choice ?? (wasPresentAtClose === false ? "absent" : "none")) === choice,
+        )
+        .map(({ delegation }) => delegation),
       (delegation) => delegation,
     );
     return (
       <section key={choice}>
         <h2>
-          {t(choice ? `choice.${choice}` : "choice.none")} ({voters.length})
+          {t(choice === "absent" ? "sheet.absent" : `choice.${choice}`)} ({voters.length})
         </h2>
         <p>{voters.map(nameOf).join(" · ")}</p>
       </section>
