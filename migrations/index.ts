@@ -77,6 +77,7 @@ import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.
 import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
+import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -159,4 +160,5 @@ export const MIGRATIONS = [
   EraseDraftTexts1764000240200,
   IndexReplacedTokens1764000240300,
   RecordMover1764000270000,
+  KeepOfficersInRecord1764000270010,
 ];

@@ -1,6 +1,7 @@
 import { expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
+import { participationOf } from "../support/delegations.js";
 import { agree, recordOf, replaceWords } from "../support/drafting.js";
 import { downloadRows } from "../support/files.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -145,4 +146,37 @@ it("does not call an item pending that the chair left after a decision, or any i
   expect(await states()).toEqual(["The item was decided.", "The item is under discussion."]);
   await expectSuccess(chair.mutate("closeRoundTable", { roundTableId }));
   expect(await states()).toEqual(["The item was decided.", "No decision on the item was recorded."]);
+});
+
+it("keeps the people who served, and does not change with appointments after the close", async () => {
+  const conference = await buildConference(server, { africanDelegations: 2 });
+  const [secretariat, roundTableId] = [await conference.as("secretariat"), conference.roundTableIds.get("africa")!];
+  const send = (name: string, input: object, fields?: string) => expectSuccess(secretariat.mutate(name, input, fields));
+  const participationId = await participationOf(await conference.as("facilitator-plenary"));
+  const appoint = async (role: string) =>
+    (await send("appoint", { roundTableId, participationId, role }, "appointment { id }")).appointment.id;
+  await send("endAppointment", { appointmentId: await appoint("RAPPORTEUR") });
+  const table = await openRoundTable(conference);
+  await send("endAppointment", { appointmentId: await appoint("VICE_CHAIR") });
+  const ballotId = await vote(table, "FOR");
+  await declare(table, ballotId);
+  await send("closeRoundTable", { roundTableId });
+  const read = async () => ({
+    record: await downloadRows(secretariat, "summary-record", roundTableId),
+    result: await downloadRows(secretariat, "ballot-result", ballotId),
+    attended: (await downloadRows(secretariat, "attendance", roundTableId)).map((row: any) => row.attended),
+  });
+  const before = await read();
+  const officers = before.record.filter((row: any) => row.source_type === "Appointment");
+  expect(officers.map((row: any) => row.text)).toEqual([
+    "Facilitator africa was appointed facilitator.",
+    "Rapporteur africa was appointed rapporteur.",
+    "Facilitator plenary was appointed vice-chair.",
+  ]);
+  for (const { source_id: appointmentId } of officers) await send("endAppointment", { appointmentId });
+  await appoint("FACILITATOR");
+  for (const { id } of await server.sql("SELECT id FROM delegate WHERE conference_id = $1", [conference.id]))
+    await send("withdrawDelegate", { delegateId: id });
+  expect(await read()).toEqual(before);
+  expect((await secretariat.send(`{ node(id: "${officers[0].source_id}") { id } }`)).data.node).not.toBeNull();
 });

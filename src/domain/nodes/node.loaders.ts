@@ -75,7 +75,7 @@ const FIND_MENTIONS = `
   WITH person AS (SELECT id, id AS delegate_id FROM delegate WHERE id = ANY($1)
                   UNION ALL SELECT participation_id, id FROM delegate WHERE participation_id = ANY($1))
   SELECT participation_id AS id, round_table_id AS "roundTableId", 'OBSERVER' AS role, NULL::uuid AS "delegationId"
-    FROM appointment WHERE participation_id = ANY($1) AND ended_at IS NULL
+    FROM appointment WHERE participation_id = ANY($1) AND (ended_at IS NULL OR is_in_record AND role <> 'OBSERVER')
   UNION SELECT presiding_id, id, 'OBSERVER', NULL FROM round_table WHERE presiding_id = ANY($1)
   UNION SELECT called_by_id, round_table_id, 'OBSERVER', NULL FROM roll_call WHERE called_by_id = ANY($1)
   UNION SELECT author_id, round_table_id, CASE audience WHEN 'PUBLIC' THEN 'OBSERVER' ELSE 'DELEGATE' END, NULL

@@ -31,7 +31,7 @@ import { RecommendationVersion } from "../recommendation/recommendation-version.
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
 import { loadOwnDraft } from "../recommendation/writing/private-draft.loaders.js";
 import { viewerRoleIn, type ViewerRole } from "../round-table/admission.policy.js";
-import { Appointment } from "../round-table/appointment.entity.js";
+import { Appointment, AppointmentRole } from "../round-table/appointment.entity.js";
 import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
 import { agendaItemById, roundTableById, seatById } from "../round-table/round-table.loaders.js";
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
@@ -63,7 +63,8 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   appointment: reachable(
     rowBy(Appointment, "id"),
-    async (context, row) => row.endedAt === null && isAdmitted(context, row),
+    async (context, row) =>
+      (row.endedAt === null || (row.isInRecord && row.role !== AppointmentRole.OBSERVER)) && isAdmitted(context, row),
   ),
   audience_question: reachable(presentations.questionById, mayReadQuestion),
   ballot: reachable(ballotById, isAdmitted),

@@ -78,7 +78,7 @@ export class PersonService {
       await acquireRoundTableLock(tx, roundTableId, "write");
     for (const { id, roundTableId } of appointments) {
       const access = await lockRoundTable(tx, viewer, roundTableId, "write");
-      // The appointments of a closed round table are the officers in its summary record.
+      // A closed round table keeps its list of officers.
       if (access.roundTable.state === RoundTableState.CLOSED)
         await revokeHallScreens(tx, this.codes, access.roundTable, participationId);
       else await endAppointment(tx, this.codes, access, await tx.findOneByOrFail(Appointment, { id }));

@@ -40,6 +40,7 @@ export class Appointment {
   @PrimaryColumn({ type: "uuid" })
   id!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   roundTableId!: string;
 
@@ -60,4 +61,8 @@ export class Appointment {
   @Field(() => Date, { nullable: true, description: "When the appointment ended; null while it is in force." })
   @Column({ type: "timestamptz", nullable: true })
   endedAt!: Date | null;
+
+  /** False if it ended before the round table opened, or began after the close. */
+  @Column({ type: "boolean", default: true })
+  isInRecord!: boolean;
 }

@@ -16,6 +16,7 @@ import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type R
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
+import { RoundTableState } from "./round-table.entity.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
 import type { Seat } from "./seat.entity.js";
 
@@ -63,6 +64,7 @@ export class AppointmentService {
         conferenceId: roundTable.conferenceId,
         role,
         endedAt: null,
+        isInRecord: roundTable.state !== RoundTableState.CLOSED,
       });
       tx.publish(AdmissionGrantedEvent, id, { participationId: personId }, { rechecks: [person.accountId] });
       await reassignChair(tx, roundTable, presiding, admission);
@@ -111,6 +113,8 @@ export async function endAppointment(
   if (appointment.endedAt) return;
   const presiding = await presidingOfficerOf(tx, roundTable);
   await tx.query("UPDATE appointment SET ended_at = clock_timestamp() WHERE id = $1", [appointment.id]);
+  if (roundTable.state === RoundTableState.SCHEDULED)
+    await tx.update(Appointment, { id: appointment.id }, { isInRecord: false });
   await reassignChair(tx, roundTable, presiding, admission);
   if (!(await isChairOf(tx, roundTable.id, appointment.participationId)))
     await revokeHallScreens(tx, codes, roundTable, appointment.participationId);

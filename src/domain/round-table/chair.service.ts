@@ -10,7 +10,7 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { isChair } from "./admission.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "./access.js";
-import { RoundTable } from "./round-table.entity.js";
+import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { ChairHandedOverEvent, ChairTakenEvent } from "./round-table.events.js";
 
 const CHAIRS: readonly AppointmentRole[] = [AppointmentRole.FACILITATOR, AppointmentRole.VICE_CHAIR];
@@ -113,11 +113,13 @@ async function setPresidingOfficer(
   // Null means that the facilitator presides. It then also applies to the next facilitator.
   const presidingId = participationId === facilitatorId ? null : participationId;
   await tx.update(RoundTable, { id: roundTable.id }, { presidingId });
-  await tx.query(
-    `INSERT INTO chair_record (id, round_table_id, conference_id, number, participation_id, recorded_by_id)
+  // Appointments can change after the close, but nobody takes the chair then.
+  if (roundTable.state !== RoundTableState.CLOSED)
+    await tx.query(
+      `INSERT INTO chair_record (id, round_table_id, conference_id, number, participation_id, recorded_by_id)
      SELECT $1, $2, $3, coalesce(max(number), 0) + 1, $4, $5 FROM chair_record WHERE round_table_id = $2`,
-    [uuidv7(), roundTable.id, roundTable.conferenceId, participationId, by.participationId],
-  );
+      [uuidv7(), roundTable.id, roundTable.conferenceId, participationId, by.participationId],
+    );
   tx.publish(kind, roundTable.id, { participationId, previousId });
 }
 

@@ -3,11 +3,11 @@ import { participationById } from "../../conference/conference.loaders.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { sittingsOf } from "../../programme/programme.loaders.js";
-import { AppointmentRole } from "../../round-table/appointment.entity.js";
+import type { AppointmentRole } from "../../round-table/appointment.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
-import { appointmentsOf, firstCheckInOf, seatsOf } from "../../round-table/round-table.loaders.js";
+import { firstCheckInOf, seatsOf } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
-import { chairChangesOf } from "./summary-record.loaders.js";
+import { chairChangesOf, officersOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
 /** Returns the sentences about the sittings, the officers and the attendance of a round table. */
@@ -21,10 +21,10 @@ export async function openingSentences(
   for (const source of await context.load(sittingsOf, roundTable.id))
     if (source.startsAt && !source.isCancelled)
       sentences.push({ source, text: wording.text("record.sitting", { at: wording.time(source.startsAt) }) });
-  for (const source of await context.load(appointmentsOf, roundTable.id)) {
-    if (source.role === AppointmentRole.OBSERVER) continue;
+  for (const source of await context.load(officersOf, roundTable.id)) {
+    const role = source.role as Exclude<AppointmentRole, AppointmentRole.OBSERVER>;
     const name = await nameOf(source.participationId);
-    sentences.push({ source, text: wording.text(`record.${source.role}`, { name }) });
+    sentences.push({ source, text: wording.text(`record.${role}`, { name }) });
   }
   for (const { participationId, at } of await context.load(chairChangesOf, roundTable.id)) {
     const values = { name: await nameOf(participationId!), at: wording.time(at) };

@@ -1,10 +1,17 @@
 import { rowsBy } from "../../../platform/graphql/row-loaders.js";
+import { Appointment } from "../../round-table/appointment.entity.js";
 import { ChairRecord } from "../../round-table/chair-record.entity.js";
 import { Intervention } from "../../speakers-list/intervention.entity.js";
 import { SummaryNote } from "./summary-note.entity.js";
 
 /** The notes of each section, the English one first. */
 export const notesOf = rowsBy(SummaryNote, "sectionId", { orderBy: "locale <> 'EN', locale" });
+
+/** The officers of each round table, also those whose appointment has ended. */
+export const officersOf = rowsBy(Appointment, "roundTableId", {
+  where: "is_in_record AND role <> 'OBSERVER'",
+  orderBy: "id",
+});
 
 export const chairChangesOf = rowsBy(ChairRecord, "roundTableId", {
   where: "participation_id IS NOT NULL",
