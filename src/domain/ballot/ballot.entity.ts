@@ -56,10 +56,12 @@ export class Ballot {
   @Column({ type: "uuid" })
   roundTableId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   recommendationId!: string;
 
   /** The amendment that is voted on; null if the ballot is on the whole text or on a motion. */
+  @Index()
   @Column({ type: "uuid", nullable: true })
   amendmentId!: string | null;
 
@@ -133,6 +135,7 @@ export class Ballot {
   @Column({ type: "text" })
   state!: BallotState;
 
+  @Index()
   @ForeignKey(() => RuleSet)
   @Column({ type: "uuid" })
   ruleSetId!: string;
@@ -153,6 +156,7 @@ export class Ballot {
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   openedAt!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   openedById!: string;
@@ -192,6 +196,7 @@ export class Ballot {
   round!: number;
 
   /** The ballot that did not adopt the same question in the round before. */
+  @Index()
   @ForeignKey(() => Ballot)
   @Column({ type: "uuid", nullable: true })
   previousRoundId!: string | null;
@@ -204,6 +209,7 @@ export class Ballot {
   closedAt!: Date | null;
 
   /** Null if the ballot closed automatically. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   closedById!: string | null;

@@ -22,6 +22,7 @@ export class BallotEligibility {
   @PrimaryColumn({ type: "uuid" })
   ballotId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
@@ -44,6 +45,7 @@ export class BallotEligibility {
   @Column({ type: "timestamptz", nullable: true })
   admittedAt!: Date | null;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   admittedById!: string | null;
@@ -53,6 +55,7 @@ export class BallotEligibility {
   hasVoted!: boolean;
 
   /** The person who cast the secret vote. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   markedById!: string | null;
@@ -86,6 +89,7 @@ export class Vote {
   castAt!: Date;
 
   /** The delegate who sent the vote or said it aloud. */
+  @Index()
   @Column({ type: "uuid" })
   delegateId!: string;
 
@@ -125,6 +129,7 @@ export class VoteRecord {
   at!: Date;
 
   /** The person who sent the vote, or who confirmed a read-in vote. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   participationId!: string;

@@ -41,6 +41,7 @@ export class IdeaTopic {
   isRemoved!: boolean;
 
   /** Never a topic that was merged itself: a merge also redirects the topics that were merged earlier. */
+  @Index()
   @ForeignKey(() => IdeaTopic)
   @Column({ type: "uuid", nullable: true })
   mergedIntoId!: string | null;

@@ -45,6 +45,7 @@ export class Idea {
   @Column({ type: "uuid" })
   breakoutId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @Column({ type: "uuid" })
   delegationId!: string;
@@ -93,6 +94,7 @@ export class IdeaWording {
   @Column({ type: "text" })
   locale!: Locale;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   authorId!: string;
@@ -108,6 +110,7 @@ export class IdeaSupport {
   @PrimaryColumn({ type: "uuid" })
   ideaId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;

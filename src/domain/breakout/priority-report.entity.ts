@@ -37,6 +37,7 @@ export class PriorityReport {
   @Column({ type: "uuid" })
   plenaryId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   breakoutId!: string;
 
@@ -95,6 +96,7 @@ export class ArrangedRow {
   @Column({ type: "jsonb" })
   titleTranslations!: Translations;
 
+  @Index()
   @ForeignKey(() => Theme)
   @Column({ type: "uuid", nullable: true })
   themeId!: string | null;
@@ -119,6 +121,7 @@ export class ReportedTopic {
   @Column({ type: "integer" })
   position!: number;
 
+  @Index()
   @ForeignKey(() => IdeaTopic)
   @Column({ type: "uuid" })
   topicId!: string;

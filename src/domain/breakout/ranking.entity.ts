@@ -1,5 +1,5 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
-import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
@@ -70,6 +70,7 @@ export class RankingAnswer {
   @PrimaryColumn({ type: "uuid" })
   rankingId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;

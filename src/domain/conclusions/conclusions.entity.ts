@@ -22,6 +22,7 @@ export class Conclusions {
   @Column({ type: "integer" })
   version!: number;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   arrangedById!: string;
@@ -32,6 +33,7 @@ export class Conclusions {
   @Column({ type: "timestamptz", nullable: true })
   publishedAt!: Date | null;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   publishedById!: string | null;

@@ -68,6 +68,7 @@ export class AnswerPart {
   @Column({ type: "uuid" })
   answerId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   consultationId!: string;
 

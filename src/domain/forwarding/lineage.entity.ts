@@ -34,6 +34,7 @@ export class RecommendationOrigin {
   @Column({ type: "timestamptz", default: () => "now()" })
   at!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   byId!: string;
@@ -51,6 +52,7 @@ export class ParagraphOrigin {
   @PrimaryColumn({ type: "uuid" })
   paragraphId!: string;
 
+  @Index()
   @PrimaryColumn({ type: "uuid" })
   originVersionId!: string;
 

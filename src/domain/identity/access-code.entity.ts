@@ -26,6 +26,7 @@ export class AccessCode {
   createdAt!: Date;
 
   /** The account that issued the code; null if a command on the server did. */
+  @Index()
   @ForeignKey(() => Account)
   @Column({ type: "uuid", nullable: true })
   createdBy!: string | null;

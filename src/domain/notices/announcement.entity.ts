@@ -22,6 +22,7 @@ export class Announcement {
   @Column({ type: "uuid" })
   conferenceId!: string;
 
+  @Index()
   @ForeignKey(() => RoundTable)
   @Column({ type: "uuid", nullable: true })
   roundTableId!: string | null;

@@ -84,10 +84,12 @@ export class Notice {
   @Column({ type: "uuid", nullable: true })
   commentId!: string | null;
 
+  @Index()
   @ForeignKey(() => Amendment)
   @Column({ type: "uuid", nullable: true })
   amendmentId!: string | null;
 
+  @Index()
   @ForeignKey(() => Recommendation)
   @Column({ type: "uuid", nullable: true })
   recommendationId!: string | null;

@@ -54,6 +54,7 @@ export class PersonalDataRecord {
   @Column({ type: "uuid" })
   subjectId!: string;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   recordedById!: string;

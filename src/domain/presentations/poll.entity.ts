@@ -109,6 +109,7 @@ export class PollAnswer {
   @PrimaryColumn({ type: "uuid" })
   pollId!: string;
 
+  @Index()
   @ForeignKey(() => Participation)
   @PrimaryColumn({ type: "uuid" })
   participationId!: string;

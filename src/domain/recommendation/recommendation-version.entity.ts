@@ -1,5 +1,5 @@
 import { Field, ID, Int, ObjectType, registerEnumType } from "type-graphql";
-import { Check, Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Locale } from "../../platform/graphql/locale.js";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
@@ -50,6 +50,7 @@ export class RecommendationVersion {
   @Column({ type: "timestamptz", default: () => "now()" })
   createdAt!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   createdById!: string | null;
@@ -96,6 +97,7 @@ export class RecommendationText {
   @Column({ type: "text" })
   conformity!: Conformity;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   filedById!: string | null;

@@ -98,11 +98,13 @@ export class Recommendation {
   proposedById!: string;
 
   /** The person who submitted it; null if it was imported with the conference file. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
 
   /** The delegation for which `submittedById` typed it; null unless staff did. */
+  @Index()
   @ForeignKey(() => Delegation)
   @Column({ type: "uuid", nullable: true })
   enteredForId!: string | null;

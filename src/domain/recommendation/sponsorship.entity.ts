@@ -37,6 +37,7 @@ export class Sponsorship {
   sponsoredAt!: Date;
 
   /** The person who declared it; null if it was imported with the conference file. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   sponsoredById!: string | null;

@@ -1,5 +1,5 @@
 import { Field, ID, Int, ObjectType } from "type-graphql";
-import { Check, Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -44,6 +44,7 @@ export class AttendanceCall {
   @Column({ type: "integer" })
   present!: number;
 
+  @Index()
   @Column({ type: "uuid" })
   calledById!: string;
 
@@ -61,6 +62,7 @@ export class AttendanceEntry {
   @PrimaryColumn({ type: "uuid", name: "roll_call_id" })
   attendanceCallId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;

@@ -1,4 +1,4 @@
-import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Participation } from "../conference/participation.entity.js";
 import { RoundTable } from "./round-table.entity.js";
 
@@ -23,9 +23,11 @@ export class ChairRecord {
   number!: number;
 
   /** The new presiding officer; null if there is none because the round table has no facilitator. */
+  @Index()
   @Column({ type: "uuid", nullable: true })
   participationId!: string | null;
 
+  @Index()
   @Column({ type: "uuid" })
   recordedById!: string;
 

@@ -22,6 +22,7 @@ export class PresenceRecord {
   @Column({ type: "uuid" })
   delegationId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   delegateId!: string;
 
@@ -32,6 +33,7 @@ export class PresenceRecord {
   @Column({ type: "timestamptz", default: () => "now()" })
   at!: Date;
 
+  @Index()
   @ForeignKey(() => Account)
   @Column({ type: "uuid" })
   recordedBy!: string;

@@ -69,15 +69,18 @@ export class Intervention {
   state!: InterventionState;
 
   /** For explanations of vote: the recommendation concerned. */
+  @Index()
   @Column({ type: "uuid", nullable: true })
   recommendationId!: string | null;
 
   /** For explanations after a vote and points of order during a vote: the ballot concerned. */
+  @Index()
   @ForeignKey(() => Ballot)
   @Column({ type: "uuid", nullable: true })
   ballotId!: string | null;
 
   /** For points of order: the intervention that was interrupted; null if nobody was speaking. */
+  @Index()
   @ForeignKey(() => Intervention)
   @Column({ type: "uuid", nullable: true })
   interruptedId!: string | null;

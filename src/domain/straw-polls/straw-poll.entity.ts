@@ -32,6 +32,7 @@ export class StrawPoll {
   agendaItemId!: string;
 
   /** The version that has the wording asked about; null if the question is about the agenda item. */
+  @Index()
   @ForeignKey(() => RecommendationVersion)
   @Column({ type: "uuid", nullable: true })
   versionId!: string | null;
@@ -67,6 +68,7 @@ export class StrawPollAnswer {
   @PrimaryColumn({ type: "uuid" })
   strawPollId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;

@@ -21,6 +21,7 @@ export class Webhook {
   conferenceId!: string;
 
   /** The webhook is deleted when the access codes of this account are replaced or revoked. */
+  @Index()
   @ForeignKey(() => Account)
   @Column({ type: "uuid" })
   creatorId!: string;

@@ -32,6 +32,7 @@ export class BallotCall {
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   calledAt!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   calledById!: string;
@@ -53,6 +54,7 @@ export class ConsensusObjection {
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   delegateId!: string;
 
@@ -90,6 +92,7 @@ export class ReadIn {
   @PrimaryColumn({ type: "uuid" })
   id!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   ballotId!: string;
 
@@ -97,6 +100,7 @@ export class ReadIn {
   delegationId!: string;
 
   /** The delegate who said the vote aloud. */
+  @Index()
   @Column({ type: "uuid" })
   delegateId!: string;
 
@@ -104,6 +108,7 @@ export class ReadIn {
   @Column({ type: "text" })
   choice!: VoteChoice;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   proposedById!: string;
@@ -112,6 +117,7 @@ export class ReadIn {
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   proposedAt!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   confirmedById!: string | null;
@@ -146,6 +152,7 @@ export class VoteIntention {
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   delegateId!: string;
 
@@ -195,6 +202,7 @@ export class Annulment {
   @Column({ type: "text" })
   proposedAs!: AnnullingOffice;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   proposedById!: string;
@@ -203,6 +211,7 @@ export class Annulment {
   @Column({ type: "timestamptz", default: () => "clock_timestamp()" })
   proposedAt!: Date;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   confirmedById!: string | null;

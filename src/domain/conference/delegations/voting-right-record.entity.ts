@@ -1,5 +1,5 @@
 import { Field, ID, ObjectType } from "type-graphql";
-import { Column, Entity, ForeignKey, PrimaryColumn, Unique } from "typeorm";
+import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -40,6 +40,7 @@ export class VotingRightRecord {
   @Column({ type: "text" })
   reason!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   decidedById!: string;
 

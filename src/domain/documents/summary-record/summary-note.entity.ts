@@ -20,6 +20,7 @@ export class SummaryNote {
   @PrimaryColumn({ type: "text" })
   locale!: Locale;
 
+  @Index()
   @ForeignKey(() => RoundTable)
   @Column({ type: "uuid" })
   roundTableId!: string;
@@ -37,6 +38,7 @@ export class SummaryNote {
   @Column({ type: "integer" })
   version!: number;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   savedById!: string;

@@ -1,4 +1,4 @@
-import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import type { Locale } from "../../../platform/graphql/locale.js";
 import { Participation } from "../../conference/participation.entity.js";
 import { Amendment, type TranslatedChanges } from "./amendment.entity.js";
@@ -27,6 +27,7 @@ export class AmendmentText {
   @Column({ type: "jsonb", nullable: true })
   changes!: TranslatedChanges["changes"];
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   filedById!: string;

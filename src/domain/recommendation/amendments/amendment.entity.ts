@@ -142,11 +142,13 @@ export class Amendment {
   @Column({ type: "text", nullable: true })
   reason!: string | null;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @Column({ type: "uuid" })
   proposedById!: string;
 
   /** The person who submitted it; null if it was imported with the conference file. */
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })
   submittedById!: string | null;
@@ -195,10 +197,12 @@ export class AmendmentAcceptance {
   @PrimaryColumn({ type: "uuid" })
   amendmentId!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   acceptedById!: string;

@@ -28,15 +28,18 @@ export class PrivateDraft {
   roundTableId!: string;
 
   @Field(() => ID, { description: "The agenda item under which it will be proposed." })
+  @Index()
   @Column({ type: "uuid" })
   agendaItemId!: string;
 
   /** Null if it belongs to the staff. */
+  @Index()
   @ForeignKey(() => Delegation)
   @Column({ type: "uuid", nullable: true })
   delegationId!: string | null;
 
   @Field(() => ID, { nullable: true, description: "The topic of ideas from which it comes; null if there is none." })
+  @Index()
   @ForeignKey(() => IdeaTopic)
   @Column({ type: "uuid", nullable: true })
   topicId!: string | null;
@@ -58,6 +61,7 @@ export class PrivateDraft {
   endedAt!: Date | null;
 
   /** The text that it has become. */
+  @Index()
   @ForeignKey(() => Recommendation)
   @Column({ type: "uuid", nullable: true })
   recommendationId!: string | null;
@@ -79,6 +83,7 @@ export class PrivateDraftVersion {
   @Column({ type: "jsonb" })
   paragraphs!: readonly ParagraphContent[];
 
+  @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid" })
   savedById!: string;

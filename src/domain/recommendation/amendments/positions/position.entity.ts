@@ -1,5 +1,5 @@
 import { Field, ObjectType } from "type-graphql";
-import { Check, Column, Entity, ForeignKey, PrimaryColumn } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { guard, inherited } from "../../../../platform/graphql/policy.js";
 import { smallRows } from "../../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../../platform/graphql/sharing.js";
@@ -22,6 +22,7 @@ export class AmendmentPosition {
   @PrimaryColumn({ type: "text" })
   wordingHash!: string;
 
+  @Index()
   @ForeignKey(() => Delegation)
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
