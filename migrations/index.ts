@@ -78,6 +78,7 @@ import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
+import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js";
 import { IndexForeignKeys1764000280300 } from "./1764000280300-IndexForeignKeys.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -162,5 +163,6 @@ export const MIGRATIONS = [
   IndexReplacedTokens1764000240300,
   RecordMover1764000270000,
   KeepOfficersInRecord1764000270010,
+  EraseAmendments1764000280200,
   IndexForeignKeys1764000280300,
 ];

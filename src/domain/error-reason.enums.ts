@@ -61,6 +61,7 @@ export const REASONS = {
   // What must be settled first
   AMENDMENT_CONTRADICTED:
     "An adopted amendment contradicts this one. The chair can let it lapse or put it to the vote.",
+  AMENDMENT_IN_RECORD: "The words of the amendment are part of a ballot or of a text, so they cannot be erased.",
   AMENDMENT_PUT_TO_VOTE: "An amendment is being put to the vote.",
   AMENDMENTS_PENDING: "These amendments must be decided first.",
   BALLOT_ALREADY_OPEN: "A ballot on this recommendation is open.",

@@ -10,6 +10,7 @@ export enum ErasableTextKind {
   QUESTION = "QUESTION",
   IDEA = "IDEA",
   DRAFT = "DRAFT",
+  AMENDMENT = "AMENDMENT",
 }
 registerEnumType(ErasableTextKind, {
   name: "ErasableTextKind",
@@ -19,6 +20,9 @@ registerEnumType(ErasableTextKind, {
     QUESTION: { description: "A question from the floor." },
     IDEA: { description: "An idea with all its wordings." },
     DRAFT: { description: "A recommendation on which no ballot was opened, with its amendments and comments." },
+    AMENDMENT: {
+      description: "An amendment that had no ballot and changed no text or other amendment, with the amendments to it.",
+    },
   },
 });
 
@@ -34,7 +38,7 @@ export class ErasableText {
   @Field(() => String, {
     nullable: true,
     description:
-      "The first 500 characters of its newest wording, or the title of a draft; null if it was withdrawn or removed.",
+      "The first 500 characters of its newest wording, or the title of a draft; null if it was withdrawn or removed. A withdrawn amendment has it, because people can still read it.",
   })
   excerpt!: string | null;
 
@@ -50,10 +54,11 @@ export async function findErasableTexts(
   conferenceId: string,
   words: readonly string[] | null,
   authorId: string | null,
+  withAmendments: boolean,
 ): Promise<ErasableText[]> {
   const terms = words && (await termsOf(tx, words));
   if (terms?.length === 0) return [];
-  return tx.query(FIND, [conferenceId, terms?.map(({ query }) => query).join(" & ") ?? null, authorId]);
+  return tx.query(FIND, [conferenceId, terms?.map(({ query }) => query).join(" & ") ?? null, authorId, withAmendments]);
 }
 
 // The expressions of `search_vector` are those of the indexes of the search. Without words, PostgreSQL drops these conditions.
@@ -105,8 +110,23 @@ const DRAFTS = `
        WHERE id IN (SELECT amendment_id FROM amendment_text WHERE search_vector(text, locale) @@ $2)`,
     )}`;
 
+const AMENDMENTS = `
+  SELECT a.id, 'AMENDMENT', a.round_table_id, a.proposed_at, CASE WHEN r.removed_at IS NULL THEN coalesce(a.amended_text, a.text) END
+  FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id
+  WHERE $4 AND r.${HERE} AND ($3::uuid IS NULL OR a.submitted_by_id = $3 AND NOT a.is_entered_by_staff)
+    AND a.text IS NOT NULL AND a.state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS')
+    AND NOT EXISTS (SELECT FROM ballot b JOIN amendment voted ON voted.id = b.amendment_id
+                    WHERE b.recommendation_id = r.id AND a.id IN (voted.id, voted.parent_id))
+    AND NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = r.id)
+    AND ${found(
+      "a.id",
+      `SELECT id FROM amendment WHERE search_vector(coalesce(amended_text, text), NULL) @@ $2
+       UNION SELECT id FROM amendment WHERE ${HERE} AND amended_text IS NOT NULL AND search_vector(text, NULL) @@ $2
+       UNION SELECT amendment_id FROM amendment_text WHERE search_vector(text, locale) @@ $2`,
+    )}`;
+
 const FIND = `
   SELECT id AS "textId", kind, round_table_id AS "roundTableId", at AS "writtenAt", left(text, 500) AS excerpt
-  FROM (${[COMMENTS, QUESTIONS, IDEAS, DRAFTS].join(" UNION ALL ")}) t
+  FROM (${[COMMENTS, QUESTIONS, IDEAS, DRAFTS, AMENDMENTS].join(" UNION ALL ")}) t
   WHERE NOT EXISTS (SELECT FROM personal_data_record WHERE subject_id = t.id)
   ORDER BY at DESC, id DESC LIMIT ${MAX_ERASABLE_TEXTS}`;

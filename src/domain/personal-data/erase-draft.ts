@@ -1,8 +1,5 @@
-import { createHash } from "node:crypto";
 import { In } from "typeorm";
-import type { AuditRow } from "../../event-log/audit-rows.js";
 import type { Transaction } from "../../event-log/transactions.js";
-import { hashOfRows, unrecordedRows } from "../audit-trail/existing-rows.js";
 import type { Participation } from "../conference/participation.entity.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -11,8 +8,9 @@ import { RecommendationVersion } from "../recommendation/recommendation-version.
 import { removeText, requireRemovable } from "../recommendation/recommendation.service.js";
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { acquireRoundTableLock, requireNoOpenBallot } from "../round-table/access.js";
+import { EarlyRows } from "./early-rows.js";
 import { ERASED, eraseComments } from "./erase-comments.js";
-import { type PersonalDataRecord, PersonalDataRecordKind, type RenewedHashes } from "./personal-data.entity.js";
+import { type PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordStep } from "./record-step.js";
 
 /**
@@ -25,10 +23,7 @@ export async function eraseDraft(
   actor: Participation,
   id: string,
 ): Promise<PersonalDataRecord> {
-  // Before the locks of the round tables, because it reads the whole audit trail.
-  const early = new Map<string, AuditRow[]>();
-  for (const table of ["recommendation_version", "amendment"])
-    early.set(table, await unrecordedRows(tx, table, actor.conferenceId));
+  const early = await EarlyRows.read(tx, actor.conferenceId, ["recommendation_version", "amendment"]);
   const drafts = await lockWithCopies(tx, id);
   for (const draft of drafts) {
     await requireRemovable(tx, draft);
@@ -39,7 +34,7 @@ export async function eraseDraft(
   const records: PersonalDataRecord[] = [];
   for (const draft of drafts) {
     if (!draft.removedAt) await removeText(tx, draft);
-    const renewed = eraseIn(early, draft.id);
+    const renewed = early.erase("recommendation_id", draft.id);
     records.push(await recordStep(tx, actor, PersonalDataRecordKind.DRAFT_ERASED, draft.id, renewed));
     for (const sql of ERASE) await tx.query(sql, [draft.id, ERASED]);
     // One statement for each version, because all together can take longer than a statement may.
@@ -65,7 +60,7 @@ const ERASE = [
 ];
 
 /** Returns the original text and its copies, with their round tables locked. */
-async function lockWithCopies(tx: Transaction, id: string): Promise<Recommendation[]> {
+export async function lockWithCopies(tx: Transaction, id: string): Promise<Recommendation[]> {
   const originId = (await tx.findOneBy(DraftingGroup, { copyId: id }))?.originId ?? id;
   const read = async (): Promise<Recommendation[]> => {
     const copyIds = (await tx.findBy(DraftingGroup, { originId })).map(({ copyId }) => copyId);
@@ -74,24 +69,4 @@ async function lockWithCopies(tx: Transaction, id: string): Promise<Recommendati
   };
   for (const { roundTableId } of await read()) await acquireRoundTableLock(tx, roundTableId, "write");
   return read();
-}
-
-/**
- * The first entry of an older audit trail has only one hash for all imported rows of a table, which the erasure of one changes. Erases
- * the draft in these copies of the rows, and returns the hashes that have changed. The verifier follows them.
- */
-function eraseIn(early: Map<string, AuditRow[]>, draftId: string): RenewedHashes {
-  const erased = (row: AuditRow): AuditRow => ({
-    ...row,
-    ...(row["title"] ? { title: ERASED } : {}),
-    ...(row["text_hash"] ? { text_hash: createHash("sha256").update(ERASED).digest("hex") } : {}),
-  });
-  const renewed: RenewedHashes = {};
-  for (const [table, rows] of early) {
-    const changed = rows.map((row) => (row["recommendation_id"] === draftId ? erased(row) : row));
-    const [before, after] = [hashOfRows(rows), hashOfRows(changed)];
-    if (before !== after) renewed[table] = { before, after };
-    early.set(table, changed);
-  }
-  return renewed;
 }

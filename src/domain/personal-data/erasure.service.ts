@@ -17,6 +17,7 @@ import { eraseDraft } from "./erase-draft.js";
 import { ERASED, eraseComments } from "./erase-comments.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
+import { eraseAmendment } from "./erase-amendment.js";
 
 const { COMMENT_ERASED, QUESTION_ERASED, IDEA_ERASED } = PersonalDataRecordKind;
 
@@ -71,6 +72,7 @@ const ERASERS = {
   audience_question: eraseQuestion,
   idea: eraseIdea,
   recommendation: eraseDraft,
+  amendment: eraseAmendment,
 };
 
 const TABLE_OF = Object.keys(ERASERS)

@@ -11,6 +11,7 @@ export enum PersonalDataRecordKind {
   QUESTION_ERASED = "QUESTION_ERASED",
   IDEA_ERASED = "IDEA_ERASED",
   DRAFT_ERASED = "DRAFT_ERASED",
+  AMENDMENT_ERASED = "AMENDMENT_ERASED",
 }
 registerEnumType(PersonalDataRecordKind, {
   name: "PersonalDataRecordKind",
@@ -22,6 +23,7 @@ registerEnumType(PersonalDataRecordKind, {
     QUESTION_ERASED: { description: "It has erased the text of a question from the floor." },
     IDEA_ERASED: { description: "It has erased the text of an idea." },
     DRAFT_ERASED: { description: "It has erased a draft, with its amendments and comments." },
+    AMENDMENT_ERASED: { description: "It has erased the words of an amendment." },
   },
 });
 
@@ -34,7 +36,7 @@ export type RenewedHashes = Record<string, { before: string; after: string }>;
 @Entity("personal_data_record")
 @Check(
   "personal_data_record_kind",
-  "kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'COMMENT_ERASED', 'QUESTION_ERASED', 'IDEA_ERASED', 'DRAFT_ERASED')",
+  "kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'COMMENT_ERASED', 'QUESTION_ERASED', 'IDEA_ERASED', 'DRAFT_ERASED', 'AMENDMENT_ERASED')",
 )
 export class PersonalDataRecord {
   @PrimaryColumn({ type: "uuid" })
@@ -49,7 +51,9 @@ export class PersonalDataRecord {
   @Column({ type: "text" })
   kind!: PersonalDataRecordKind;
 
-  @Field(() => ID, { description: "The id of the participation, comment, question, idea or recommendation." })
+  @Field(() => ID, {
+    description: "The id of the participation, comment, question, idea, recommendation or amendment.",
+  })
   @Index()
   @Column({ type: "uuid" })
   subjectId!: string;

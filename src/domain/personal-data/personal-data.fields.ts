@@ -46,11 +46,16 @@ export class ConferencePersonalDataResolver {
         "Only those that this participant has written, without questions that have no name and drafts typed for a delegation.",
     })
     authorId: string | null,
+    @Arg("withAmendments", () => Boolean, {
+      defaultValue: false,
+      description: "Whether to add the amendments that can be erased by themselves.",
+    })
+    withAmendments: boolean,
     @Ctx() context: Context,
   ): Promise<ErasableText[]> {
     const words = text == null ? null : requireWords(text);
     if (authorId != null && !isUuid(authorId)) return [];
-    return context.reader.read((tx) => findErasableTexts(tx, id, words, authorId ?? null));
+    return context.reader.read((tx) => findErasableTexts(tx, id, words, authorId ?? null, withAmendments));
   }
 
   @guard(secretariatOnly)

@@ -52,7 +52,7 @@ export class PersonalDataMutations {
 
   @mutation(
     EraseText,
-    "Withdraws a comment, question or idea, or removes a recommendation on which no ballot was opened, and erases all its wordings from the database. With a recommendation, its amendments, its comments and the copies of drafting groups are erased. Only the secretariat may do this, also after the close. Cannot be undone. Safe to repeat.",
+    "Withdraws a comment, question or idea, or removes a recommendation on which no ballot was opened, and erases all its wordings from the database. With a recommendation, its amendments, its comments and the copies of drafting groups are erased. An amendment that had no ballot and changed no text or other amendment can be erased by itself, with its copies and the amendments to it. Only the secretariat may do this, also after the close. Cannot be undone. Safe to repeat.",
   )
   async eraseText(@input(EraseTextInput) { textId }: EraseTextInput, @currentViewer viewer: Viewer) {
     return EraseText.success({ record: await this.erasures.erase(viewer, textId) });

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { canonical, isObject, type JsonObject } from "./canonical.js";
 import type { Chain } from "./chain.js";
 import type { Findings } from "./findings.js";
-import { type AuditedTable, ERASED_DRAFTS, IS_AFTER_CLOSING, type Query } from "./tables.js";
+import { type AuditedTable, ERASED_AMENDMENTS, ERASED_DRAFTS, IS_AFTER_CLOSING, type Query } from "./tables.js";
 
 /** Checks that a row with a recorded erasure has no other text instead. Returns the erased columns. */
 export function checkErased(
@@ -57,8 +57,9 @@ export async function followRenewedHashes(
   const rows = (await query(
     `SELECT renewed_hashes #>> ARRAY[$2, 'before'] AS before, renewed_hashes #>> ARRAY[$2, 'after'] AS after,
             ${IS_AFTER_CLOSING} AS "isLate"
-     FROM personal_data_record WHERE conference_id = $1 AND renewed_hashes ? $2 AND subject_id IN ${ERASED_DRAFTS}
-       AND subject_id IN (SELECT recommendation_id FROM recommendation_version)`,
+     FROM personal_data_record WHERE conference_id = $1 AND renewed_hashes ? $2
+       AND (subject_id IN ${ERASED_DRAFTS} AND subject_id IN (SELECT recommendation_id FROM recommendation_version)
+         OR $2 = 'amendment' AND subject_id IN ${ERASED_AMENDMENTS})`,
     [chain.scope, name],
   )) as { before: string; after: string; isLate: boolean }[];
   const next = new Map<unknown, string>(rows.map(({ before, after }) => [before, after]));

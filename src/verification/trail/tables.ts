@@ -24,9 +24,9 @@ export interface AuditedTable {
 }
 
 const split = (text: string): string[] => text.split(" ");
-const ROUND_TABLES = "(SELECT id FROM round_table WHERE conference_id = $1)";
+export const ROUND_TABLES = "(SELECT id FROM round_table WHERE conference_id = $1)";
 const BALLOTS = `(SELECT id FROM ballot WHERE round_table_id IN ${ROUND_TABLES})`;
-const TEXTS = `(SELECT id FROM recommendation WHERE round_table_id IN ${ROUND_TABLES})`;
+export const TEXTS = `(SELECT id FROM recommendation WHERE round_table_id IN ${ROUND_TABLES})`;
 
 /** For `personal_data_record`: people can ask for an erasure after the end of the audit trail, which cannot record it. */
 export const IS_AFTER_CLOSING = `
@@ -34,11 +34,15 @@ export const IS_AFTER_CLOSING = `
   AND id::text NOT IN (
     SELECT coalesce(content::jsonb #>> '{body,recordId}', '') FROM trail_entry
     WHERE scope_id = $1 AND kind IN ('NAME_CORRECTED', 'PERSON_ANONYMISED', 'TEXT_ERASED'))`;
-const ERASED = "[erased]";
+export const ERASED = "[erased]";
 const recorded = (kind: string): string =>
   `SELECT subject_id FROM personal_data_record WHERE conference_id = $1 AND kind = '${kind}'`;
 /** No record excuses a change of a text that had a ballot. */
 export const ERASED_DRAFTS = `(${recorded("DRAFT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE recommendation_id = subject_id))`;
+/** Nor of an amendment that had one, or that has changed a text or an amendment which is not erased. */
+const ERASED_WITHOUT_BALLOT = `(${recorded("AMENDMENT_ERASED")} AND NOT EXISTS (SELECT FROM ballot WHERE amendment_id = subject_id))`;
+export const ERASED_AMENDMENTS = `(SELECT id FROM amendment WHERE id IN ${ERASED_WITHOUT_BALLOT}
+  AND (state NOT IN ('ADOPTED', 'ACCEPTED_BY_SPONSORS') OR parent_id IN ${ERASED_WITHOUT_BALLOT}))`;
 const IS_ERASED_COMMENT = `id IN (${recorded("COMMENT_ERASED")}) OR recommendation_id IN ${ERASED_DRAFTS}`;
 
 export const TABLES: readonly AuditedTable[] = [
@@ -115,7 +119,10 @@ export const TABLES: readonly AuditedTable[] = [
       "encode(sha256(convert_to(text, 'UTF8')), 'hex') AS text_hash",
     ],
     condition: `round_table_id IN ${ROUND_TABLES}`,
-    erasure: { when: `recommendation_id IN ${ERASED_DRAFTS}`, values: { text_hash: sha256(ERASED) } },
+    erasure: {
+      when: `recommendation_id IN ${ERASED_DRAFTS} OR id IN ${ERASED_AMENDMENTS}`,
+      values: { text_hash: sha256(ERASED) },
+    },
   },
   {
     name: "credential_decision",

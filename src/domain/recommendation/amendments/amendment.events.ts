@@ -4,7 +4,7 @@ import type { Context } from "../../../platform/graphql/context.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
-import { actorForEveryone } from "../../round-table/actor.policy.js";
+import { actorForEveryone, actorForStaff } from "../../round-table/actor.policy.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "../../round-table/round-table-event.js";
 import { Amendment } from "./amendment.entity.js";
 import { amendmentById } from "./amendment.loaders.js";
@@ -78,6 +78,9 @@ export class AmendmentLapsedEvent extends AmendmentEvent<{ reason: string }> {
 
 @roundTableEvent("AMENDMENT_WITHDRAWN", actorForEveryone, "An amendment was withdrawn.")
 export class AmendmentWithdrawnEvent extends AmendmentEvent {}
+
+@roundTableEvent("AMENDMENT_ERASED", actorForStaff, "The secretariat erased the words of an amendment.")
+export class AmendmentErasedEvent extends AmendmentEvent {}
 
 @roundTableEvent(
   "AMENDMENT_REDUCED",

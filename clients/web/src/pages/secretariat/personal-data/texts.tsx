@@ -125,7 +125,13 @@ function Row({ text, onErased }: { readonly text: Text; readonly onErased: () =>
           onCancel={() => setAsking(false)}
           onConfirm={() => void confirm()}
         >
-          {t(kind === "DRAFT" ? "privacy.eraseDraftWords" : "privacy.eraseWords")}
+          {t(
+            kind === "DRAFT"
+              ? "privacy.eraseDraftWords"
+              : kind === "AMENDMENT"
+                ? "privacy.eraseAmendmentWords"
+                : "privacy.eraseWords",
+          )}
         </Confirmation>
       )}
     </li>
