@@ -78,6 +78,8 @@ import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
+import { HashParagraphsOfConclusions1764000280000 } from "./1764000280000-HashParagraphsOfConclusions.js";
+import { GuardWhatPeopleRead1764000280100 } from "./1764000280100-GuardWhatPeopleRead.js";
 import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js";
 import { IndexForeignKeys1764000280300 } from "./1764000280300-IndexForeignKeys.js";
 
@@ -163,6 +165,8 @@ export const MIGRATIONS = [
   IndexReplacedTokens1764000240300,
   RecordMover1764000270000,
   KeepOfficersInRecord1764000270010,
+  HashParagraphsOfConclusions1764000280000,
+  GuardWhatPeopleRead1764000280100,
   EraseAmendments1764000280200,
   IndexForeignKeys1764000280300,
 ];

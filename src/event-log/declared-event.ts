@@ -69,9 +69,13 @@ export function eventKind<Key extends string = never>(kind: string, terms: Audit
 }
 
 export function kindOf<Own extends Payload>(Class: EventClass<Own>): string {
+  return declarationOf(Class).kind;
+}
+
+export function declarationOf<Own extends Payload>(Class: EventClass<Own>): EventDeclaration {
   const declaration = declarations.get(Class);
   if (!declaration) throw new Error(`${Class.name} is published, but not declared as a kind of event.`);
-  return declaration.kind;
+  return declaration;
 }
 
 /** Returns the kinds of events that files export. Throws if two have the same stored name. */

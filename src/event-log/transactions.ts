@@ -3,8 +3,9 @@ import { EntityManager } from "typeorm";
 import type { Database, Reader } from "../platform/database/database.js";
 import { queryPrepared } from "../platform/database/prepared-statements.js";
 import type { Json } from "../platform/kernel/json.js";
+import { type AuditedContent, ContentChanges } from "./audit-content.js";
 import { type AuditedTable, type AuditRow, toAuditRow } from "./audit-rows.js";
-import { type EventClass, kindOf, type Payload } from "./declared-event.js";
+import { declarationOf, type EventClass, type Payload } from "./declared-event.js";
 import { appendEvents, type EventOptions, type NewEvent } from "./journal.js";
 import type { Transport } from "./transport.js";
 
@@ -13,8 +14,11 @@ interface Collected {
   readonly events: NewEvent[];
   /** Rows for the audit trail, by table. */
   readonly auditRows: { [table: string]: readonly AuditRow[] };
+  readonly content: ContentChanges;
   readonly callbacks: (() => void)[];
 }
+
+const nothingCollected = (): Collected => ({ events: [], auditRows: {}, content: new ContentChanges(), callbacks: [] });
 
 /** A transaction that `Transactions` runs. It collects events and rows for the audit trail. */
 export class Transaction extends EntityManager {
@@ -37,8 +41,10 @@ export class Transaction extends EntityManager {
     payload: Given & { readonly [Key in Exclude<keyof Given, keyof Own>]: never },
     options: EventOptions = {},
   ): void {
-    const kind = kindOf(Class);
-    this.append([topicIds].flat().map((topicId) => ({ ...options, topicId, kind, payload })));
+    const { kind, isOmitted } = declarationOf(Class);
+    // By `content`, the verifier tells these events from those of releases that changed content without recording it.
+    const marked = isOmitted ? options : { ...options, record: { ...options.record, content: [] } };
+    this.append([topicIds].flat().map((topicId) => ({ ...marked, topicId, kind, payload })));
   }
 
   /** Like `publish`, for events that are not declared. The tests and benchmarks of the event log need it. */
@@ -65,6 +71,16 @@ export class Transaction extends EntityManager {
     auditRows[table] = [...(auditRows[table] ?? []), ...rows.map(({ row }) => toAuditRow(row, hidden))];
   }
 
+  /** Adds new content to the audit trail, as it is at the end of the transaction. */
+  auditNew(content: AuditedContent, id: string): void {
+    this.collected.content.addNew(content, id);
+  }
+
+  /** Adds a change of content to the audit trail. Call it before writing, with a lock that keeps other writers out. */
+  auditChange(content: AuditedContent, ids: string | readonly string[]): Promise<void> {
+    return this.collected.content.addExisting(this, content, [ids].flat());
+  }
+
   /** Creates a topic. Events of the parent topic that revoke or recheck access, or end it, also apply to this topic. */
   async createTopic(topicId: string, scopeId: string, parentId: string | null = null): Promise<void> {
     const values = [topicId, scopeId, parentId];
@@ -75,7 +91,7 @@ export class Transaction extends EntityManager {
   async tryOut(work: (tx: Transaction) => Promise<void>): Promise<void> {
     await this.query("SAVEPOINT trial");
     try {
-      await work(new Transaction(this, this.actorId, { events: [], auditRows: {}, callbacks: [] }));
+      await work(new Transaction(this, this.actorId, nothingCollected()));
     } finally {
       await this.query("ROLLBACK TO SAVEPOINT trial");
     }
@@ -104,9 +120,11 @@ export class Transactions implements Reader {
    */
   async run<T>(actor: { readonly accountId: string } | null, work: (tx: Transaction) => Promise<T>): Promise<T> {
     const { value, callbacks } = await this.database.transaction(async (manager) => {
-      const collected: Collected = { events: [], auditRows: {}, callbacks: [] };
+      const collected = nothingCollected();
       const tx = new Transaction(manager, actor?.accountId ?? null, collected);
       const result = await work(tx);
+      const changes = await collected.content.read(tx);
+      if (changes.length > 0) collected.auditRows["content"] = changes;
       const events = withAuditRows(collected);
       if (events.length > 0) {
         const stored = await appendEvents(tx, events, tx.actorId);

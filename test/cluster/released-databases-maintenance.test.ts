@@ -30,7 +30,9 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const [{ id }]: any[] = await query(database.url, sql);
     const { out: accessCode } = await runCommand(release, "admin", ["issue-code", "--participation", id]);
     const secretariat = new Client(server.url, await new Client(server.url).accessToken(accessCode.trim()));
-    const { data } = await secretariat.send("{ conferences { nodes { erasableTexts { textId kind } } } }");
+    const { data } = await secretariat.send(
+      "{ conferences { nodes { erasableTexts(withAmendments: true) { textId kind } } } }",
+    );
     const { erasableTexts } = data.conferences.nodes[0];
     expect(erasableTexts).toContainEqual({ textId: expect.any(String), kind: "COMMENT" });
     for (const { textId } of erasableTexts) await expectSuccess(secretariat.mutate("eraseText", { textId }));
@@ -46,6 +48,22 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     expect(await runCommand(release, "admin", [...deletion, "--confirm", code!])).toMatchObject({ code: 0, err: "" });
     expect(await query(database.url, "SELECT FROM vote")).toEqual([]);
     expect(await runCommand(release, "audit", ["verify"])).toMatchObject({ code: 0 });
+  });
+
+  it("proves the words of paragraphs, which that release did not compare", async () => {
+    const database = await emptyDatabase();
+    cleanups.push(() => database.drop());
+    const release = await restoreRelease(version, database.url);
+    cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
+    await query(
+      database.url,
+      "SET session_replication_role = replica; UPDATE paragraph_text SET text = 'Not ' || text",
+    );
+    await runCommand(release, "admin", ["migrate"]);
+    expect(await runCommand(release, "audit", ["verify"])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining("the paragraphs of version 1 in EN differ from the recorded text"),
+    });
   });
 
   it("is migrated by `admin migrate`, but not by commands that read", async () => {

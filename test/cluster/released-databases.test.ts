@@ -117,7 +117,7 @@ async function expectWhole(version: string, release: RestoredRelease): Promise<v
   });
   expect(await runCommand(release, "audit", ["verify"])).toMatchObject({
     code: 0,
-    out: expect.stringContaining("RIVERS/1"),
+    out: expect.stringMatching(/RIVERS\/1.*kinds and levels are not proved/s),
   });
 }
 

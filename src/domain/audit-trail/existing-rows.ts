@@ -7,7 +7,7 @@ import { AMENDMENT_ROWS } from "../recommendation/amendments/amendment.audit.js"
 import { BALLOT_ROWS, DECISION_ROWS, VOTE_ROWS } from "../ballot/ballot.audit.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS, REPORTED_TOPIC_ROWS } from "../breakout/breakout.audit.js";
 import { AGREEMENT_ROWS } from "../drafting/agreement.audit.js";
-import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.service.js";
+import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.audit.js";
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";

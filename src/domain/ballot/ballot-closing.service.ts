@@ -27,6 +27,7 @@ import { declareDecision } from "./declare-decision.js";
 import type { SealingService } from "./secret/sealing.service.js";
 import { isSettled, releaseSubject } from "./ballot-subject.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
+import { auditEnd } from "./ballot.audit.js";
 
 /** Allowed length of a countdown. */
 const COUNTDOWN_SECONDS = { minimum: 3, maximum: 600 };
@@ -234,6 +235,7 @@ export class BallotClosingService {
       "UPDATE ballot SET state = 'CANCELLED', closed_at = clock_timestamp(), closed_by_id = $2, cancel_reason = $3 WHERE id = $1",
       [ballot.id, participationId, reason],
     );
+    auditEnd(tx, ballot.id);
     if (ballot.mode === BallotMode.SECRET) await this.secrecy.emptyBox(tx, ballot);
     await releaseSubject(tx, ballot);
     publishBallotEvent(tx, BallotCancelledEvent, ballot, { ballotId: ballot.id, reason });

@@ -13,7 +13,7 @@ import { decide, type DecisionInput, type Verdict, withoutCounts } from "./decis
 import { Decision } from "./decision.entity.js";
 import { proofOf, rollOf } from "./proof.js";
 import { hashOf } from "./proof.rules.js";
-import { DECISION_ROWS } from "./ballot.audit.js";
+import { DECISION_ROWS, auditEnd } from "./ballot.audit.js";
 import type { SealingService, SecretCount } from "./secret/sealing.service.js";
 import { settleSubject } from "./ballot-subject.js";
 import { publishBallotEvent } from "./publish-ballot-event.js";
@@ -54,6 +54,7 @@ export async function closeBallot(
     .then((result: [[{ closed_at: Date }], number]) => result[0]);
   await writeDecision(tx, { ...ballot, closedAt }, ruleSet, input, verdict, secret);
   await tx.audit(DECISION_ROWS, { ballot_id: ballot.id });
+  auditEnd(tx, ballot.id);
   if (secret) await secrecy!.emptyBox(tx, ballot);
   const payload = {
     outcome: verdict.outcome,

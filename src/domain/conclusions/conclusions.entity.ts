@@ -41,6 +41,10 @@ export class Conclusions {
   /** Hexadecimal SHA-256 hash of the document in all languages (conclusions.rules.ts). */
   @Column({ type: "text", nullable: true })
   hash!: string | null;
+
+  /** Also covers the kinds and levels of the paragraphs. Null in drafts, and if a release up to 0.3.0 has published it. */
+  @Column({ type: "text", nullable: true })
+  paragraphsHash!: string | null;
 }
 
 /** The preamble in one language. */

@@ -7,7 +7,7 @@ import { lineageOf } from "../forwarding/lineage.loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { Conclusions } from "./conclusions.entity.js";
-import type { ConclusionsDocument, DocumentItem, LocalizedText } from "./conclusions.rules.js";
+import type { ConclusionsDocument, DocumentItem, ItemParagraphs, LocalizedText } from "./conclusions.rules.js";
 
 export interface ArrangedConclusion extends DocumentItem {
   readonly recommendationId: string;
@@ -72,6 +72,23 @@ export async function documentOf(
     const { series, number, title } = edition[index]!;
     return { conclusions, series, number, title, preamble: preambleOf[index]!, items: byConference[index]! };
   });
+}
+
+/** Returns the paragraphs of each version in its original and its conformed languages. */
+export async function paragraphsOfItems(reader: Reader, versionIds: readonly string[]): Promise<ItemParagraphs[][]> {
+  const rows: (ItemParagraphs & { versionId: string })[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT x.version_id AS "versionId", x.locale, to_json(ARRAY(
+         SELECT json_build_object('kind', p.kind, 'level', p.level, 'text', (
+           SELECT t.text FROM paragraph_text t WHERE (t.version_id, t.paragraph_id, t.locale) = (p.version_id, p.paragraph_id, x.locale)))
+         FROM recommendation_paragraph p WHERE p.version_id = x.version_id ORDER BY p.position)) AS paragraphs
+       FROM recommendation_text x WHERE x.version_id = ANY($1) AND x.conformity <> 'DRAFT' ORDER BY x.locale COLLATE "C"`,
+      [versionIds],
+    ),
+  );
+  return groupByKey(versionIds, rows, (row) => row.versionId).map((languages) =>
+    languages.map(({ locale, paragraphs }) => ({ locale, paragraphs })),
+  );
 }
 
 /**

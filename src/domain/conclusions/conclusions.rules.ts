@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../../platform/kernel/json.js";
+import { joinText } from "../recommendation/paragraphs.rules.js";
 
 export interface LocalizedText {
   readonly locale: string;
@@ -51,6 +52,33 @@ export function documentHash({ series, number, title, preamble, items }: Conclus
     })),
   };
   return createHash("sha256").update(canonicalJson(document)).digest("hex");
+}
+
+/** The paragraphs of an item in one of its languages. A text is null only if its row was removed. */
+export type ItemParagraphs = {
+  locale: string;
+  paragraphs: { kind: string; level: string; text: string | null }[];
+};
+
+/** Extends the hash of a document by the paragraphs of its items. The languages of each are sorted by locale. */
+export function hashWithParagraphs(hash: string, items: ItemParagraphs[][]): string {
+  return createHash("sha256").update(canonicalJson({ hash, items })).digest("hex");
+}
+
+/** Returns whether a document and its paragraphs still have the hashes of their publication. */
+export function hasHashes(
+  document: ConclusionsDocument,
+  items: ItemParagraphs[][],
+  { hash, paragraphsHash }: { readonly hash: string | null; readonly paragraphsHash: string | null },
+): boolean {
+  if (documentHash(document) !== hash) return false;
+  if (paragraphsHash !== null) return hashWithParagraphs(hash, items) === paragraphsHash;
+  const joined = ({ locale, paragraphs }: ItemParagraphs): LocalizedText => ({
+    locale,
+    text: joinText(paragraphs.map(({ text }) => text ?? "")),
+  });
+  const shown = document.items.map((item, index) => ({ ...item, texts: items[index]!.map(joined) }));
+  return documentHash({ ...document, items: shown }) === hash;
 }
 
 /** Returns the title in one language, or the original one if there is no conformed translation. */

@@ -14,10 +14,11 @@ import { lockRoundTable, requireNoOpenBallot } from "../round-table/access.js";
 import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
 import { Conclusions } from "./conclusions.entity.js";
 import { ConclusionsArrangedEvent, ConclusionsPublishedEvent } from "./conclusions.events.js";
-import { type ArrangedConclusions, documentOf } from "./conclusions.loaders.js";
+import { type ArrangedConclusions, documentOf, paragraphsOfItems } from "./conclusions.loaders.js";
 import type { ArrangeConclusionsInput, PublishConclusionsInput } from "./conclusions.inputs.js";
-import { documentHash } from "./conclusions.rules.js";
+import { documentHash, hashWithParagraphs } from "./conclusions.rules.js";
 import { ErrorReason } from "../error-reason.enums.js";
+import { CONCLUSIONS_CONTENT, PUBLISHED_CONCLUSIONS_ROWS } from "./conclusions.audit.js";
 
 const MAX_PREAMBLE_LENGTH = 20_000;
 const MAX_ITEMS = 500;
@@ -81,10 +82,16 @@ export class ConclusionsService {
         await requireDeclared(tx, plenary);
         await requireComplete(tx, plenary.id);
         const document = await readDocument(tx, conference.id);
-        await tx.query(
-          "UPDATE conclusions SET published_at = clock_timestamp(), published_by_id = $2, hash = $3 WHERE conference_id = $1",
-          [conference.id, participationId, documentHash(document)],
+        const hash = documentHash(document);
+        const paragraphs = await paragraphsOfItems(
+          { read: (work) => work(tx) },
+          document.items.map(({ versionId }) => versionId),
         );
+        await tx.query(
+          "UPDATE conclusions SET published_at = clock_timestamp(), published_by_id = $2, hash = $3, paragraphs_hash = $4 WHERE conference_id = $1",
+          [conference.id, participationId, hash, hashWithParagraphs(hash, paragraphs)],
+        );
+        tx.auditNew(CONCLUSIONS_CONTENT, conference.id);
         await tx.audit(PUBLISHED_CONCLUSIONS_ROWS, { conference_id: conference.id });
         const payload = { conferenceId: conference.id };
         tx.publish(ConclusionsPublishedEvent, plenary.id, payload);
@@ -122,12 +129,6 @@ export class ConclusionsService {
     });
   }
 }
-
-/** The columns that the audit trail keeps of published conclusions. `hash` covers the whole document. */
-export const PUBLISHED_CONCLUSIONS_ROWS = {
-  table: "conclusions",
-  columns: ["conference_id", "version", "published_at", "published_by_id", "hash"],
-};
 
 function alreadyPublished(): InvalidState {
   return new InvalidState(

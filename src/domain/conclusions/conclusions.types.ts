@@ -99,12 +99,6 @@ export class ConclusionsObject {
   readonly items: readonly ConclusionsItem[];
   @Field(() => Date, { nullable: true, description: "When the document was published; null while it is a draft." })
   readonly publishedAt: Date | null;
-  @Field(() => String, {
-    nullable: true,
-    description:
-      "Hexadecimal SHA-256 hash of {series, number, title, preamble: [{locale, text}], items: [{number, symbol, title, titles: [{locale, text}], origins, texts: [{locale, text}]}]} in canonical JSON (sorted keys, NFC). An item whose title has no translation has no `titles`. `series` is the code of the conference series and `number` the number of the conference in it. Null while the document is a draft.",
-  })
-  readonly hash: string | null;
   constructor(document: ArrangedConclusions) {
     this.document = document;
     this.version = document.conclusions.version;
@@ -112,6 +106,5 @@ export class ConclusionsObject {
     this.preambles = document.preamble as ConclusionsText[];
     this.items = document.items.map((item) => new ConclusionsItem(item));
     this.publishedAt = document.conclusions.publishedAt;
-    this.hash = document.conclusions.hash;
   }
 }

@@ -11,6 +11,7 @@ import {
 } from "./conclusions.fields.js";
 import { ConclusionsMutations } from "./conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions.service.js";
+import { ConclusionsHashesResolver } from "./hashes.fields.js";
 
 /** Participants see the conclusions only after they are published or the conference is closed. */
 export const conclusionsModule: DomainModule = {
@@ -21,6 +22,7 @@ export const conclusionsModule: DomainModule = {
       new ConclusionsMutations(new ConclusionsService(transactions)),
       new ConclusionResolver(),
       new ConclusionsResolver(),
+      new ConclusionsHashesResolver(),
       new ConclusionsItemResolver(),
       new ConferenceConclusionsResolver(),
       new AgendaItemConclusionsResolver(),

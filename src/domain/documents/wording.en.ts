@@ -21,6 +21,8 @@ export const en = {
   "ballot.closed": "Closed",
   "ballot.announced": "Announced",
   "ballot.hash": "Hash of the record",
+  "ballot.altered":
+    "Warning: this result was changed in the database after the vote. Do not rely on it, and tell the secretariat.",
   "ballot.objections": "Objections",
   "ballot.intentions": "Intended votes, stated after the close and not counted",
   "ballotState.OPEN": "Open",
@@ -39,6 +41,9 @@ export const en = {
   "conclusions.original": "In the original language, because there is no checked translation",
   "conclusions.published": "Published on {at}",
   "conclusions.hash": "Hash of the document:",
+  "conclusions.altered":
+    "Warning: this document was changed in the database after its publication. Do not rely on it, and tell the secretariat.",
+  "conclusions.paragraphsHash": "Hash with the structure of the paragraphs:",
   "decision.counted": "{outcome}: {for} for, {against} against, {abstain} abstaining.",
   "decision.consensus": "{outcome}. Objections: {objections}.",
   "decision.withheld": "{outcome}. The counts are withheld to keep the ballot secret.",

@@ -22,6 +22,8 @@ export const es: typeof en = {
   "ballot.closed": "Cierre",
   "ballot.announced": "Anuncio",
   "ballot.hash": "Huella del registro",
+  "ballot.altered":
+    "Atención: este resultado se modificó en la base de datos después de la votación. No confíe en él y avise a la secretaría.",
   "ballot.objections": "Objeciones",
   "ballot.intentions": "Intenciones de voto declaradas tras el cierre, no contadas",
   "ballotState.OPEN": "Abierta",
@@ -40,6 +42,9 @@ export const es: typeof en = {
   "conclusions.original": "En el idioma original, porque no hay traducción revisada",
   "conclusions.published": "Fecha de publicación: {at}",
   "conclusions.hash": "Huella del documento:",
+  "conclusions.altered":
+    "Atención: este documento se modificó en la base de datos después de su publicación. No confíe en él y avise a la secretaría.",
+  "conclusions.paragraphsHash": "Huella con la estructura de los párrafos:",
   "decision.counted": "{outcome}: {for} a favor, {against} en contra, abstenciones: {abstain}.",
   "decision.consensus": "{outcome}. Objeciones: {objections}.",
   "decision.withheld": "{outcome}. No se publica el recuento para preservar el secreto de la votación.",

@@ -22,6 +22,8 @@ export const fr: typeof en = {
   "ballot.closed": "Clos",
   "ballot.announced": "Annoncé",
   "ballot.hash": "Empreinte du procès-verbal",
+  "ballot.altered":
+    "Attention : ce résultat a été modifié dans la base de données après le vote. Ne vous y fiez pas et prévenez le secrétariat.",
   "ballot.objections": "Objections",
   "ballot.intentions": "Intentions de vote déclarées après la clôture, non comptées",
   "ballotState.OPEN": "Ouvert",
@@ -40,6 +42,9 @@ export const fr: typeof en = {
   "conclusions.original": "Dans la langue originale, faute de traduction vérifiée",
   "conclusions.published": "Date de publication : {at}",
   "conclusions.hash": "Empreinte du document :",
+  "conclusions.altered":
+    "Attention : ce document a été modifié dans la base de données après sa publication. Ne vous y fiez pas et prévenez le secrétariat.",
+  "conclusions.paragraphsHash": "Empreinte avec la structure des paragraphes :",
   "decision.counted": "{outcome} : {for} pour, {against} contre, abstentions : {abstain}.",
   "decision.consensus": "{outcome}. Objections : {objections}.",
   "decision.withheld": "{outcome}. Le décompte n’est pas publié, afin de préserver le secret du scrutin.",

@@ -7,7 +7,7 @@ import type { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.
 import { joinText } from "../recommendation/paragraphs.rules.js";
 import { reserveSymbol } from "../recommendation/insert-text.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
-import { auditVersion } from "../recommendation/recommendation.audit.js";
+import { auditVersion, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { writeVersion } from "../recommendation/text-versions.js";
 import type { RoundTable } from "../round-table/round-table.entity.js";
@@ -89,6 +89,7 @@ export async function createText(tx: Transaction, newText: TextFromSources): Pro
     meantTargets: mergedReferences(originals, locale),
   });
   await writeTranslations(tx, versionId, paragraphs, newText);
+  tx.auditNew(TEXT_CONTENT, id);
   await auditVersion(tx, versionId);
   const originIds = sources.map((source) => source.recommendationId);
   await copySponsors(tx, id, originIds);

@@ -4,18 +4,21 @@ import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation
 import { refuseViewer } from "../refusals.js";
 import { type Admission, maySpeakForDelegation, viewerRoleOf } from "../round-table/admission.policy.js";
 import type { Recommendation } from "./recommendation.entity.js";
+import { DELEGATION_CONTENT } from "../conference/delegations/delegation.audit.js";
+import type { Transaction } from "../../event-log/transactions.js";
 
 export function isChairsText(tx: EntityManager, text: Pick<Recommendation, "proposedById">): Promise<boolean> {
   return tx.existsBy(Delegation, { id: text.proposedById, position: CHAIR_POSITION });
 }
 
 /** Returns the delegation that stands for the chair in `proposedBy`. The first chair's text of a conference creates it. */
-export async function chairDelegationId(tx: EntityManager, conferenceId: string): Promise<string> {
-  await tx.query(
+export async function chairDelegationId(tx: Transaction, conferenceId: string): Promise<string> {
+  const [created]: { id: string }[] = await tx.query(
     `INSERT INTO delegation (id, conference_id, organisation, kind, position, credentials)
-     VALUES ($1, $2, 'Chair', 'OBSERVER', $3, 'ACCEPTED') ON CONFLICT DO NOTHING`,
+     VALUES ($1, $2, 'Chair', 'OBSERVER', $3, 'ACCEPTED') ON CONFLICT DO NOTHING RETURNING id`,
     [uuidv7(), conferenceId, CHAIR_POSITION],
   );
+  if (created) tx.auditNew(DELEGATION_CONTENT, created.id);
   return (await tx.findOneByOrFail(Delegation, { conferenceId, position: CHAIR_POSITION })).id;
 }
 

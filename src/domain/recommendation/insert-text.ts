@@ -15,7 +15,7 @@ import { limitRate } from "../round-table/limit-rate.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { chairDelegationId } from "./chairs-text.js";
 import { newParagraphs, type ParagraphContent } from "./paragraphs.rules.js";
-import { auditVersion, ENTERED_TEXT_ROWS } from "./recommendation.audit.js";
+import { auditVersion, ENTERED_TEXT_ROWS, TEXT_CONTENT } from "./recommendation.audit.js";
 import { Recommendation, RecommendationState } from "./recommendation.entity.js";
 import { RecommendationDraftedEvent, RecommendationProposedEvent } from "./recommendation.events.js";
 import { symbolOf } from "./recommendation.rules.js";
@@ -64,6 +64,7 @@ export async function insertText(tx: Transaction, access: RoundTableAccess, text
     currentVersion: 1,
   });
   const paragraphs = newParagraphs(text.paragraphs, uuidv4);
+  tx.auditNew(TEXT_CONTENT, id);
   await auditVersion(tx, await writeVersion(tx, { recommendationId: id, number: 1, title, locale, paragraphs, by }));
   if (text.isEnteredByStaff) {
     await tx.audit(ENTERED_TEXT_ROWS, { id });

@@ -3,7 +3,7 @@ import type { Transaction } from "../../event-log/transactions.js";
 import { languageTag, type Locale, type Translations } from "../../platform/graphql/locale.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { joinText, type Paragraph } from "./paragraphs.rules.js";
-import { auditVersion } from "./recommendation.audit.js";
+import { auditVersion, TEXT_CONTENT } from "./recommendation.audit.js";
 import type { Recommendation } from "./recommendation.entity.js";
 import { versionHash } from "./recommendation.rules.js";
 import {
@@ -163,6 +163,7 @@ export async function replaceText(
   await copyTranslations(tx, id, versionId, merged);
   if (change.restores) await restoreConformity(tx, versionId, change.restores);
   await auditVersion(tx, versionId);
+  await tx.auditChange(TEXT_CONTENT, recommendationId);
   await tx.query(
     `UPDATE recommendation SET title = $2, current_version = $3,
        title_translations = CASE WHEN title = $2 THEN title_translations ELSE $4 END WHERE id = $1`,

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
 import { StaleVersion } from "../../platform/graphql/domain-errors.js";
@@ -11,7 +11,7 @@ import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
 import { joinText } from "./paragraphs.rules.js";
-import { TEXT_ROWS } from "./recommendation.audit.js";
+import { TEXT_ROWS, PARAGRAPHS_CONTENT, TEXT_CONTENT } from "./recommendation.audit.js";
 import { Recommendation } from "./recommendation.entity.js";
 import { TranslationFiledEvent } from "./recommendation.events.js";
 import { isVotable } from "./recommendation.rules.js";
@@ -73,6 +73,7 @@ export class TranslationService {
         refuseTooLong("paragraphs", MAX_STORED_TEXT_LENGTH);
       const texts = new Map(paragraphs.map((one) => [one.id, one.text]));
       await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts });
+      await tx.auditChange(PARAGRAPHS_CONTENT, version.id);
       await saveTranslation(tx, version.id, locale, paragraphs, isConformed, access.admission.participationId);
       if (title !== null) await saveTitle(tx, recommendation, locale, title);
       await tx.audit(TEXT_ROWS, { version_id: version.id, locale });
@@ -151,9 +152,10 @@ function readFiledParagraphs(tx: EntityManager, versionId: string, locale: Local
   );
 }
 
-async function saveTitle(tx: EntityManager, recommendation: Recommendation, locale: Locale, title: string) {
+async function saveTitle(tx: Transaction, recommendation: Recommendation, locale: Locale, title: string) {
   recommendation.titleTranslations = { ...recommendation.titleTranslations, [languageTag(locale)]: title };
   const { id, titleTranslations } = recommendation;
+  await tx.auditChange(TEXT_CONTENT, id);
   await tx.update(Recommendation, { id }, { titleTranslations });
 }
 

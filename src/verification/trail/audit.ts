@@ -3,7 +3,10 @@ import { Chain, type StoredEntry } from "./chain.js";
 import { ExportWriter, resultOf, type VerificationResult, type VerifyOptions } from "./file.js";
 import { Findings } from "./findings.js";
 import { compareRows, stream } from "./rows.js";
-import type { Query } from "./tables.js";
+import { type Query, TABLES } from "./tables.js";
+import { checkConclusions } from "./conclusions.js";
+import { compareContent } from "./content.js";
+import { checkTexts } from "./texts.js";
 
 /** An event that is older than this and not in the audit trail is a finding. */
 const MAXIMUM_LAG_SECONDS = 60;
@@ -39,6 +42,7 @@ export async function begin(query: Query): Promise<void> {
   await query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", []);
   await query("SET LOCAL TIME ZONE 'UTC'", []);
   await query("SET LOCAL statement_timeout = 0", []);
+  await query("SET LOCAL jit = off", []); // compiling the long statements takes longer than running them
 }
 
 /**
@@ -67,8 +71,27 @@ export async function verifyDatabase(
   await checkOrphanedHeads(query, chain);
   const lagSeconds = options.lagSeconds ?? MAXIMUM_LAG_SECONDS;
   await compareLog(query, chain, findings, lagSeconds);
-  await compareRows(query, chain, findings, Math.max(lagSeconds, MAXIMUM_LAG_SECONDS));
+  await compareTables(query, chain, findings, Math.max(lagSeconds, MAXIMUM_LAG_SECONDS));
   return resultOf(chain, findings);
+}
+
+async function compareTables(query: Query, chain: Chain, findings: Findings, lagSeconds: number): Promise<void> {
+  if (chain.unreadable)
+    return findings.note("The tables were not compared, because at least one entry cannot be read.");
+  const attempt = async (name: string, compare: () => Promise<void>): Promise<void> => {
+    try {
+      await query("SAVEPOINT compared", []);
+      await compare();
+    } catch (error) {
+      await query("ROLLBACK TO compared", []);
+      findings.add(`${name} could not be compared with the entries: ${(error as Error).message}.`);
+    }
+  };
+  for (const table of TABLES)
+    await attempt(`${table.name}: the table`, () => compareRows(query, table, chain, findings, lagSeconds));
+  await attempt("The texts", () => checkTexts(query, chain.scope, findings));
+  await attempt("The conclusions", () => checkConclusions(query, chain.scope, findings));
+  await attempt("The content", () => compareContent(query, chain, findings, lagSeconds));
 }
 
 function entryOf(row: EntryRow): StoredEntry {

@@ -3,7 +3,7 @@ import { canonical, isObject, isSame, type JsonObject, type Value } from "./cano
 import type { Chain } from "./chain.js";
 import { checkErased, followRenewedHashes, KeptColumns, noteLateRecords } from "./erasures.js";
 import type { Findings } from "./findings.js";
-import { type AuditedTable, type Query, TABLES } from "./tables.js";
+import type { AuditedTable, Query } from "./tables.js";
 
 interface RecordedRow {
   readonly key: string;
@@ -19,7 +19,7 @@ interface Row {
 
 const PAGE = 1_000;
 /** Added to the number of events that are not in the audit trail yet, so that they are sorted after all entries. */
-const WAITING = 1_000_000_000_000_000;
+export const WAITING = 1_000_000_000_000_000;
 const STAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,6}))?\+00:00$/;
 
 /** Reads the result of a query with a cursor, a thousand rows at a time. */
@@ -39,39 +39,39 @@ export async function* stream<T>(
 }
 
 /** Compares the rows that entries recorded with the current rows, and reports missing ones on both sides. */
-export async function compareRows(query: Query, chain: Chain, findings: Findings, lagSeconds: number): Promise<void> {
-  if (chain.unreadable)
-    return findings.note("The tables were not compared, because at least one entry cannot be read.");
-  for (const table of TABLES)
-    try {
-      await query("SAVEPOINT compared", []);
-      if (table.erasure) await followRenewedHashes(query, table, chain, findings);
-      if (table.name === "personal_data_record") await noteLateRecords(query, chain, findings);
-      await compareTable(query, table, chain, findings, lagSeconds);
-    } catch (error) {
-      await query("ROLLBACK TO compared", []);
-      findings.add(`${table.name}: the table could not be compared with the entries: ${(error as Error).message}.`);
-    }
+export async function compareRows(
+  query: Query,
+  table: AuditedTable,
+  chain: Chain,
+  findings: Findings,
+  lagSeconds: number,
+): Promise<void> {
+  if (table.erasure) await followRenewedHashes(query, table, chain, findings);
+  if (table.name === "personal_data_record") await noteLateRecords(query, chain, findings);
+  await compareTable(query, table, chain, findings, lagSeconds);
 }
+
+/**
+ * Selects the recent events ($3 seconds) that are not in the audit trail yet, because a running server always has some.
+ * `compareLog` reports those that have waited too long. Omitted ($2) and skipped ones, and those after the end, never enter it.
+ */
+export const waitingEvents = (isClosed: boolean): string => `
+  SELECT e.* FROM live_event e JOIN live_topic t ON t.topic_id = e.topic_id AND t.parent_id IS NULL
+  WHERE t.scope_id = $1 AND NOT ${isClosed} AND e.kind <> ALL ($2::text[])
+    AND e.at > clock_timestamp() - make_interval(secs => $3) AND e.at < clock_timestamp() + make_interval(secs => $3)
+    AND e.seq > greatest((SELECT max(topic_seq) FROM trail_entry n WHERE n.topic_id = e.topic_id), (SELECT k.seq FROM live_taken k WHERE k.topic_id = e.topic_id), 0)`;
 
 const keySql = (key: readonly string[], of: (column: string) => string): string =>
   `concat_ws('|', ${key.map((one) => (one.startsWith("#") ? `lpad(${of(one.slice(1))}, 10, '0')` : of(one))).join(", ")}) COLLATE "C"`;
 
-/**
- * Selects the recorded rows of a table, sorted by key. This includes recent events that are not in the audit trail
- * yet, because a running server always has some. `compareLog` reports events that have waited too long.
- */
+/** Selects the recorded rows of a table, also those of waiting events, sorted by key. */
 function recordedRowsSql({ name, recordedAs = name, key }: AuditedTable, isClosed: boolean): string {
   const keyed = keySql(key, (column) => `f.fact ->> '${column}'`);
-  // Excludes events that will never enter the audit trail: omitted and skipped ones, and those after its end.
   return `SELECT ${keyed} AS key, n.number, f.fact FROM trail_entry n,
     jsonb_array_elements(CASE WHEN n.content LIKE '%"${recordedAs}":[%' THEN n.content::jsonb -> 'record' -> '${recordedAs}' END) AS f(fact)
     WHERE n.scope_id = $1
     UNION ALL SELECT ${keyed} AS key, ${WAITING} + e.seq, f.fact
-    FROM live_event e JOIN live_topic t ON t.topic_id = e.topic_id AND t.parent_id IS NULL, jsonb_array_elements(e.record -> '${recordedAs}') AS f(fact)
-    WHERE t.scope_id = $1 AND NOT ${isClosed} AND e.kind <> ALL ($2::text[])
-      AND e.at > clock_timestamp() - make_interval(secs => $3) AND e.at < clock_timestamp() + make_interval(secs => $3)
-      AND e.seq > greatest((SELECT max(topic_seq) FROM trail_entry n WHERE n.topic_id = e.topic_id), (SELECT k.seq FROM live_taken k WHERE k.topic_id = e.topic_id), 0)
+    FROM (${waitingEvents(isClosed)}) e, jsonb_array_elements(e.record -> '${recordedAs}') AS f(fact)
     ORDER BY 1, 2`;
 }
 

@@ -18,6 +18,7 @@ import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
 import { reopenSubject } from "../ballot-subject.js";
 import { AnnulmentProposedEvent, AnnulmentWithdrawnEvent, BallotAnnulledEvent } from "./procedure.events.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
+import { RESULT_CONTENT } from "../ballot.audit.js";
 
 /**
  * Annuls closed ballots. The chair and the secretariat must agree: one proposes and the other confirms. The ballot and
@@ -125,6 +126,7 @@ async function annul(
     "UPDATE annulment SET confirmed_at = clock_timestamp(), confirmed_by_id = $3 WHERE ballot_id = $1 AND number = $2",
     [ballot.id, number, admission.participationId],
   );
+  await tx.auditChange(RESULT_CONTENT, ballot.id);
   await tx.query("UPDATE ballot SET state = 'ANNULLED' WHERE id = $1", [ballot.id]);
 }
 

@@ -9,6 +9,7 @@ import { withLockedBallot } from "../lock-ballot.js";
 import { VoteIntentionRecordedEvent } from "./procedure.events.js";
 import { requireVoterOf } from "./voter-checks.js";
 import { publishBallotEvent } from "../publish-ballot-event.js";
+import { RESULT_CONTENT } from "../ballot.audit.js";
 
 /** Records, after the close, how a delegation intended to vote. The result does not change. */
 export class VoteIntentionService {
@@ -41,6 +42,7 @@ export class VoteIntentionService {
           "Your delegation has already recorded its intention. It cannot be changed.",
           [ballot],
         );
+      await tx.auditChange(RESULT_CONTENT, ballot.id);
       await tx.insert(VoteIntention, { ballotId: ballot.id, delegationId, delegateId, choice, statement: text });
       publishBallotEvent(tx, VoteIntentionRecordedEvent, ballot, { ballotId: ballot.id, delegationId });
     });

@@ -1,4 +1,5 @@
 import type { AuditedTable } from "../../../event-log/audit-rows.js";
+import type { AuditedContent } from "../../../event-log/audit-content.js";
 
 /** Columns of decisions on delegations that the audit trail records. The reasons are recorded as salted hashes. */
 export const CREDENTIAL_DECISION_ROWS: AuditedTable = {
@@ -11,4 +12,10 @@ export const VOTING_RIGHT_ROWS: AuditedTable = {
   table: "voting_right_record",
   columns: ["id", "delegation_id", "number", "reason", "decided_by_id", "at"],
   hidden: ["reason"],
+};
+
+export const DELEGATION_CONTENT: AuditedContent = {
+  kind: "delegation",
+  table: "delegation",
+  values: "x.kind, x.country_code, x.country_names, x.organisation",
 };

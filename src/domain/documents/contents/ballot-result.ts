@@ -24,10 +24,12 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   const votes = sortByName(votesOf(ballot), wording);
   const { symbol } = ballot.amendment ?? ballot.recommendation;
   const suffix = ballot.round > 1 ? `VOTE.${ballot.round}` : "VOTE";
+  const warning = decision?.proof?.isIntact === false ? wording.text("ballot.altered") : null;
   const heading = { title: wording.text("ballot.title"), symbol: motion?.symbol ?? `${symbol}/${suffix}` };
   return {
     reference: motion?.symbol ?? (ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol),
     pages: pagesOf(wording, heading, roundTable, [
+      ...optionalBlock("strong", warning),
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
       ...optionalBlock("paragraph", ballot.meaningOfYes),
@@ -42,10 +44,10 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
       ...statementsOf(ballot, wording),
       ...optionalBlock(
         "small",
-        decision?.proof?.hash && `${wording.text("ballot.hash")}\n${wording.list([decision.proof.hash])}`,
+        !warning && decision?.proof?.hash && `${wording.text("ballot.hash")}\n${wording.list([decision.proof.hash])}`,
       ),
     ]),
-    data: dataOf(ballot, symbol, votes),
+    data: dataOf(ballot, symbol, votes, warning),
   };
 }
 
@@ -125,7 +127,7 @@ function quorumSentence(decision: Decision, wording: Wording): string {
     : wording.text("decision.quorumOfVotes", { count, required });
 }
 
-function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[]): DataTable {
+function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[], warning: string | null): DataTable {
   const { id, question, mode, state, decision, objections, intentions } = ballot;
   const common = { ballot_id: id, symbol, mode, state, motion_symbol: ballot.motion?.symbol };
   const mover = moverOf(ballot);
@@ -154,6 +156,7 @@ function dataOf(ballot: Ballot, symbol: string, votes: readonly Vote[]): DataTab
       ),
       ...rowsOf("OBJECTION", objections),
       ...rowsOf("INTENTION", intentions ?? []),
+      ...(warning ? [{ record: "WARNING", ...common, text: warning }] : []),
     ],
   };
 }
@@ -170,7 +173,7 @@ const BALLOT = parse(`query ($id: ID!, $locale: Locale!) {
     decision {
       outcome objectionCount threshold quorum quorumBase quorumCount quorumMeasure presentCountAtClose
       tally { for against abstain }
-      proof { hash }
+      proof { hash isIntact }
     }
     votes { __typename }
     eligibleDelegations { wasPresentAtClose vote { choice } ${DELEGATION} }
@@ -214,5 +217,5 @@ interface Decision extends Result {
   quorumCount: number | null;
   quorumMeasure: string;
   presentCountAtClose: number;
-  proof: { hash: string | null } | null;
+  proof: { hash: string | null; isIntact: boolean } | null;
 }

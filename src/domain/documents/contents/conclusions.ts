@@ -14,6 +14,8 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const {
     publishedAt,
     hash,
+    paragraphsHash,
+    isIntact,
     preamble: translated,
     preambles,
     items,
@@ -22,11 +24,13 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap(rowsOf);
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
+  if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
   return {
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference }, [
       ...optionalBlock("strong", !publishedAt && wording.text("conclusions.draft")),
+      ...optionalBlock("strong", !isIntact && wording.text("conclusions.altered")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
       ...items.flatMap((item) => blocksOf(item, wording)),
@@ -35,6 +39,10 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
         publishedAt && wording.text("conclusions.published", { at: wording.time(publishedAt) }),
       ),
       ...optionalBlock("small", hash && `${wording.text("conclusions.hash")}\n${wording.list([hash])}`),
+      ...optionalBlock(
+        "small",
+        paragraphsHash && `${wording.text("conclusions.paragraphsHash")}\n${wording.list([paragraphsHash])}`,
+      ),
     ]),
     data: {
       columns: [
@@ -83,7 +91,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
   conference(id: $id) {
     ${CONFERENCE}
     conclusionsDocument {
-      publishedAt hash preamble(locale: $locale) preambles { locale text }
+      publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
       items {
         number symbol title(locale: $locale) origins
         original: paragraphs { kind level number label text }
@@ -97,6 +105,8 @@ interface Conference extends ConferenceData {
   conclusionsDocument: {
     publishedAt: string | null;
     hash: string | null;
+    paragraphsHash: string | null;
+    isIntact: boolean;
     preamble: string | null;
     preambles: { locale: string; text: string }[];
     items: Item[];

@@ -3,7 +3,7 @@ import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import type { RequestedAmendment, RequestedChange } from "../../recommendation/amendments/amendment-input.js";
 import { nextNumber, requireRoomForWords } from "../../recommendation/amendments/amendment-limits.js";
-import { AMENDMENT_ROWS } from "../../recommendation/amendments/amendment.audit.js";
+import { AMENDMENT_ROWS, AMENDMENT_CONTENT } from "../../recommendation/amendments/amendment.audit.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
 import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
@@ -107,6 +107,7 @@ async function proposeAgain(
     submittedById,
     isEnteredByStaff,
   });
+  tx.auditNew(AMENDMENT_CONTENT, id);
   await tx.audit(AMENDMENT_ROWS, { id });
   return tx.findOneByOrFail(Amendment, { id });
 }

@@ -8,7 +8,7 @@ import { endByWithdrawal } from "../../recommendation/amendments/amendment.servi
 import * as settling from "../../recommendation/amendments/settle-amendments.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { reserveSymbol } from "../../recommendation/insert-text.js";
-import { auditVersion } from "../../recommendation/recommendation.audit.js";
+import { auditVersion, TEXT_CONTENT } from "../../recommendation/recommendation.audit.js";
 import { Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
 import { RecommendationRevisedEvent } from "../../recommendation/recommendation.events.js";
 import { isVotable } from "../../recommendation/recommendation.rules.js";
@@ -54,6 +54,7 @@ export async function copyText(
     by,
   });
   await versions.copyTranslations(tx, version.id, versionId);
+  tx.auditNew(TEXT_CONTENT, id);
   await auditVersion(tx, versionId);
   for (const one of await sponsorsOf(tx, origin.id)) await addSponsor(tx, id, one.delegationId, one.sponsoredById);
   await tx.query(

@@ -20,7 +20,7 @@ import { readCurrentText } from "../text-versions.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { idempotentInput, requireAmendment } from "./amendment-input.js";
 import { nextNumber, requireRoomForWords } from "./amendment-limits.js";
-import { AMENDMENT_ROWS } from "./amendment.audit.js";
+import { AMENDMENT_ROWS, AMENDMENT_CONTENT } from "./amendment.audit.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
@@ -75,6 +75,7 @@ export class AmendmentProposalService {
         submittedById: admission.participationId,
         isEnteredByStaff: isByStaff,
       });
+      tx.auditNew(AMENDMENT_CONTENT, id);
       await tx.audit(AMENDMENT_ROWS, { id });
       const amendment = await tx.findOneByOrFail(Amendment, { id });
       await startPositions(tx, amendment);

@@ -22,6 +22,7 @@ import {
 } from "./settle-amendments.js";
 import { undoAdoptionOf } from "./undo-adoption.js";
 import { votingOrder } from "./voting-order.rules.js";
+import { AMENDMENT_CONTENT } from "./amendment.audit.js";
 
 /** An amendment that is put to the vote. The chair may depart from the recommended order, but gets a warning. */
 export interface AmendmentUnderVote {
@@ -71,7 +72,7 @@ export async function reverseDecision(tx: Transaction, amendmentId: string): Pro
  * PUT_TO_VOTE or REJECTED → IN_ORDER, for another vote. Lapsed amendments to it stay lapsed. Throws `InvalidState` in
  * other states.
  */
-export async function reopenAmendment(tx: EntityManager, amendmentId: string): Promise<void> {
+export async function reopenAmendment(tx: Transaction, amendmentId: string): Promise<void> {
   const { amendment, recommendation } = await lockRecommendation(tx, amendmentId);
   const { state } = amendment;
   if (state === AmendmentState.IN_ORDER) return;
@@ -90,6 +91,7 @@ export async function reopenAmendment(tx: EntityManager, amendmentId: string): P
     isMoved ? await moveToVersion(tx, recommendation, amendment) : allChangesOf(amendment),
   );
   const reopened = { state: AmendmentState.IN_ORDER, settledAt: null, baseVersion: recommendation.currentVersion };
+  await tx.auditChange(AMENDMENT_CONTENT, amendmentId);
   await tx.update(Amendment, { id: amendmentId }, { ...reopened, ...columns });
   if (isMoved) await deleteOutdatedTexts(tx, recommendation, [{ ...amendment, ...columns }]);
 }

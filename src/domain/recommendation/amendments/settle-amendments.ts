@@ -17,6 +17,7 @@ import { adaptToTranslation, deleteTexts, mergeTranslations, readTexts, targetsO
 import { type Outcomes, outcomesOfAdoption, outcomesOfRevision } from "./outcomes.rules.js";
 import type { Contradiction } from "./rebase-edits.rules.js";
 import { titleIn, withoutTitle, withTitle } from "./title.rules.js";
+import { AMENDMENT_CONTENT } from "./amendment.audit.js";
 
 /** How an amendment became part of the text: by a decision of the round table, or accepted by the sponsors. */
 export type Adoption = "VOTE" | "ACCEPTANCE";
@@ -109,6 +110,10 @@ export async function applyOutcomes(
     rows.push({ id: amendment.id, ...columnsFor(amendment, changes) });
     if (targetsOf(changes) !== targetsOf(changesOf(amendment))) await deleteTexts(tx, amendment.id);
   }
+  await tx.auditChange(
+    AMENDMENT_CONTENT,
+    rows.map(({ id }) => id),
+  );
   await tx.query(
     `UPDATE amendment a SET edits = c.edits, amended_text = c."amendedText", place = c.place, changes = c.changes
      FROM json_to_recordset($1::json) AS c(id uuid, edits jsonb, "amendedText" text, place int[], changes jsonb)
@@ -143,11 +148,12 @@ export async function lapseSubAmendments(tx: Transaction, amendment: Amendment, 
 }
 
 export async function settle(
-  tx: EntityManager,
+  tx: Transaction,
   amendmentId: string,
   state: AmendmentState,
   reason: string | null = null,
 ): Promise<void> {
+  await tx.auditChange(AMENDMENT_CONTENT, amendmentId);
   await tx.query(
     "UPDATE amendment SET state = $2, reason = coalesce($3, reason), settled_at = clock_timestamp() WHERE id = $1",
     [amendmentId, state, reason],

@@ -18,6 +18,7 @@ import { lapsed, type Outcomes, outcomesOf, outcomesOfRevision } from "./outcome
 import { applyOutcomes, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
 import { titleIn, withoutTitle } from "./title.rules.js";
 import { type TextHistory, undoAdoption, type UndoneAdoption } from "./undo-adoption.rules.js";
+import { AMENDMENT_CONTENT } from "./amendment.audit.js";
 
 /**
  * Takes an adopted amendment out of the text, in a new version. It is in order again, and the amendments that its adoption
@@ -166,11 +167,12 @@ async function restoreText(
 
 /** Returns the ids of the amendments that are open again, or read again as they did. */
 async function restoreAmendments(
-  tx: EntityManager,
+  tx: Transaction,
   adopted: Amendment,
   all: readonly Amendment[],
   saved: BeforeAdoption,
 ): Promise<Set<string>> {
+  await tx.auditChange(AMENDMENT_CONTENT, [adopted.id, ...saved.amendments.map(({ id }) => id)]);
   await tx.update(
     Amendment,
     { id: adopted.id },

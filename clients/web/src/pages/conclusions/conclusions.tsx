@@ -60,6 +60,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
       </div>
       <Downloads kind="CONCLUSIONS" files={conference.files} />
       {!document.publishedAt && <p className="notice is-warning">{t("conclusionsDocument.draft")}</p>}
+      {!document.isIntact && <p className="notice is-wrong">{t("conclusionsDocument.altered")}</p>}
       <header>
         <p>
           <bdi>{title}</bdi>
@@ -80,9 +81,14 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
       {document.publishedAt && (
         <footer className="small quiet">
           <p>{t("conclusionsDocument.published", { at: times.moment(document.publishedAt) })}</p>
-          <p>
-            {t("conclusionsDocument.hash")} <bdi dir="ltr">{document.hash}</bdi>
-          </p>
+          {(["hash", "paragraphsHash"] as const).map(
+            (name) =>
+              document[name] && (
+                <p key={name}>
+                  {t(`conclusionsDocument.${name}`)} <bdi dir="ltr">{document[name]}</bdi>
+                </p>
+              ),
+          )}
         </footer>
       )}
     </main>

@@ -20,7 +20,7 @@ export function Proof({ ballotId, proof }: { readonly ballotId: string; readonly
             <dd dir="ltr">{proof.evaluated}</dd>
           </>
         )}
-        {proof.hash && (
+        {proof.hash && proof.isIntact && (
           <>
             <dt>{t("proof.digest")}</dt>
             <dd dir="ltr" className="digest">

@@ -49,6 +49,7 @@ function Sheet({ ballot }: { readonly ballot: Ballot }) {
         </button>
       </p>
       <Downloads kind="BALLOT_RESULT" files={ballot.files} />
+      {decision?.proof?.isIntact === false && <p className="notice is-wrong">{t("sheet.altered")}</p>}
       <header>
         <p>
           {roundTable.conference.title} · {roundTable.title}
@@ -113,7 +114,7 @@ function Facts({ ballot }: { readonly ballot: Ballot }) {
           <dd>{times.moment(declaredAt)}</dd>
         </>
       )}
-      {decision?.proof?.hash && (
+      {decision?.proof?.hash && decision.proof.isIntact && (
         <>
           <dt>{t("sheet.hash")}</dt>
           <dd dir="ltr">{decision.proof.hash}</dd>

@@ -1,0 +1,69 @@
+import type { EntityManager } from "typeorm";
+import type { AuditRow } from "./audit-rows.js";
+
+/**
+ * Something that people read, such as the paragraphs of a version. It can span many rows, and the audit trail keeps one
+ * hash of it. Stored hashes depend on `values`, so never change them after a release: add another kind.
+ * src/verification/trail/content-kinds.ts has the same lists.
+ */
+export interface AuditedContent {
+  readonly kind: string;
+  readonly table: string;
+  /** The column with the id, unless it is `id`. */
+  readonly key?: string;
+  /** SQL for a list of values, in which `x` is the row of the table. They must not depend on settings of the session. */
+  readonly values: string;
+}
+
+/** The content that one transaction creates or changes. */
+export class ContentChanges {
+  /** The hashes at the start of the transaction, by id; null for new content. */
+  private readonly before = new Map<AuditedContent, Map<string, string | null>>();
+
+  addNew(content: AuditedContent, id: string): void {
+    this.hashesOf(content).set(id, null);
+  }
+
+  async addExisting(tx: EntityManager, content: AuditedContent, ids: readonly string[]): Promise<void> {
+    const known = this.hashesOf(content);
+    const others = ids.filter((id) => !known.has(id));
+    for (const { id, hash } of await readHashes(tx, content, others)) known.set(id, hash);
+  }
+
+  /** Returns the changes. Each has the hash before it, so that it cannot hide an unrecorded change of the same content. */
+  async read(tx: EntityManager): Promise<AuditRow[]> {
+    const changes: AuditRow[] = [];
+    for (const [content, known] of this.before)
+      for (const { id, hash: after } of await readHashes(tx, content, [...known.keys()])) {
+        const before = known.get(id) ?? null;
+        if (before !== after) changes.push({ kind: content.kind, id, before, after });
+      }
+    return changes;
+  }
+
+  private hashesOf(content: AuditedContent): Map<string, string | null> {
+    if (!this.before.has(content)) this.before.set(content, new Map());
+    return this.before.get(content)!;
+  }
+}
+
+interface ContentHash {
+  readonly id: string;
+  readonly hash: string;
+}
+
+/** An import can have more texts than one statement may hash within its time limit. */
+const BATCH = 50;
+
+async function readHashes(
+  tx: EntityManager,
+  { table, key = "id", values }: AuditedContent,
+  ids: readonly string[],
+): Promise<ContentHash[]> {
+  const sql = `SELECT x.${key} AS id, encode(sha256(convert_to(jsonb_build_array(x.${key}, ${values})::text, 'UTF8')), 'hex') AS hash
+    FROM ${table} x WHERE x.${key} = ANY($1)`;
+  const hashes: ContentHash[] = [];
+  for (let from = 0; from < ids.length; from += BATCH)
+    hashes.push(...(await tx.query<ContentHash[]>(sql, [ids.slice(from, from + BATCH)])));
+  return hashes;
+}
