@@ -132,6 +132,28 @@ it("signs in once with a link, and sends a new one to whoever had it", async () 
   });
 });
 
+it("ends a person's unused links with a sign-in of any kind", async () => {
+  const desk = await MailDesk.open(server);
+  const addresses = await desk.addressHeads("ZM", "KE", "NG");
+  await desk.invite();
+  await desk.waitUntilSent(server);
+  await desk.remind();
+  await desk.waitUntilSent(server);
+  const [zambia, kenya, nigeria] = addresses.map((address) => smtp.mailsTo(address).map(({ token }) => token));
+
+  await expectSuccess(redeem(server, zambia![1]!));
+  expect(await redeem(server, zambia![0]!)).toMatchObject(REJECTED);
+  const together = await Promise.all(nigeria!.map((token) => redeem(server, token)));
+  expect(together.filter(({ accessToken }) => accessToken)).toHaveLength(1);
+
+  await requestLink(server, kenya![0]!);
+  await desk.waitUntilSent(server);
+  await server.signIn(desk.conference.codes.get("head-ke")!);
+  for (const { token } of smtp.mailsTo(addresses[1]!)) expect(await redeem(server, token)).toMatchObject(REJECTED);
+  await requestLink(server, kenya![0]!);
+  await expectSuccess(redeem(server, (await smtp.waitForMail(addresses[1]!, 4)).token));
+});
+
 it("ends links and their sign-ins when codes are revoked or replaced, or the address changes", async () => {
   const desk = await MailDesk.open(server);
   const addresses = await desk.addressHeads("ZM", "KE", "NG", "GH");

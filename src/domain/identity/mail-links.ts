@@ -34,8 +34,8 @@ export async function deleteMailToken(tx: EntityManager, keys: Keys, token: stri
 }
 
 /**
- * Uses up a link and opens a session. Returns null if the link or its code is not valid. Whoever sent the idempotency key of
- * the first use can repeat it for a short time.
+ * Uses up a link and opens a session. Returns null if the link or its code is not valid, or if the person has signed in by
+ * any means since the link was made. Whoever sent the idempotency key of the first use can repeat it for a short time.
  */
 export async function redeemMailToken(
   tx: EntityManager,
@@ -44,10 +44,15 @@ export async function redeemMailToken(
   idempotencyKey: string | null,
   refreshTokenHash: Buffer,
 ): Promise<OpenedSession | null> {
-  if (!(await lockLinkOwner(tx, keys, token))) return null;
+  const owner = await lockLinkOwner(tx, keys, token);
+  if (!owner) return null;
+  // Of two links that are used at the same moment, the second sees the sign-in of the first.
+  await tx.query("SELECT FROM access_code WHERE id = $1 FOR NO KEY UPDATE", [owner.accessCodeId]);
   const [[link]]: [{ code_hash: Buffer }[]] = await tx.query(
     `UPDATE mail_link l SET used_at = coalesce(l.used_at, now()), key_hash = $2 FROM access_code c
      WHERE l.token_hash = $1 AND c.id = l.access_code_id AND (l.used_at IS NULL AND l.expires_at > now()
+       AND NOT EXISTS (SELECT FROM sign_in_session s
+         WHERE s.account_id = c.account_id AND s.created_at BETWEEN l.created_at AND clock_timestamp())
        OR l.key_hash = $2 AND l.used_at > now() - make_interval(mins => ${RETRY_MINUTES}))
      RETURNING c.code_hash`,
     [hashOf(keys, token), idempotencyKey ? keys.hash("mail-link-key", idempotencyKey) : null],

@@ -126,7 +126,8 @@ export class MailService {
       this.requireOn();
       const [recent]: { links: number; isOnItsWay: boolean }[] = await tx.query(
         `SELECT count(*)::int AS links, EXISTS (SELECT FROM mail WHERE participation_id = $1 AND kind = 'NEW_LINK'
-           AND queued_at > greatest(now() - interval '1 minute', (SELECT max(used_at) FROM mail_link WHERE participation_id = $1))) AS "isOnItsWay"
+           AND queued_at > greatest(now() - interval '1 minute', (SELECT max(s.created_at)
+             FROM sign_in_session s JOIN participation p USING (account_id) WHERE p.id = $1))) AS "isOnItsWay"
          FROM mail_link WHERE participation_id = $1 AND created_at > now() - interval '24 hours'`,
         [participationId],
       );
