@@ -36,3 +36,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: More than 300 sign-ins failed in ten minutes. Search the log for "sign-in failed".
+      - alert: RotundaMailPaused
+        expr: max(rotunda_mail_pause_seconds{job="rotunda"}) > 600
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The mail server has taken no mail for ten minutes. Search the log for "the queue is paused".

@@ -76,6 +76,7 @@ import { AllowErasure1764000240000 } from "./1764000240000-AllowErasure.js";
 import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.js";
 import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
+import { CreateMailQueue1764000250000 } from "./1764000250000-CreateMailQueue.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
 import { HashParagraphsOfConclusions1764000280000 } from "./1764000280000-HashParagraphsOfConclusions.js";
@@ -163,6 +164,7 @@ export const MIGRATIONS = [
   EraseDraftTitles1764000240100,
   EraseDraftTexts1764000240200,
   IndexReplacedTokens1764000240300,
+  CreateMailQueue1764000250000,
   RecordMover1764000270000,
   KeepOfficersInRecord1764000270010,
   HashParagraphsOfConclusions1764000280000,

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
 import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
+import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { packageFile } from "./platform/package-root.js";
@@ -16,6 +17,7 @@ const wholeNumber = (what: string, least: number, most: number) =>
     .max(most, `must be ${what}`);
 
 const SECURE_URL = "must be an https URL without a password, ? or #; http is allowed only for this machine";
+const MAILBOX = "must be one address, such as Secretariat <conference@example.org>, with only ASCII before the @";
 const SMTP_URL =
   "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=off";
 
@@ -71,10 +73,16 @@ export const Environment = z.object({
     .refine((text) => readSmtpUrl(text, isLoopback), SMTP_URL)
     .optional(),
   SMTP_URL_FILE: z.string().optional(),
-  SMTP_FROM: z
-    .string()
-    .refine(readSender, "must be one address, such as Secretariat <conference@example.org>")
-    .optional(),
+  SMTP_FROM: z.string().refine(readSender, MAILBOX).optional(),
+  SMTP_REPLY_TO: z.string().refine(readSender, MAILBOX).optional(),
+  SMTP_RATE: wholeNumber("a number of mails in a minute from 1 to 100000", 1, 100_000).optional(),
+  SMTP_OAUTH_TOKEN_URL: z.string().refine(isSecureUrl, SECURE_URL).optional(),
+  SMTP_OAUTH_CLIENT_ID: z.string().optional(),
+  SMTP_OAUTH_CLIENT_SECRET: z.string().optional(),
+  SMTP_OAUTH_CLIENT_SECRET_FILE: z.string().optional(),
+  SMTP_OAUTH_SCOPE: z.string().optional(),
+  SMTP_OAUTH_REFRESH_TOKEN: z.string().optional(),
+  SMTP_OAUTH_REFRESH_TOKEN_FILE: z.string().optional(),
   PUBLIC_URL: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),
@@ -89,7 +97,15 @@ type Variables = z.infer<typeof Environment>;
 
 export const VARIABLE_NAMES = Object.keys(Environment.shape);
 /** Each of these can also be read from the file that NAME_FILE names. */
-export const SECRET_NAMES = ["DATABASE_URL", "REDIS_URL", "METRICS_TOKEN", "OIDC_CLIENT_SECRET", "SMTP_URL"] as const;
+export const SECRET_NAMES = [
+  "DATABASE_URL",
+  "REDIS_URL",
+  "METRICS_TOKEN",
+  "OIDC_CLIENT_SECRET",
+  "SMTP_URL",
+  "SMTP_OAUTH_CLIENT_SECRET",
+  "SMTP_OAUTH_REFRESH_TOKEN",
+] as const;
 
 /** The folder of the embedded database in DATA_DIR. */
 export const DATABASE_DIRECTORY = "postgres";
@@ -244,12 +260,7 @@ function conflictsIn(env: Variables): ConfigProblem[] {
   const redirect = env.OIDC_REDIRECT_URI && new URL(env.OIDC_REDIRECT_URI);
   if (redirect && env.WEB === "on" && redirect.pathname !== "/")
     report("OIDC_REDIRECT_URI", `must be the address of the web app without a path: ${redirect.origin}/`);
-  if (env.SMTP_URL && !env.SMTP_FROM) report("SMTP_FROM", "is needed for e-mail: the address from which it is sent");
-  if (env.SMTP_URL && !env.PUBLIC_URL && !env.OIDC_REDIRECT_URI)
-    report(
-      "PUBLIC_URL",
-      "is needed for the links in e-mails: the address of the web app, such as https://rotunda.example.org",
-    );
+  if (env.SMTP_URL) checkMailVariables(readSmtpUrl(env.SMTP_URL, isLoopback)!, env, report);
   if (env.PUBLIC_URL && new URL(env.PUBLIC_URL).pathname !== "/")
     report("PUBLIC_URL", "must be the address of the web app without a path");
   return problems;
@@ -285,7 +296,7 @@ function configOf(env: Variables): Config {
     sharedReads: env.SHARED_READS === "on",
     webhooks: env.WEBHOOKS === "on",
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
-    mail: mailSettings(env),
+    mail: env.SMTP_URL ? mailSettings(readSmtpUrl(env.SMTP_URL, isLoopback)!, env) : null,
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
     commentRate: env.COMMENT_RATE,
@@ -314,12 +325,6 @@ function providerSettings(env: Variables): ProviderSettings | null {
     redirectUri: new URL(env.OIDC_REDIRECT_URI!).href,
     name: env.OIDC_NAME ?? issuer.hostname,
   };
-}
-
-function mailSettings({ SMTP_URL: url, SMTP_FROM, PUBLIC_URL, OIDC_REDIRECT_URI }: Variables): MailSettings | null {
-  const webApp = PUBLIC_URL ?? OIDC_REDIRECT_URI;
-  if (!url || !SMTP_FROM || !webApp) return null;
-  return { server: readSmtpUrl(url, isLoopback)!, sender: readSender(SMTP_FROM)!, origin: new URL(webApp).origin };
 }
 
 /** Several nodes can share a PostgreSQL server, but not the embedded database. */

@@ -214,7 +214,7 @@ export const REASONS = {
   PERSON_HAS_DELEGATION: "The person already belongs to a delegation.",
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
   MAIL_OFF: "E-mail is not set up on this server.",
-  ADDRESS_INVALID: "The text is not exactly one e-mail address.",
+  ADDRESS_INVALID: "The text is not exactly one e-mail address, or has other than ASCII before the @.",
   CANNOT_BE_INVITED: "The person has no e-mail address, or has left the conference.",
   SINGLE_SIGN_ON_OFF: "Single sign-on is not set up on this server.",
   TOO_MANY_API_TOKENS: "The conference has the maximum number of valid API tokens.",

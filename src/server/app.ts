@@ -87,7 +87,7 @@ export async function createApp(
   const services = createServices(infrastructure, (message, err) => log.error({ err }, message), simulation, intervals);
   await services.prepare();
   const hub = makeHub(infrastructure, services, log, intervals);
-  const monitoring = await startMonitoring(config, infrastructure, log);
+  const monitoring = await startMonitoring(config, infrastructure, services, log);
   const common = commonOptions(config, infrastructure, services, log, monitoring.observers);
   const sequencer = new Sequencer(database, trailTerms(keys, packageVersion()), common.log);
   const sharedReads = makeSharedReads(infrastructure, common);

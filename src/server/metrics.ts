@@ -1,4 +1,5 @@
 import { collectDefaultMetrics, Counter, Gauge, type Registry } from "prom-client";
+import type { QueueMetrics } from "../domain/mail/queue-state.js";
 import type { LiveCounters } from "../event-log/counters.js";
 import type { SharedReads } from "../platform/http/shared-reads.js";
 
@@ -7,6 +8,7 @@ export interface MetricSources {
   readonly sockets: { readonly size: number; readonly closedSlow: number };
   readonly sharedReads: SharedReads;
   readonly trail: { readonly lag: number; readonly entries: number };
+  readonly mail: { readonly metrics: QueueMetrics };
   /** The numbers of connections in the database pool. */
   readonly pool: () => { readonly total: number; readonly idle: number; readonly waiting: number };
 }
@@ -30,7 +32,7 @@ const TOTALS: readonly (readonly [keyof LiveCounters, string, string])[] = [
  */
 export function createMetrics(
   registry: Registry,
-  { live, sockets, sharedReads, trail, pool }: MetricSources,
+  { live, sockets, sharedReads, trail, mail, pool }: MetricSources,
 ): () => Promise<string> {
   const total = (name: string, help: string, value: () => number): void => {
     new Counter({
@@ -73,6 +75,8 @@ export function createMetrics(
     "How long the oldest event has waited for its audit trail entry, at the last check.",
     () => trail.lag,
   );
+  gauge("mails_waiting", "Mails in the queue of all nodes.", () => mail.metrics.waitingCount);
+  gauge("mail_pause_seconds", "How long the queue of mails has been paused; else 0.", () => mail.metrics.pauseSeconds);
   gauge("subscriptions_active", "Subscriptions on this node.", () => live.subscribers);
   gauge("topics_watched", "Topics of the event log with subscribers on this node.", () => live.topics);
   gauge("ws_connections", "Open WebSockets and streams of server-sent events.", () => sockets.size);

@@ -3,6 +3,8 @@ import type { Pool } from "pg";
 import type { Logger } from "pino";
 import { Registry } from "prom-client";
 import type { Config } from "../config.js";
+import { MailSender } from "../domain/mail/mail-sender.service.js";
+import type { Services } from "../platform/graphql/context.js";
 import { mayReadMetrics } from "../platform/http/network.js";
 import { requestLog } from "../platform/monitoring/request-log.js";
 import { requestMetrics } from "../platform/monitoring/request-metrics.js";
@@ -14,12 +16,17 @@ import { createMetrics, type MetricSources } from "./metrics.js";
 export interface Monitoring {
   readonly observers: readonly RequestObserver[];
   /** Returns the function that serves metrics; see `mayReadMetrics` for who may read them. */
-  metricsOf(sources: Omit<MetricSources, "pool">): (request: IncomingMessage) => Promise<string | null>;
+  metricsOf(sources: Omit<MetricSources, "mail" | "pool">): (request: IncomingMessage) => Promise<string | null>;
   /** Call it after the last request. */
   close(): Promise<void>;
 }
 
-export async function startMonitoring(config: Config, { database }: Infrastructure, log: Logger): Promise<Monitoring> {
+export async function startMonitoring(
+  config: Config,
+  { database }: Infrastructure,
+  services: Services,
+  log: Logger,
+): Promise<Monitoring> {
   const registry = new Registry();
   const traces = config.otlpEndpoint
     ? (await import("../platform/monitoring/traces.js")).startTraces(config.otlpEndpoint, (text) => log.warn(text))
@@ -32,6 +39,7 @@ export async function startMonitoring(config: Config, { database }: Infrastructu
       const { master: pool } = database.source.driver as unknown as { master: Pool };
       const text = createMetrics(registry, {
         ...sources,
+        mail: services.get(MailSender),
         pool: () => ({ total: pool.totalCount, idle: pool.idleCount, waiting: pool.waitingCount }),
       });
       return async (request) => (mayReadMetrics(request, config.metricsToken) ? text() : null);

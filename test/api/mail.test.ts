@@ -32,6 +32,9 @@ it("lets only the people of the secretariat set and read addresses, and send mai
     });
   const list = { address: "a@example.org, b@example.org" };
   expect((await desk.setContact("Head of ZM", list)).reason).toBe("ADDRESS_INVALID");
+  expect((await desk.setContact("Head of ZM", { address: "josé@example.org" })).message).toMatch(
+    /Accents .* before the @/,
+  );
   expect((await desk.invite({ status: "LEFT" })).reason).toBe("VALUE_INVALID");
 });
 

@@ -90,3 +90,16 @@ export function redeem(server: TestServer, token: string, idempotencyKey?: strin
 export function requestLink(server: TestServer, token: string): Promise<any> {
   return server.client().mutate("requestMailLink", { token }, "isQueued");
 }
+
+/** Waits until the queue is paused, no mail is on its way and no probe is due. */
+export async function waitForPause(server: TestServer): Promise<void> {
+  const paused = `SELECT FROM mail_queue WHERE resumes_at > now()
+    AND NOT EXISTS (SELECT FROM mail WHERE lease_id IS NOT NULL OR admits_untried AND last_attempt_at IS NULL)`;
+  await eventually(async () => (await server.sql(paused)).length > 0, 20_000, "a pause");
+}
+
+/** Removes all mails, the pause and the lease. */
+export async function resetQueue(server: TestServer): Promise<void> {
+  await server.sql(`UPDATE mail_queue SET sender_id = NULL, leased_until = NULL, next_slot_at = NULL,
+    pause_reason = NULL, paused_at = NULL, resumes_at = NULL; DELETE FROM mail`);
+}

@@ -1,4 +1,4 @@
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import PostalMime, { type Email } from "postal-mime";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { eventually } from "./eventually.js";
@@ -24,6 +24,10 @@ export class TestSmtpServer {
   readonly slow = new Set<string>();
   /** The mails that wait for `release()`. */
   readonly held: { readonly mail: ReceivedMail; readonly accept: () => void }[] = [];
+  /** Returns the reply with which a mail is refused after it was read, such as "454 Throttling failure"; null accepts it. */
+  refusal: (address: string) => string | null = () => null;
+  /** The names with which clients have greeted, one for each sign-in. */
+  readonly signIns: string[] = [];
   port = 0;
   private server: SMTPServer | null = null;
 
@@ -37,17 +41,23 @@ export class TestSmtpServer {
       disabledCommands: ["STARTTLS"],
       disableReverseLookup: true,
       closeTimeout: 1,
+      allowInsecureAuth: true,
+      onAuth: ({ username }, { hostNameAppearsAs }, done) => {
+        this.signIns.push(hostNameAppearsAs);
+        done(null, { user: username });
+      },
       onRcptTo: ({ address }, _session, done) => {
         const responseCode = this.refused.get(address);
         done(responseCode ? Object.assign(new Error(`<${address}>: mailbox unavailable`), { responseCode }) : null);
       },
       onData: (stream, { envelope }, done) => {
         const recipients = envelope.rcptTo.map(({ address }) => address);
-        void stream.toArray().then((chunks) => this.receive(Buffer.concat(chunks), recipients, () => done()), done);
+        void stream.toArray().then((chunks) => this.receive(Buffer.concat(chunks), recipients, done), done);
       },
       ...this.options,
     });
     server.on("error", () => undefined); // servers under test are killed in the middle of a mail
+    server.server.on("connection", (socket: Socket) => socket.setNoDelay()); // or each mail waits for a delayed ACK
     await new Promise<void>((resolve) => server.listen(this.port, "127.0.0.1", resolve));
     this.port = (server.server.address() as AddressInfo).port;
     this.server = server;
@@ -85,12 +95,14 @@ export class TestSmtpServer {
     for (const { accept } of this.held.splice(0)) accept();
   }
 
-  private async receive(raw: Buffer, recipients: readonly string[], confirm: () => void): Promise<void> {
+  private async receive(raw: Buffer, recipients: readonly string[], confirm: (error?: Error) => void): Promise<void> {
     const email = await PostalMime.parse(raw);
     const [link = "", path = "", token = ""] =
       /^https?:\/\/[^/]+(\/\w+#invitation=(\S+))$/m.exec(email.text ?? "") ?? [];
     const mail = { ...email, recipients, link, path, token };
     const accept = (): void => {
+      const reply = this.refusal(recipients[0]!);
+      if (reply) return confirm(Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) }));
       this.mails.push(mail);
       confirm();
     };

@@ -1,5 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { checkConfig, readConfig } from "../../src/config.js";
+import { greetingName } from "../../src/domain/mail/mail-settings.rules.js";
 
 const VALID = {
   SMTP_URL: "smtp://rotunda:p%40ss@mail.example.org",
@@ -12,6 +13,9 @@ it("reads the settings of e-mail, which is off without SMTP_URL", () => {
   expect(readConfig(VALID).mail).toEqual({
     server: { host: "mail.example.org", port: 587, tls: "starttls", login: { user: "rotunda", pass: "p@ss" } },
     sender: { name: "Rivers, Secretariat", address: "conference@example.org" },
+    oauth: null,
+    replyTo: null,
+    rate: null,
     origin: "https://rotunda.example.org",
   });
 });
@@ -40,6 +44,11 @@ it.each([
   ["SMTP_URL", "smtp://rotunda:hidden#1@mail.example.org"],
   ["SMTP_URL", "smtp://rotunda:hidden%@mail.example.org"],
   ["SMTP_URL", "smtp://rotunda:hidden@mail.example.org?debug=true"],
+  ["SMTP_URL", "smtp://rotunda@mail.example.org"],
+  ["SMTP_RATE", "0"],
+  ["SMTP_RATE", "30/min"],
+  ["SMTP_REPLY_TO", "Secretariat"],
+  ["SMTP_OAUTH_TOKEN_URL", "http://login.example.org/token"],
   ["SMTP_FROM", ""],
   ["SMTP_FROM", "a@example.org, b@example.org"],
   ["PUBLIC_URL", ""],
@@ -48,4 +57,21 @@ it.each([
 ])("refuses %s=%s, and quotes no password", (variable, value) => {
   const { problems } = checkConfig({ ...VALID, [variable]: value });
   expect(problems).toEqual([{ variable, message: expect.not.stringContaining("hidden") }]);
+});
+
+it("names what OAuth 2 still needs", () => {
+  const { problems } = checkConfig({ ...VALID, SMTP_OAUTH_CLIENT_ID: "rotunda" });
+  expect(problems.map(({ variable }) => variable)).toEqual([
+    "SMTP_OAUTH_TOKEN_URL",
+    "SMTP_OAUTH_CLIENT_SECRET",
+    "SMTP_URL",
+  ]);
+});
+
+it.each([
+  ["https://rotunda.example.org:8443", "rotunda.example.org"],
+  ["http://127.0.0.1:4000", "[127.0.0.1]"],
+  ["http://[::1]", "[IPv6:::1]"],
+])("greets for %s as %s", (origin, name) => {
+  expect(greetingName(origin)).toBe(name);
 });

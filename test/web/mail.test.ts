@@ -86,6 +86,14 @@ describeInBrowser("invitations by e-mail", () => {
       await expectCount(phone.locator(".mail-recipients > li"), 1);
       await expectNoSidewaysScroll(phone, "the list");
     });
+
+    await step("a limit of the sending account shows as a pause", async () => {
+      smtp.refused.clear();
+      smtp.refusal = () => "550 5.4.5 Daily user sending limit exceeded";
+      await press("Try the undelivered again (1)");
+      await page.getByText(/^Sending is paused: the sending account has reached its limit.*Next attempt/).waitFor();
+      smtp.refusal = () => null;
+    });
     expect(environment.errors).toEqual([]);
   });
 

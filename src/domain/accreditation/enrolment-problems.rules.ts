@@ -20,7 +20,10 @@ export const PROBLEMS = {
   HEAD_REPEATED: ["function", "Line {detail} names the head already. List only one head."],
   OLD_HEAD_MISSING: ["function", "{detail} heads the delegation. List this person too, with another function."],
   NEW_HEAD_MISSING: ["function", "This is the head of the delegation. List the new head too."],
-  EMAIL_INVALID: ["email", "This is not one e-mail address. Write exactly one, such as name@example.org."],
+  EMAIL_INVALID: [
+    "email",
+    "This is not one e-mail address. Write exactly one, such as name@example.org. Accents and non-Latin letters before the @ are not supported.",
+  ],
   EMAIL_REPEATED: [
     "email",
     "The list has this address in line {detail} already. Each person needs an address of their own.",

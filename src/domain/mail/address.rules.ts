@@ -2,7 +2,8 @@ import { domainToASCII } from "node:url";
 import { withoutInvisible } from "../../platform/kernel/text.js";
 
 /** What to tell somebody whose text `readAddress` does not accept. */
-export const ADDRESS_PROBLEM = "This is not one e-mail address. Write exactly one, such as name@example.org.";
+export const ADDRESS_PROBLEM =
+  "This is not one e-mail address. Write exactly one, such as name@example.org. Accents and non-Latin letters before the @ are not supported.";
 
 /** The limits of RFC 5321. */
 const MAXIMUM_LENGTH = 254;

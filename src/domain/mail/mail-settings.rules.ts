@@ -2,7 +2,12 @@ import { readAddress } from "./address.rules.js";
 
 export interface MailSettings {
   readonly server: SmtpAddress;
+  /** Null: the user signs in with a password. */
+  readonly oauth: OAuthSettings | null;
   readonly sender: Mailbox;
+  readonly replyTo: Mailbox | null;
+  /** The most mails in a minute, of all nodes together; null for no limit. */
+  readonly rate: number | null;
   /** The origin of the web app, with which every link begins. */
   readonly origin: string;
 }
@@ -11,7 +16,16 @@ export interface SmtpAddress {
   readonly host: string;
   readonly port: number;
   readonly tls: "implicit" | "starttls" | "off";
+  /** With OAuth 2, `pass` is empty. */
   readonly login: { readonly user: string; readonly pass: string } | null;
+}
+
+export interface OAuthSettings {
+  readonly tokenUrl: string;
+  readonly clientId: string;
+  readonly clientSecret: string;
+  readonly refreshToken: string | null;
+  readonly scope: string | null;
 }
 
 export interface Mailbox {
@@ -29,7 +43,7 @@ export function readSmtpUrl(text: string, isLoopback: (host: string) => boolean)
   const isImplicit = protocol === "smtps:";
   if ((!isImplicit && protocol !== "smtp:") || hostname === "" || pathname.length > 1 || hash !== "") return null;
   if (search !== "" && (isImplicit || search !== "?tls=off")) return null;
-  if ((username === "") !== (password === "")) return null;
+  if (username === "" && password !== "") return null;
   const host = hostname.replaceAll(/[[\]]/g, "");
   const withoutImplicit = search !== "" || isLoopback(host) ? "off" : "starttls";
   try {
@@ -44,9 +58,15 @@ export function readSmtpUrl(text: string, isLoopback: (host: string) => boolean)
   }
 }
 
-/** Reads SMTP_FROM, an address with or without a name; null if it is not valid. */
+/** Reads SMTP_FROM or SMTP_REPLY_TO, an address with or without a name; null if it is not valid. */
 export function readSender(text: string): Mailbox | null {
   const address = readAddress(text);
   const name = text.slice(0, Math.max(text.indexOf("<"), 0)).trim();
   return address === null ? null : { name: name.replace(/^"(.*)"$/, "$1"), address };
+}
+
+/** The name for EHLO. RFC 5321 puts an IP address in brackets. */
+export function greetingName(origin: string): string {
+  const { hostname } = new URL(origin);
+  return /^[\d.]+$/.test(hostname) ? `[${hostname}]` : hostname.replace("[", "[IPv6:");
 }

@@ -12,8 +12,8 @@ import { delegationByParticipation } from "../conference/delegations/delegation.
 import { Participation } from "../conference/participation.entity.js";
 import { type DemoMailbox, KEPT_DEMO_MAILS } from "./demo-mailbox.service.js";
 import { RecipientStatus } from "./mail.enums.js";
-import { recipientById, recipientCounts, RECIPIENTS } from "./mail.loaders.js";
-import { DemoMail, MailRecipient, RecipientCount } from "./mail.types.js";
+import { pauseByConference, recipientById, recipientCounts, RECIPIENTS } from "./mail.loaders.js";
+import { DemoMail, MailPause, MailRecipient, RecipientCount } from "./mail.types.js";
 
 const MAXIMUM_SEARCH_LENGTH = 254;
 const ONLY_SECRETARIAT = "null for everybody except the people of the secretariat";
@@ -92,6 +92,15 @@ export class ConferenceMailResolver {
   })
   mailRecipientCounts(@Root() { id }: Conference, @Ctx() context: Context): Promise<RecipientCount[]> {
     return context.load(recipientCounts, id);
+  }
+
+  @guard(mayReadMail)
+  @FieldResolver(() => MailPause, {
+    nullable: true,
+    description: `The pause that holds up invitations or reminders of this conference. Null if there is none, and ${ONLY_SECRETARIAT}.`,
+  })
+  async mailPause(@Root() { id }: Conference, @Ctx() context: Context): Promise<MailPause | null> {
+    return this.hasMailServer ? context.load(pauseByConference, id) : null;
   }
 
   @guard(mayReadMail)

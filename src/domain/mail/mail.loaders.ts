@@ -2,7 +2,7 @@ import type { Reader } from "../../platform/database/database.js";
 import { orderByKey } from "../../platform/graphql/context.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import { RecipientStatus } from "./mail.enums.js";
-import type { MailRecipient, RecipientCount } from "./mail.types.js";
+import type { MailPause, MailRecipient, RecipientCount } from "./mail.types.js";
 
 const HAS_LEFT = `a.suspended_at IS NOT NULL OR NOT p.is_secretariat AND NOT p.is_credentials_officer
   AND (SELECT bool_and(withdrawn_at IS NOT NULL) FROM delegate WHERE participation_id = p.id)
@@ -36,7 +36,8 @@ export async function recipientById(reader: Reader, ids: readonly string[]): Pro
   const rows: MailRecipient[] = await reader.read((tx) =>
     tx.query(
       `SELECT id, address, language, status, kind AS "lastKind", last_attempt_at AS "lastAttemptAt",
-         next_attempt_at AS "nextAttemptAt", failure, reply, coalesce((conference_id, lower(address)) IN (
+         CASE WHEN next_attempt_at IS NOT NULL THEN greatest(next_attempt_at, (SELECT resumes_at FROM mail_queue)) END AS "nextAttemptAt",
+         failure, reply, coalesce((conference_id, lower(address)) IN (
            SELECT p.conference_id, lower(k.address) FROM contact k JOIN participation p ON p.id = k.participation_id
            WHERE p.conference_id IN (SELECT conference_id FROM participation WHERE id = ANY($1))
            GROUP BY 1, 2 HAVING count(*) > 1), false) AS "isAddressShared"
@@ -61,4 +62,17 @@ export async function recipientCounts(reader: Reader, conferenceIds: readonly st
       count: rows.find((row) => row.id === id && row.status === status)?.count ?? 0,
     })),
   );
+}
+
+/** Null unless mails of the secretariat wait: otherwise a pause would show that somebody has asked for a new link. */
+export async function pauseByConference(reader: Reader, ids: readonly string[]): Promise<(MailPause | null)[]> {
+  const rows: (MailPause & { id: string })[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT f.id, q.pause_reason AS reason, q.resumes_at AS "nextAttemptAt" FROM mail_queue q, conference f
+       WHERE q.pause_reason IS NOT NULL AND f.id = ANY($1) AND NOT f.is_demo
+         AND EXISTS (SELECT FROM ${RECIPIENTS} r WHERE conference_id = f.id AND status = 'WAITING')`,
+      [ids],
+    ),
+  );
+  return orderByKey(ids, rows, ({ id }) => id);
 }

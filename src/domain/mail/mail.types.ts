@@ -1,7 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { MailFailure, MailKind, RecipientStatus } from "./mail.enums.js";
+import { MailFailure, MailKind, MailPauseReason, RecipientStatus } from "./mail.enums.js";
 
 @ObjectType({
   description: "A participant with the e-mail address and the last invitation or reminder. Only for the secretariat.",
@@ -44,6 +44,18 @@ export class MailRecipient {
     description: "The words of the mail server, if the failure is REFUSED or DEFERRED; otherwise null.",
   })
   reply!: string | null;
+}
+
+@ObjectType({
+  description: "A pause of all mails. None is given up during it, and it ends by itself when its reason is gone.",
+})
+@guard(inherited)
+export class MailPause {
+  @Field(() => MailPauseReason, { description: "Why mails wait." })
+  reason!: MailPauseReason;
+
+  @Field(() => Date, { description: "When the mail server is tried again." })
+  nextAttemptAt!: Date;
 }
 
 @ObjectType({ description: "How many participants have a status." })

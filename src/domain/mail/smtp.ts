@@ -1,95 +1,106 @@
 import type { SMTPTransportOptions, Transporter } from "nodemailer";
 import { languageTag } from "../../platform/graphql/locale.js";
 import type { Message } from "./compose-mail.rules.js";
-import { MailFailure } from "./mail.enums.js";
-import type { MailSettings, SmtpAddress } from "./mail-settings.rules.js";
+import { fetchAccessToken } from "./fetch-access-token.js";
+import { greetingName, type MailSettings } from "./mail-settings.rules.js";
+import { IDLE_SECONDS } from "./queue-state.js";
+import { failureOf, type SendFailure, type SmtpError } from "./send-failure.rules.js";
 
-/** Why the mail server has not accepted a mail. */
-export interface SendFailure {
-  readonly failure: MailFailure;
-  /** What the server said about this recipient or this mail. It can quote the address, so it must not be logged. */
-  readonly reply: string | null;
-  /** For the log: only codes. */
-  readonly cause: string;
-  /** The server may have taken the mail without confirming it. */
-  readonly isUncertain: boolean;
-}
+/** Microsoft 365 allows no more for one mailbox. */
+export const MAXIMUM_CONNECTIONS = 3;
+const MAILS_PER_CONNECTION = 100;
+/** Shorter than an attempt. */
+const CONNECT_MS = 30_000;
 
-/** The fields of nodemailer's errors. */
-interface SmtpError {
-  readonly code?: string;
-  readonly command?: string;
-  readonly syscall?: string;
-  readonly response?: string;
-  readonly responseCode?: number;
-}
+/** The connections of this node to the mail server. They are opened when a mail needs one. */
+export class SmtpPool {
+  private transport: Promise<Transporter> | null = null;
+  /** The signals of the mails that have got a signed-in connection. */
+  private readonly begun = new WeakSet<object>();
 
-const MAXIMUM_REPLY_LENGTH = 300;
-const AUTHENTICATION_REQUIRED = 530;
+  constructor(private readonly settings: MailSettings) {}
 
-/** Hands one mail to the mail server, on a connection of its own. Returns null if the server has accepted it. */
-export async function sendBySmtp(
-  { server, sender }: MailSettings,
-  { to, subject, text, html, language }: Message,
-  signal: AbortSignal,
-): Promise<SendFailure | null> {
-  const transport = await openTransport(server);
-  const headers = { "Auto-Submitted": "auto-generated", "Content-Language": languageTag(language) };
-  try {
-    const envelope = { from: sender.address, to: to.address };
-    await transport.sendMail({ envelope, from: sender, to, subject, text, html, headers, signal });
-    return null;
-  } catch (error) {
-    return failureOf(error as SmtpError, signal.aborted);
+  /** Returns null if the mail server has accepted the mail. */
+  async send({ to, subject, text, html, language }: Message, signal: AbortSignal): Promise<SendFailure | null> {
+    const { sender: from, replyTo } = this.settings;
+    const transport = await (this.transport ??= this.open());
+    const headers = { "Auto-Submitted": "auto-generated", "Content-Language": languageTag(language) };
+    const envelope = { from: from.address, to: to.address };
+    try {
+      await transport.sendMail({
+        envelope,
+        from,
+        to,
+        ...(replyTo && { replyTo }),
+        subject,
+        text,
+        html,
+        headers,
+        signal,
+      });
+      return null;
+    } catch (error) {
+      return failureOf(error as SmtpError, this.begun.has(signal));
+    }
+  }
+
+  /** The next mail connects and signs in again. */
+  async close(): Promise<void> {
+    const { transport } = this;
+    this.transport = null;
+    (await transport)?.close();
+  }
+
+  private async open(): Promise<Transporter> {
+    // Servers without e-mail and the commands do not load the library.
+    const { createTransport } = await import("nodemailer");
+    const transport = createTransport({
+      ...connectionOptions(this.settings, CONNECT_MS),
+      pool: true,
+      maxConnections: MAXIMUM_CONNECTIONS,
+      maxMessages: MAILS_PER_CONNECTION,
+      idleTimeout: IDLE_SECONDS * 1_000,
+    });
+    // The error of a lost connection does not say how far the mail has come. The pool renders it only after the sign-in.
+    transport.use("stream", ({ message, data }, done) => {
+      message.processFunc((stream) => {
+        this.begun.add(data.signal!);
+        return stream;
+      });
+      done();
+    });
+    return transport;
   }
 }
 
 /** Connects and signs in without sending anything. Throws if that fails. */
-export async function verifySmtp({ server }: MailSettings, timeout: number): Promise<void> {
-  const timeouts = {
-    dnsTimeout: timeout,
-    connectionTimeout: timeout,
-    greetingTimeout: timeout,
-    socketTimeout: timeout,
-  };
-  await (await openTransport(server, timeouts)).verify();
+export async function verifySmtp(settings: MailSettings, timeout: number): Promise<void> {
+  const { createTransport } = await import("nodemailer");
+  await createTransport({ ...connectionOptions(settings, timeout), socketTimeout: timeout }).verify();
 }
 
-async function openTransport(
-  { host, port, tls, login }: SmtpAddress,
-  timeouts: SMTPTransportOptions = {},
-): Promise<Transporter> {
-  // Servers without e-mail and the commands do not load the library.
-  const { createTransport } = await import("nodemailer");
-  return createTransport({
-    ...timeouts,
+function connectionOptions(settings: MailSettings, timeout: number): SMTPTransportOptions {
+  const { host, port, tls } = settings.server;
+  return {
     host,
     port,
+    name: greetingName(settings.origin),
     secure: tls === "implicit",
     requireTLS: tls === "starttls",
     ignoreTLS: tls === "off",
-    ...(login && { auth: login }),
-  });
+    auth: authOptions(settings),
+    dnsTimeout: timeout,
+    connectionTimeout: timeout,
+    greetingTimeout: timeout,
+  };
 }
 
-function failureOf(error: SmtpError, isAborted: boolean): SendFailure {
-  const { code, command, syscall, response = "", responseCode } = error;
-  const cause = [code, command, syscall, responseCode].filter(Boolean).join(" ");
-  if (!responseCode) {
-    const failure = isAborted || code === "ETIMEDOUT" ? MailFailure.TIMED_OUT : MailFailure.CONNECTION_FAILED;
-    return { failure, reply: null, cause, isUncertain: syscall !== "connect" && code !== "EDNS" && code !== "ETLS" };
-  }
-  if ((command !== "RCPT TO" && command !== "DATA") || responseCode === AUTHENTICATION_REQUIRED)
-    return { failure: MailFailure.SERVER_REFUSED, reply: null, cause, isUncertain: false };
-  // Filters quote the link that they dislike. It is deleted after a refusal, so it signs nobody in.
-  const reply = response
-    .replaceAll(/[\s\p{Cc}]+/gu, " ")
-    .slice(0, MAXIMUM_REPLY_LENGTH)
-    .toWellFormed();
+function authOptions({ server: { login }, oauth }: MailSettings): SMTPTransportOptions["auth"] {
+  if (!login || !oauth) return login ?? undefined;
   return {
-    failure: responseCode >= 500 ? MailFailure.REFUSED : MailFailure.DEFERRED,
-    reply,
-    cause,
-    isUncertain: false,
+    type: "OAuth2",
+    user: login.user,
+    // Sign-ins are rare, so each gets a new token.
+    provisionCallback: (_user, _renew, done) => void fetchAccessToken(oauth).then((token) => done(null, token), done),
   };
 }

@@ -9,6 +9,7 @@ import {
 import type { RecipientStatus } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
+import { useTimes } from "../../../parts/app-context.js";
 import { Confirmation } from "../../../parts/confirmation.js";
 import { lazy } from "../../../parts/lazy.js";
 import { LoadingContent } from "../../../parts/loading.js";
@@ -26,9 +27,10 @@ export default function Mail({ id, path }: { readonly id: string; readonly path:
 
 function MailDesk({ id }: { readonly id: string }) {
   const { data, error, reload } = usePolledQuery(SecretariatMailDocument, { id }, REFRESH_SECONDS);
+  const times = useTimes();
   const conference = data?.conference;
   if (!conference?.mailRecipientCounts) return <LoadingContent error={error} retry={reload} />;
-  const { hasMail, workingLanguages, mailRecipientCounts, demoMails } = conference;
+  const { hasMail, workingLanguages, mailRecipientCounts, mailPause, demoMails } = conference;
   const counts = Object.fromEntries(mailRecipientCounts.map(({ status, count }) => [status, count])) as Counts;
   return (
     <>
@@ -37,6 +39,12 @@ function MailDesk({ id }: { readonly id: string }) {
       {!hasMail && (
         <p className="notice is-warning">
           {t("mail.off")} <Link href={`/conference/${id}/badges`}>{t("desk.badges")}</Link>
+        </p>
+      )}
+      {mailPause && (
+        <p className="notice is-warning" role="status">
+          {t(`mail.pause.${mailPause.reason}`)} {t("mail.pauseWords")}{" "}
+          {t("mail.nextAttempt", { at: times.moment(mailPause.nextAttemptAt) })}
         </p>
       )}
       {demoMails && (
