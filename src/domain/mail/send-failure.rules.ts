@@ -32,9 +32,10 @@ const AUTHENTICATION_REQUIRED = 530;
 // Providers use the same codes for the account and for a recipient, so the words have to decide too.
 const ENHANCED_CODE = /^\d{3}[ -]([45]\.\d{1,3}\.\d{1,3})\b/;
 /** With its last part, Microsoft 365 also says that the mailbox of the sender is full. */
-const ACCOUNT_LIMIT = /(sending|relay|submission) ?(limit|quota|rate)|Submission\.Exception:QuotaExceeded/i;
+const ACCOUNT_LIMIT =
+  /(sending|relay|submission) ?(limit|quota|rate)|(daily|hourly) (limit|quota)|Submission\.Exception:QuotaExceeded/i;
 const ABOUT_SENDER =
-  /^\d{3}[ -]\d\.1\.[78]\b|sender (address|verify|identity)|client host|SendAsDenied|send as this|OutboundSpam|relay(ing)? (access )?(denied|not permitted)|unable to relay|sending (is )?(paused|suspended|disabled)|unauthenticated/i;
+  /^\d{3}[ -]\d\.1\.[78]\b|sender (address|verify|identity)|client host|SendAsDenied|send as this|OutboundSpam|relay(ing)? (access )?(denied|not permitted)|unable to relay|sending (is )?(paused|suspended|disabled)|unauthenticated|address is not verified/i;
 const ABOUT_RECIPIENT =
   /^\d{3}[ -]\d\.(1\.\d+|2\.[1-3]|3\.4)\b|mailbox|inbox|over ?quota|storage|\bdisk\b|\bsize\b|\bhops?\b|receiv(e|ing)\b|(this|that) (recipient|address)|gr[ae]y-?list/i;
 const ANY_LIMIT =
@@ -80,6 +81,9 @@ function reasonAfterRecipient(words: string, responseCode: number, command?: str
   if (ABOUT_SENDER.test(words)) return ANY_LIMIT.test(words) ? LIMIT_REACHED : SENDER_REFUSED;
   if (ABOUT_RECIPIENT.test(words)) return null;
   if (ANY_LIMIT.test(words)) return LIMIT_REACHED;
+  if (responseCode === CLOSING) return SERVER_UNAVAILABLE;
+  // Greylisting puts off each mail once with this code. Each probe is another mail, so it would not end a pause.
+  if (ENHANCED_CODE.exec(words)?.[1] === "4.7.1") return null;
   // After RCPT TO, the server has accepted the recipient, and the rest is alike in all mails.
-  return responseCode === CLOSING || (responseCode < 500 && command !== "RCPT TO") ? SERVER_UNAVAILABLE : null;
+  return responseCode < 500 && command !== "RCPT TO" ? SERVER_UNAVAILABLE : null;
 }
