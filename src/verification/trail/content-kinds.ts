@@ -60,7 +60,7 @@ export const CONTENT_KINDS: readonly ContentKind[] = [
     table: "amendment",
     condition: `x.recommendation_id IN ${TEXTS}`,
     values: `x.changes, x.amended_text, x.edits, x.place, x.after_paragraph_id, x.paragraph_kind,
-      CASE WHEN x.settled_at IS NOT NULL THEN x.state END`,
+      CASE WHEN x.settled_at IS NOT NULL THEN jsonb_build_array(x.state, x.base_version) END`,
     text: "x.recommendation_id",
     canChange: true,
     isErased: `x.recommendation_id IN ${ERASED_DRAFTS} OR x.id IN ${ERASED_AMENDMENTS}`,

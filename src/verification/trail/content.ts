@@ -13,9 +13,17 @@ interface Content {
   readonly hash: string | null;
   readonly isErased: boolean | null;
   /** Null if no entry recorded it. */
-  readonly changes: readonly { readonly before: string | null; readonly after: string }[] | null;
-  /** Whether a release up to 0.3.0, which recorded no content, may have created it or changed it since it was recorded. */
-  readonly isOfEarlierRelease: boolean;
+  readonly changes: readonly Change[] | null;
+  /** Whether a release up to 0.3.0, which recorded no content, has worked on the conference. */
+  readonly hasEarlierRelease: boolean;
+  /** The last entry in which such a release may have changed its text; -1 if there is none. */
+  readonly earlierUntil: number;
+}
+
+interface Change {
+  readonly number: number;
+  readonly before: string | null;
+  readonly after: string;
 }
 
 /** Compares what people read with the hashes that entries recorded, and notes what earlier releases have left unproved. */
@@ -28,14 +36,15 @@ export async function compareContent(
   const unproved = new Map<ContentKind, number>();
   const parameters = [chain.scope, [...chain.omitted], lagSeconds];
   for await (const content of stream<Content>(query, "audit_content", contentSql(chain.closed), parameters)) {
-    const { id, symbol, hash, changes, isErased, isOfEarlierRelease } = content;
+    const { id, symbol, hash, changes, isErased, hasEarlierRelease, earlierUntil } = content;
     const kind = CONTENT_KINDS.find((one) => one.kind === content.kind);
-    if (!kind || isErased || isAsRecorded(kind, content)) continue; // a later release can have more kinds
+    if (!kind || isErased || (changes && leadTo(kind, changes, hash))) continue; // a later release can have more kinds
     const name = `${kind.table} ${id}${symbol === null ? "" : ` (${symbol})`}: ${kind.covers}`;
+    const later = changes?.filter(({ number }) => number > earlierUntil) ?? [];
     if (hash === null) findings.add(`${name} were recorded, but are not in the tables.`);
-    else if (!changes && isOfEarlierRelease) unproved.set(kind, (unproved.get(kind) ?? 0) + 1);
+    else if (!changes && hasEarlierRelease) unproved.set(kind, (unproved.get(kind) ?? 0) + 1);
     else if (!changes) findings.add(`${name} are in the tables, but no entry recorded them.`);
-    else if (kind.canChange && isOfEarlierRelease)
+    else if (kind.canChange && leadTo(kind, later, hash))
       findings.note(`${name} are not proved. They have changed, and a release up to 0.3.0 has worked on this text.`);
     else findings.add(`${name} are not as the entries recorded them.`);
   }
@@ -49,8 +58,7 @@ export async function compareContent(
  * The result of each change must be the start of another one, or the content of today. This does not depend on the order
  * of entries, which is not fixed between topics.
  */
-function isAsRecorded({ canChange }: ContentKind, { hash, changes }: Content): boolean {
-  if (!changes) return false;
+function leadTo({ canChange }: ContentKind, changes: readonly Change[], hash: string | null): boolean {
   if (!canChange) return changes.every(({ after }) => after === hash);
   const starts = new Map([[hash, 1]]);
   for (const { before } of changes) starts.set(before, (starts.get(before) ?? 0) + 1);
@@ -69,10 +77,11 @@ const CURRENT = CONTENT_KINDS.map(
 const contentSql = (isClosed: boolean): string => `
   WITH events AS MATERIALIZED (
     SELECT number, kind, content::jsonb -> 'body' AS body, content::jsonb #> '{record,content}' AS changes FROM trail_entry
-    WHERE scope_id = $1 AND topic_id IS NOT NULL AND kind NOT IN ('VOTE_CAST', 'VOTE_CHANGED') AND content NOT LIKE '%"content":[]%'
+    WHERE scope_id = $1 AND topic_id IS NOT NULL AND kind NOT IN ('VOTE_CAST', 'VOTE_CHANGED', 'MOTION_VOTE_RECORDED')
+      AND content NOT LIKE '%"content":[]%'
     UNION ALL SELECT ${WAITING} + seq, kind, body, record -> 'content' FROM (${waitingEvents(isClosed)}) e
   ), recorded AS (
-    SELECT c ->> 'kind' AS kind, c ->> 'id' AS id, jsonb_agg(c) AS changes, min(number) AS first
+    SELECT c ->> 'kind' AS kind, c ->> 'id' AS id, jsonb_agg(c || jsonb_build_object('number', number)) AS changes
     FROM events, jsonb_array_elements(changes) c GROUP BY 1, 2
   ), earlier AS (
     SELECT coalesce(body ->> 'recommendationId', (SELECT recommendation_id::text FROM ballot WHERE id = (body ->> 'ballotId')::uuid)) AS text_id,
@@ -80,7 +89,7 @@ const contentSql = (isClosed: boolean): string => `
     FROM events WHERE changes IS NULL GROUP BY 1
   )
   SELECT kind, id, (SELECT symbol FROM recommendation t WHERE t.id = c.text_id), c.hash, c.is_erased AS "isErased", r.changes,
-    CASE WHEN r.changes IS NULL THEN EXISTS (SELECT FROM earlier) OR NOT EXISTS (SELECT FROM events WHERE kind = 'CONFERENCE_LOADED')
-      ELSE coalesce(e.last > r.first, false) END AS "isOfEarlierRelease"
+    EXISTS (SELECT FROM earlier) OR NOT EXISTS (SELECT FROM events WHERE kind = 'CONFERENCE_LOADED') AS "hasEarlierRelease",
+    coalesce(e.last, -1)::float8 AS "earlierUntil"
   FROM (${CURRENT}) c FULL JOIN recorded r USING (kind, id) LEFT JOIN earlier e ON e.text_id = c.text_id::text
   ORDER BY kind, id`;

@@ -40,6 +40,14 @@ const FAULTS = [
    WHERE r.state = 'ADOPTED' AND NOT EXISTS (${ADOPTIONS})
      AND (r.submitted_by_id IS NOT NULL OR EXISTS (SELECT FROM ballot WHERE recommendation_id = r.id))`,
 
+  `SELECT r.symbol, format('amendment %s is open, but applies to version %s', a.number, a.base_version)
+   FROM r JOIN amendment a ON a.recommendation_id = r.id WHERE a.settled_at IS NULL AND a.base_version <> r.current_version`,
+
+  `SELECT r.symbol, format('amendment %s was adopted for version %s, but applies to version %s', a.number, b.version_number, a.base_version)
+   FROM r JOIN amendment a ON a.recommendation_id = r.id,
+     LATERAL (SELECT version_number FROM ballot WHERE amendment_id = a.id ORDER BY opened_at DESC LIMIT 1) b
+   WHERE a.state = 'ADOPTED' AND a.base_version <> b.version_number`,
+
   `SELECT r.symbol, 'its erasure is recorded, but it has words' FROM r
    WHERE r.is_erased AND (r.title_translations <> '{}' OR EXISTS (
      SELECT FROM recommendation_version v JOIN paragraph_text t ON t.version_id = v.id WHERE v.recommendation_id = r.id AND t.text <> '${ERASED}'))`,

@@ -35,8 +35,8 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   paragraph_text: { proved: "version_id paragraph_id locale text" },
   amendment: {
     proved: `id recommendation_id round_table_id number kind paragraph_id after_paragraph_id place paragraph_kind text
-      amended_text parent_id state proposed_by_id submitted_by_id proposed_at edits changes`,
-    unread: "base_version reason settled_at alternatives before_adoption cited is_entered_by_staff",
+      amended_text parent_id state proposed_by_id submitted_by_id proposed_at edits changes base_version`,
+    unread: "reason settled_at alternatives before_adoption cited is_entered_by_staff",
   },
   ballot: {
     proved: `id round_table_id recommendation_id version_number version_hash question question_translations mode majority

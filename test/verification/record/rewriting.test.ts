@@ -172,7 +172,7 @@ describe("an amendment whose second target was changed", () => {
     expect(await about("findings")).toHaveLength(1);
   });
 
-  it("is only noted if a server of an earlier release has worked on its text since", async () => {
+  it("is only noted if a server of an earlier release has worked on its text since it was last recorded", async () => {
     const [own, other] = [await retargeted(), await retargeted()];
     await server.sql(`
       CREATE FUNCTION as_earlier_release() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.record = NEW.record - 'content'; RETURN NEW; END $$;
@@ -183,5 +183,10 @@ describe("an amendment whose second target was changed", () => {
     expect(await other.about("findings")).toHaveLength(1);
     const [{ symbol }] = await server.sql("SELECT symbol FROM recommendation WHERE id = $1", [own.textId]);
     expect((await verify()).findings.join()).not.toContain(symbol);
+
+    await agree(meeting.africa.chair, own.id);
+    expect(await own.about("findings")).toEqual([]);
+    await own.aimAt(3);
+    expect(await own.about("findings")).toHaveLength(1);
   });
 });

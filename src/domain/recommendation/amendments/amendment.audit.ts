@@ -16,5 +16,5 @@ export const AMENDMENT_CONTENT: AuditedContent = {
   kind: "amendment",
   table: "amendment",
   values: `x.changes, x.amended_text, x.edits, x.place, x.after_paragraph_id, x.paragraph_kind,
-    CASE WHEN x.settled_at IS NOT NULL THEN x.state END`,
+    CASE WHEN x.settled_at IS NOT NULL THEN jsonb_build_array(x.state, x.base_version) END`,
 };
