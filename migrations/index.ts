@@ -77,6 +77,7 @@ import { EraseDraftTitles1764000240100 } from "./1764000240100-EraseDraftTitles.
 import { EraseDraftTexts1764000240200 } from "./1764000240200-EraseDraftTexts.js";
 import { IndexReplacedTokens1764000240300 } from "./1764000240300-IndexReplacedTokens.js";
 import { CreateMailQueue1764000250000 } from "./1764000250000-CreateMailQueue.js";
+import { HashSentInput1764000260000 } from "./1764000260000-HashSentInput.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
 import { HashParagraphsOfConclusions1764000280000 } from "./1764000280000-HashParagraphsOfConclusions.js";
@@ -165,6 +166,7 @@ export const MIGRATIONS = [
   EraseDraftTexts1764000240200,
   IndexReplacedTokens1764000240300,
   CreateMailQueue1764000250000,
+  HashSentInput1764000260000,
   RecordMover1764000270000,
   KeepOfficersInRecord1764000270010,
   HashParagraphsOfConclusions1764000280000,

@@ -17,11 +17,15 @@ export class ClientMutation {
   deed!: string;
 
   /**
-   * SHA-256 of the input as canonical JSON. Never used for secret votes: with only three choices, the hash would
+   * SHA-256 of the cleaned input as canonical JSON. Never used for secret votes: with only three choices, the hash would
    * reveal the vote.
    */
   @Column({ type: "bytea" })
   inputHash!: Buffer;
+
+  /** The same for the input as the client sent it. Null in the keys of releases up to 0.3.0. */
+  @Column({ type: "bytea", nullable: true })
+  sentHash!: Buffer | null;
 
   @Column({ type: "uuid" })
   resultId!: string;

@@ -8,7 +8,7 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
-import { claimIdempotencyKey } from "../identity/idempotency.js";
+import { claimIdempotencyKey, findEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
@@ -108,8 +108,17 @@ export class ProposalService {
     const isForChair = input.isChairsText === true;
     return this.transactions.run(viewer, async (tx) => {
       const { row: item, ...access } = await lockRow(tx, viewer, AgendaItem, agendaItemId, "write");
-      // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
-      const { paragraphs, notes } = requireParagraphs(input, { locale });
+      let reading: ReturnType<typeof requireParagraphs>;
+      try {
+        // Checked only after locking: a viewer who is not admitted must always get `NotFound`.
+        reading = requireParagraphs(input, { locale });
+      } catch (error) {
+        // An earlier release may have read the text differently, and accepted it.
+        const acceptedId = await findEarlierResult(tx, viewer, mutation, key, { agendaItemId, title, locale });
+        if (!acceptedId) throw error;
+        return { recommendation: await requireNotRemoved(tx, acceptedId), notes: [] };
+      }
+      const { paragraphs, notes } = reading;
       const id = uuidv7();
       // The names of these keys are part of the stored hash.
       const idempotentInput = {

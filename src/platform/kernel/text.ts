@@ -73,6 +73,11 @@ export function cleanText(value: string): string {
     .replace(HARMLESS, "")
     .replace(BULLET, "•")
     .replace(GLYPH, (glyph) => glyph.normalize("NFKC"));
+  return toNfc(text);
+}
+
+/** Returns the text in Unicode NFC, unless it has so many marks that this could take minutes. */
+export function toNfc(text: string): string {
   return TOO_MANY_MARKS.test(text) ? text : text.normalize("NFC");
 }
 

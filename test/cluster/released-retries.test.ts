@@ -1,0 +1,121 @@
+import { rmSync } from "node:fs";
+import { afterEach, expect, it } from "@jest/globals";
+import { assertInputObjectType, buildSchema, getNamedType } from "graphql";
+import { buildRelease } from "../../releases/build.mjs";
+import { query } from "../support/chaos-database.js";
+import { Client } from "../support/client.js";
+import { emptyDatabase } from "../support/database.mjs";
+import { hasCommit, isExtended, readReleaseFile, RELEASES, restoreRelease } from "../support/releases.js";
+import { type Send, sendRetryableRequests } from "../support/retryable-requests.js";
+import { freePort, startServer } from "../support/server-process.js";
+
+/** These store no hash of their input. */
+const WITHOUT_HASH = ["castSecretVote", "signIn"];
+
+interface Request {
+  readonly by: Client;
+  readonly mutation: string;
+  readonly input: Record<string, unknown>;
+  readonly fields: string;
+}
+
+const cleanups: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
+});
+
+it.each(RELEASES)(
+  "each request that release %s has executed gets its first result after the upgrade",
+  async (version) => {
+    const commit = readReleaseFile(version, "commit").trim();
+    if (!hasCommit(commit)) return;
+    const { start, databaseUrl, adminCode } = await install(version);
+    const keyFields = keyFieldsOf(version);
+    const results = new Map<Request, object>();
+    const send: Send = async (by, mutation, values, fields = "__typename") => {
+      if (!keyFields.has(mutation)) return null;
+      const key = keyFields.get(mutation);
+      const request = { by, mutation, fields, input: { ...values, ...(key && { [key]: `key-${results.size}` }) } };
+      const result = await execute(request);
+      if (result.code) throw new Error(`${mutation}: ${result.message}`);
+      // A retry of an import does not show the access codes again.
+      if (key) results.set(request, result.access ? { ...result, access: [] } : result);
+      return result;
+    };
+    const old = await start(await buildRelease(commit, { withPages: false }));
+    const { head, agendaItemId } = await sendRetryableRequests(send, await new Client(old.url).signIn(adminCode));
+    // One paragraph for these releases, and too many for later ones.
+    const lines = { agendaItemId, title: "Lines", text: "Acts.\n".repeat(1_001) };
+    if (!isExtended(version)) await send(head, "proposeRecommendation", lines, "recommendation { id }");
+    const tried = [...WITHOUT_HASH, ...[...results.keys()].map(({ mutation }) => mutation)];
+    expect([...keyFields].filter(([mutation, key]) => key && !tried.includes(mutation))).toEqual([]);
+    await old.stop();
+
+    await start();
+    const countKeys = (): Promise<unknown> => query(databaseUrl, "SELECT count(*) FROM client_mutation");
+    const keys = await countKeys();
+    for (const [request, result] of results) {
+      const { mutation, input } = request;
+      expect([mutation, await execute(request)]).toEqual([mutation, result]);
+      const field = ["text", "body", "title", "name", "question"].find((name) => name in input);
+      if (!field) continue;
+      const { code } = await execute({ ...request, input: { ...input, [field]: "Asks for something else." } });
+      expect([mutation, code]).toEqual([mutation, "IDEMPOTENCY_CONFLICT"]);
+    }
+    expect(await countKeys()).toEqual(keys);
+  },
+  600_000,
+);
+
+/** Loads the database of a release. Its servers have the same address, one after the other. */
+async function install(version: string) {
+  const database = await emptyDatabase();
+  cleanups.push(() => database.drop());
+  const { keyDir, accessCodes } = await restoreRelease(version, database.url);
+  cleanups.push(() => rmSync(keyDir, { recursive: true }));
+  // The administrator's own code is not recorded.
+  await query(database.url, "UPDATE access_code SET account_id = (SELECT id FROM account WHERE is_admin)");
+  const port = await freePort();
+  // Nobody has an e-mail address and no event fits the webhook, so nothing is sent.
+  const environment = {
+    NODE_ENV: "production",
+    DATABASE_URL: database.url,
+    KEY_DIR: keyDir,
+    PORT: String(port),
+    WEBHOOKS: "on",
+    WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1/32",
+    SMTP_URL: `smtp://127.0.0.1:${port}`,
+    SMTP_FROM: "rotunda@example.org",
+    PUBLIC_URL: `http://127.0.0.1:${port}`,
+  };
+  const start = async (root?: string) => {
+    const server = await startServer(environment, root);
+    const stop = (): Promise<unknown> => (server.signal("SIGKILL"), server.exited);
+    cleanups.push(stop);
+    return { url: server.url, stop };
+  };
+  return { start, databaseUrl: database.url, adminCode: accessCodes["Chair"]! };
+}
+
+/** Returns the mutations of a release, each with the input field for its idempotency key if it has one. */
+function keyFieldsOf(version: string): Map<string, string | undefined> {
+  const mutations = buildSchema(readReleaseFile(version, "schema.graphql")).getMutationType()!.getFields();
+  return new Map(
+    Object.values(mutations).map(({ name, args: [input] }) => {
+      const fields = input ? assertInputObjectType(getNamedType(input.type)).getFields() : {};
+      return [name, ["idempotencyKey", "clientMutationId"].find((key) => key in fields)];
+    }),
+  );
+}
+
+/** `Client.mutate` selects fields that the first release lacks. */
+async function execute({ by, mutation, input, fields }: Request): Promise<any> {
+  const type = mutation.charAt(0).toUpperCase() + mutation.slice(1);
+  const selection = `... on ${type}Success { ${fields} } ... on DomainError { code message }`;
+  const { data, errors } = await by.send(
+    `mutation ($input: ${type}Input!) { ${mutation}(input: $input) { ${selection} } }`,
+    { input },
+  );
+  if (errors) throw new Error(`${mutation}: ${JSON.stringify(errors)}`);
+  return data[mutation];
+}
