@@ -51,6 +51,11 @@ try {
   if (existsSync(printInterface)) writeFileSync(join(target, "interface.json"), node(printInterface));
   writeJson("close-codes.json", closeCodesOf((await load("platform/http/limits.js")).CLOSE));
   if (!isFirstRelease) writeJson("sdk-exports.json", sdkExportsIn(join(release, "clients/sdk")));
+  if (isAtLeast030)
+    cpSync(join(release, "clients/examples"), join(target, "sdk-program"), {
+      recursive: true,
+      filter: (path) => /(examples|\.ts)$/.test(path),
+    });
   if (isAtLeast030) writeJson("free-text.json", freeTextKeysOf((await load("domain/modules.js")).EVENTS));
   if (!isFirstRelease) writeFileSync(join(target, "migrations.sha256"), checksums());
   writeFileSync(join(target, "database.sql"), dump.replace(/^\\(un)?restrict .*\n/gm, ""));

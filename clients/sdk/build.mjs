@@ -1,5 +1,6 @@
 /**
  * `npm run pack:sdk`: writes the npm package of the SDK to dist/sdk/, with the schema and its types in TypeScript.
+ * With a folder as its argument, it writes to rotunda-sdk/ in that folder.
  */
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +12,7 @@ import * as schemaTypes from "./schema-types.js";
 
 const source = import.meta.dirname;
 const root = join(source, "../..");
-const output = join(root, "dist/sdk");
+const output = process.argv[2] ? join(process.argv[2], "rotunda-sdk") : join(root, "dist/sdk");
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
 
