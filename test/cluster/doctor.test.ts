@@ -25,8 +25,11 @@ async function doctor(environment: Record<string, string>): Promise<{ code: numb
   const { code, out, err } = await runCommand(server, "doctor", [], { PORT: "0", MAX_SOCKETS: "100", ...environment });
   expect(out + err).not.toMatch(/hidden-word|\n\s+at /);
   const lines = out.split("\n").filter((line) => /^(error|warning)/.test(line));
-  // Without pg_dump or fonts on this machine, each run has these warnings.
-  return { code, problems: lines.filter((line) => !/^warning (backup|fonts):/.test(line)) };
+  // Without pg_dump or fonts on this machine, or with an old Node, each run has these warnings.
+  return {
+    code,
+    problems: lines.filter((line) => !/^warning (backup:|fonts:|installation: .* Security fixes)/.test(line)),
+  };
 }
 
 function copyOfKeys(name: string): string {

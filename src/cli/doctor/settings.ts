@@ -3,15 +3,14 @@ import { join } from "node:path";
 import { diffChars } from "diff";
 import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../config.js";
 import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.js";
-import { isClone, packageFile, packageRoot, packageVersion } from "../../platform/package-root.js";
+import { isClone, packageFile, packageRoot } from "../../platform/package-root.js";
 import { isPrivateFile } from "../../platform/sealing/durable-files.js";
 import { quote } from "../../platform/shell.js";
-import { error, type Findings, ok, warning } from "./finding.js";
+import { error, type Findings, warning } from "./finding.js";
+import { checkNodeVersion } from "./node-version.js";
 
 export function* checkInstallation({ web, maxSockets }: Config): Findings {
-  const isCurrent = process.versions.node.localeCompare("20.19", "en", { numeric: true }) >= 0;
-  const versions = `Rotunda ${packageVersion()} on Node ${process.versions.node}.`;
-  yield isCurrent ? ok("installation", versions) : error("installation", `${versions} It needs Node 20.19 or newer.`);
+  yield checkNodeVersion(process.versions.node, new Date());
   if (web && !existsSync(join(packageRoot(), "dist/clients/web"))) {
     const remedy = isClone() ? `Run \`npm run build\` in ${packageRoot()}` : "Install Rotunda again";
     yield error("WEB", `The web app was not built. ${remedy}, or set WEB=off.`);
