@@ -1,7 +1,9 @@
+import { execFileSync } from "node:child_process";
 import { expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { convertEmblem } from "../../src/domain/documents/masthead/convert-emblem.js";
 import { signatureProblem } from "../../src/domain/documents/masthead/emblem-problems.js";
+import { packageRoot } from "../../src/platform/package-root.js";
 import { picture } from "../support/emblems.js";
 
 const red = () => picture(40, 20);
@@ -50,3 +52,21 @@ it("other formats are refused by their content", async () => {
     expect(await convert(await red().toFormat(format).toBuffer())).toBe("EMBLEM_OTHER_FORMAT");
   expect(await convert(Buffer.from("--x\r\nContent-Disposition: form-data"))).toBe("EMBLEM_IN_FORM");
 });
+
+// Only Linux applies this limit to all memory of a process.
+(process.platform === "linux" ? it : it.skip)(
+  "a valid picture that does not fit into the memory is too large",
+  async () => {
+    // An interlaced picture is decoded at once. This one needs 275 MiB.
+    const input = await picture(6_000, 6_000)
+      .ensureAlpha()
+      .toColourspace("rgb16")
+      .png({ progressive: true })
+      .toBuffer();
+    const program = `import("./dist/src/domain/documents/masthead/convert-emblem.js")
+    .then(({ convertEmblem }) => convertEmblem(fs.readFileSync(0))).then(({ problem }) => console.log(problem))`;
+    const args = ["-c", 'ulimit -d 280000 && exec "$0" -e "$1"', process.execPath, program];
+    const options = { input, cwd: packageRoot(), env: { VIPS_CONCURRENCY: "1" } };
+    expect(execFileSync("/bin/sh", args, options).toString()).toBe("EMBLEM_OUT_OF_MEMORY\n");
+  },
+);

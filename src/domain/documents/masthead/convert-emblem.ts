@@ -17,7 +17,8 @@ export async function convertEmblem(file: Buffer): Promise<{ content: Uint8Array
     if (Math.max(width, height) > MAX_EMBLEM_SIDE) return { problem: "EMBLEM_TOO_MANY_PIXELS" };
     const small = picture.resize(STORED_SIDE, STORED_SIDE, { fit: "inside", withoutEnlargement: true });
     return { content: await small.toColourspace("srgb").png({ compressionLevel: 9 }).toBuffer() };
-  } catch {
-    return { problem: "EMBLEM_DAMAGED" };
+  } catch (error) {
+    // The errors of the decoders have no codes.
+    return { problem: /(out of|insufficient) memory/i.test(String(error)) ? "EMBLEM_OUT_OF_MEMORY" : "EMBLEM_DAMAGED" };
   }
 }

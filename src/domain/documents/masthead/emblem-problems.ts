@@ -7,6 +7,8 @@ export const MAX_EMBLEM_SIDE = 6_000;
 const PROBLEMS = {
   EMBLEM_TOO_LARGE: "The file is larger than 2 MiB. Save the picture with fewer pixels; 600 on each side are enough.",
   EMBLEM_TOO_MANY_PIXELS: "The picture is wider or higher than 6,000 pixels. Save it smaller; 600 are enough.",
+  EMBLEM_OUT_OF_MEMORY:
+    "The picture is too large for the memory of this server. Save it with fewer pixels; 600 on each side are enough.",
   EMBLEM_IS_SVG: "This is an SVG file. Export the emblem as PNG or JPEG.",
   EMBLEM_OTHER_FORMAT:
     "This is not a PNG or JPEG file, whatever its name says. Save the emblem in one of these formats.",
@@ -18,7 +20,7 @@ const PROBLEMS = {
 export type EmblemProblem = keyof typeof PROBLEMS;
 
 export function emblemError(reason: EmblemProblem): RequestError {
-  const isLimit = reason === "EMBLEM_TOO_LARGE" || reason === "EMBLEM_TOO_MANY_PIXELS";
+  const isLimit = ["EMBLEM_TOO_LARGE", "EMBLEM_TOO_MANY_PIXELS", "EMBLEM_OUT_OF_MEMORY"].includes(reason);
   return new RequestError(isLimit ? "LIMIT_EXCEEDED" : "BAD_REQUEST", PROBLEMS[reason], { reason });
 }
 

@@ -59,6 +59,7 @@ export function EmblemField({ conferenceId, dataUrl, reload }: EmblemFieldProps)
 const PROBLEMS: Readonly<Record<string, Key>> = {
   EMBLEM_TOO_LARGE: "emblem.tooLarge",
   EMBLEM_TOO_MANY_PIXELS: "emblem.tooManyPixels",
+  EMBLEM_OUT_OF_MEMORY: "emblem.outOfMemory",
   EMBLEM_IS_SVG: "emblem.isSvg",
   EMBLEM_OTHER_FORMAT: "emblem.otherFormat",
   EMBLEM_DAMAGED: "emblem.damaged",
