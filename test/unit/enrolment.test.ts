@@ -25,11 +25,18 @@ const zambia: DelegationRoster = {
 const kenya: DelegationRoster = { id: "ke", country: "KE", names: [], members: [], formerMembers: [] };
 
 const line = (country: string, name: string, place = "DELEGATE"): ListedRow => ({ country, name, function: place });
-/** Returns "ACTION" or "field: message" for each row. */
+/** Returns "ACTION" or "field: message" for each row, with the strict check of names. */
 const outcome = (...rows: ListedRow[]): string[] =>
-  planEnrolment(rows, [zambia, kenya]).map(({ action, problem }) =>
+  planEnrolment(rows, [zambia, kenya], [], true).map(({ action, problem }) =>
     problem ? `${problem.field}: ${problem.message}` : action,
   );
+const confirmed = (...cells: Parameters<typeof line>): ListedRow => ({ ...line(...cells), isNameConfirmed: true });
+/** Returns the action for each name, in a delegation with these members. */
+const lenient = (members: string[], ...names: string[]): string[] =>
+  planEnrolment(
+    names.map((name) => line("KE", name)),
+    [{ ...kenya, members: members.map((name) => member(name, "DELEGATE")) }],
+  ).map(({ action }) => action);
 
 describe("a list of delegates", () => {
   it("adds new delegates, changes functions, and leaves other delegates unchanged", () => {
@@ -57,11 +64,33 @@ describe("a list of delegates", () => {
     ["Jean-Luc Koné", "Jean Luc Kone"],
     ["Ada Banda", "Banda, Ada"],
     ["BANDA Ada", "Ada Banda"],
-  ])("reports %j and %j as one person", (one, other) => {
+  ])("reports %j and %j as one person only in the strict check, unless the second is confirmed", (one, other) => {
     expect(outcome(line("KE", one), line("KE", other))).toEqual([
       "ADD",
       "name: The list has this person in line 1 already.",
     ]);
+    expect(outcome(line("KE", one), confirmed("KE", other))).toEqual(["ADD", "ADD"]);
+    expect(lenient([], one, other)).toEqual(["ADD", "ADD"]);
+    expect(lenient([one], other, one)).toEqual(["ADD", "UNCHANGED"]);
+    expect(lenient([one, other], other, one)).toEqual(["UNCHANGED", "UNCHANGED"]);
+  });
+
+  it("recognises a delegate with another apostrophe, but only once", () => {
+    expect(lenient(["Awa N'Diaye"], "Awa N’Diaye", "Awa N`Diaye")).toEqual(["UNCHANGED", "ADD"]);
+  });
+
+  it("tells Vietnamese names apart by their accents, unless one has none", () => {
+    const names = ["Nguyễn Văn Hùng", "Nguyễn Văn Hưng", "Nguyen Van Hung"];
+    expect(outcome(...names.map((name) => line("KE", name)))).toEqual([
+      "ADD",
+      "ADD",
+      expect.stringContaining("line 1"),
+    ]);
+  });
+
+  it("never adds the same name twice, even if it is confirmed", () => {
+    expect(outcome(confirmed("ZM", "Ada Banda", "HEAD"))).toEqual(["UNCHANGED"]);
+    expect(outcome(line("KE", "A B"), confirmed("KE", "a b"))[1]).toContain("line 1 already");
   });
 
   it("accepts names that only resemble each other or a placeholder", () => {
@@ -83,8 +112,10 @@ describe("a list of delegates", () => {
     "XXX",
     "Ji?í",
     "Juma Otieno\nGrace Wanjiru",
-  ])("does not enrol %j as a person", (name) => {
+  ])("reports %j only in the strict check, unless it is confirmed", (name) => {
     expect(outcome(line("KE", name))).toEqual([expect.stringMatching(/^name: /)]);
+    expect(outcome(confirmed("KE", name))).toEqual(["ADD"]);
+    expect(lenient([], name)).toEqual(["ADD"]);
   });
 
   it.each(["zm", " ZMB", "zambia", "ZAMBIE"])("recognises %j as Zambia", (country) => {

@@ -72,6 +72,20 @@ describeInBrowser("the secretariat page: lists of delegates in workbooks", () =>
     await context.close();
   });
 
+  it("reports a similar name and a placeholder, and enrols the name that the user confirms", async () => {
+    const { page, context } = await open();
+    const people = ["René Koné", "Rene Kone", "TBC"].map((name) => ["Fiji", name, "Adviser"]);
+    await choose(page, await workbookOf({ List: [HEADINGS, ...people] }));
+    await page.getByText(/The list has this person in line .?2.? already/).waitFor();
+    await page.getByLabel(/The name is right.*Rene Kone/).check();
+    await expectAccessible(page, "a list with a confirmed name");
+    await press(page, "Carry out 2 changes");
+    await page.getByText("Done: added 2").waitFor();
+    await press(page, /^Undo/);
+    await page.getByText("Undone: 2. Not possible any more: 0.").waitFor();
+    await context.close();
+  });
+
   it("enrols 5,000 people with progress, and goes on after a lost request", async () => {
     const secretariat = await environment.client("demo-secretariat");
     const query = "query ($id: ID!) { conference(id: $id) { delegations { country { code } } } }";

@@ -91,6 +91,13 @@ export class EnrolDelegatesInput {
 
   @Field(() => Boolean, { description: "True: only return what the list would change. False: apply the list." })
   dryRun!: boolean;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "True: a new name that is probably a mistake is a problem, unless its line has `isNameConfirmed`. This finds placeholders such as TBC, and names that differ from another one only in accents or punctuation.",
+  })
+  isStrict?: boolean | null;
 }
 
 @InputType({ description: "Input for changing the function of a delegate." })

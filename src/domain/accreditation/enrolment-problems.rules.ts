@@ -13,10 +13,7 @@ export const PROBLEMS = {
   ],
   NAME_REPEATED: ["name", "The list has this person in line {detail} already."],
   NAME_SHARED: ["name", "Several delegates of the delegation have this name. Change them one by one."],
-  NAME_SIMILAR: [
-    "name",
-    "The delegation has {detail}. Use this spelling. If it is another person, add this one separately.",
-  ],
+  NAME_SIMILAR: ["name", "The delegation has {detail}. Use this spelling. If it is another person, confirm the name."],
   HEAD_REPEATED: ["function", "Line {detail} names the head already. List only one head."],
   OLD_HEAD_MISSING: ["function", "{detail} heads the delegation. List this person too, with another function."],
   NEW_HEAD_MISSING: ["function", "This is the head of the delegation. List the new head too."],
@@ -38,6 +35,8 @@ export interface RowProblem {
   readonly field: (typeof PROBLEMS)[ProblemKind][0];
   readonly detail: string | null;
   readonly message: string;
+  /** Whether the name only looks like a mistake. */
+  readonly mayConfirmName?: boolean;
 }
 
 export function problemOf(kind: ProblemKind, detail: string | null = null): RowProblem {

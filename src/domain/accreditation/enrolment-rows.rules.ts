@@ -9,6 +9,7 @@ export interface ListedRow {
   readonly sheet?: string | null;
   readonly country: string;
   readonly name: string;
+  readonly isNameConfirmed?: boolean | null;
   readonly function: string;
   /** Empty: remove the address. Without a value, the address or language stays. */
   readonly email?: string | null;

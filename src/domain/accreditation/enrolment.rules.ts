@@ -21,10 +21,16 @@ export function planEnrolment(
   rows: readonly ListedRow[],
   rosters: readonly DelegationRoster[],
   contacts: readonly StoredContact[] = [],
+  isStrict = false,
 ): PlannedRow[] {
   const find = delegationFinder(rosters);
-  const people = new Map(rosters.map((roster) => [roster, new KnownPeople(roster)]));
-  const identified = rows.map((row, index) => identify(row, row.line ?? index + 1, find(row.country), people));
+  const listed = groupBy(rows, ({ country }) => find(country).isClear && find(country).found[0]);
+  const namesFor = (roster: DelegationRoster): string[] =>
+    (listed.get(roster) ?? []).map(({ name }) => normalizeText(name));
+  const people = new Map(rosters.map((roster) => [roster, new KnownPeople(roster, namesFor(roster))]));
+  const identified = rows.map((row, index) =>
+    identify(row, row.line ?? index + 1, find(row.country), people, isStrict),
+  );
   let planned = planContacts(identified, rows, contacts);
   // A line can depend on another one, such as the old head on the new head. So each new problem can cause others.
   for (let problems = -1; problems < countProblems(planned);) {
@@ -54,12 +60,14 @@ function identify(
   number: number,
   { found, isClear }: FoundDelegations<DelegationRoster>,
   people: ReadonlyMap<DelegationRoster, KnownPeople>,
+  isStrict: boolean,
 ): PlannedRow {
   const delegation = isClear ? found[0]! : null;
   const line = { number, sheet: row.sheet ?? null };
   const name = normalizeText(row.name);
+  const check = row.isNameConfirmed ? "EXACT" : isStrict ? "STRICT" : "LENIENT";
   const identity = delegation
-    ? people.get(delegation)!.identify(name, line)
+    ? people.get(delegation)!.identify(name, line, check)
     : { problem: countryProblem(row.country, found) };
   const { member = null, former = null, problem = null } = identity;
   const change = !member ? "ADD" : member.function === row.function ? "UNCHANGED" : "CHANGE_FUNCTION";

@@ -50,7 +50,7 @@ export class EnrolmentService {
     tx: Transaction,
     viewer: Viewer,
     id: string,
-    { rows, dryRun }: EnrolDelegatesInput,
+    { rows, dryRun, isStrict }: EnrolDelegatesInput,
   ): Promise<EnrolmentRow[]> {
     await requireSecretariat(tx, viewer, id);
     if (rows.length < 1 || rows.length > MOST_ROWS)
@@ -65,7 +65,7 @@ export class EnrolmentService {
     const roundTables = isWritten ? await this.lock(tx, viewer, id, delegationIds) : null;
     const addresses = rows.flatMap(({ email }) => readAddress(email ?? "") ?? []);
     const contacts = hasContacts ? await contactsOf(tx, id, delegationIds, addresses) : [];
-    const planned = planEnrolment(rows, await rostersOf(tx, delegations, delegationIds), contacts);
+    const planned = planEnrolment(rows, await rostersOf(tx, delegations, delegationIds), contacts, isStrict === true);
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));

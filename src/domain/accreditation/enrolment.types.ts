@@ -28,9 +28,15 @@ export class DelegateRowInput {
 
   @Field(() => String, {
     description:
-      "The person's name, up to 200 characters. A delegate of the delegation with the same name is treated as the same person. Case, extra spaces, invisible characters and the kind of apostrophe are ignored. A placeholder such as TBC, or a name that differs from another one only in accents or punctuation, is a problem.",
+      "The person's name, up to 200 characters. A delegate of the delegation with the same name is treated as the same person. Case and extra spaces are ignored. So are invisible characters and the kind of apostrophe, unless another line means that delegate.",
   })
   name!: string;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "True: the name is right as it is written, and anybody with a similar name is another person.",
+  })
+  isNameConfirmed?: boolean | null;
 
   @Field(() => DelegateFunction, { description: "The function in the delegation." })
   function!: DelegateFunction;
@@ -104,6 +110,9 @@ export class EnrolmentRow {
   })
   problemDetail: string | null;
 
+  @Field(() => Boolean, { description: "Whether `isNameConfirmed` would overrule the problem of this line." })
+  mayConfirmName: boolean;
+
   private readonly delegationId: string | null;
   /** `delegateId`: the delegate's id if the line has just added the person. */
   constructor(
@@ -117,6 +126,7 @@ export class EnrolmentRow {
     this.contactBefore = contact ? { email: contact.address, language: contact.language } : null;
     this.problem = planned.problem?.kind ?? null;
     this.problemDetail = planned.problem?.detail ?? null;
+    this.mayConfirmName = planned.problem?.mayConfirmName ?? false;
     this.field = planned.problem?.field ?? null;
     this.message = planned.problem?.message ?? null;
     this.delegationId = planned.delegation?.id ?? null;

@@ -42,6 +42,40 @@ export function isPlaceholder(text: string): boolean {
 /** Returns why a normalised text cannot be stored as a name; null if it can. */
 export const nameProblem = (name: string): string | null => textProblem(name, NAME_LENGTH);
 
+/** The forms in which a name is compared. */
+export interface Spelling {
+  readonly exact: string;
+  readonly folded: string;
+  readonly loose: string;
+  /** Sorted, because people put the tone of a syllable on different letters. */
+  readonly accents: string;
+  readonly isVietnamese: boolean;
+}
+
+export function spellingOf(name: string): Spelling {
+  const folded = foldName(name);
+  return {
+    exact: exactName(name),
+    folded,
+    loose: looseName(name),
+    accents: (folded.normalize("NFD").match(/\p{M}/gu) ?? []).toSorted().join(""),
+    isVietnamese: /[ơư\u1ea0-\u1ef9]/u.test(folded),
+  };
+}
+
+/** Whether two names probably mean one person. In Vietnamese, other accents make another name, unless one has none. */
+export function areSimilar(one: Spelling, other: Spelling): boolean {
+  // “BANDA Ada” and “banda ada” have the same folded name, but not the same loose one.
+  if (one.folded === other.folded) return true;
+  if (one.loose !== other.loose) return false;
+  return !(one.isVietnamese || other.isVietnamese) || !one.accents || !other.accents || one.accents === other.accents;
+}
+
+/** Returns the name as it is stored, apart from case and spaces. */
+export function exactName(name: string): string {
+  return normalizeText(name).replace(/\s+/g, " ").toLowerCase();
+}
+
 /**
  * Returns the same for all ways to type one spelling of a name. It ignores case, spaces, invisible characters, the kind of
  * apostrophe or hyphen, and the vowel signs and stretching of Arabic.
@@ -61,7 +95,7 @@ export function foldName(name: string): string {
  * letters, and a family name that is put first, as in “Banda, Ada” and “BANDA Ada”. Any other order counts, because Ali Hassan
  * and Hassan Ali are two people.
  */
-export function looseName(name: string): string {
+function looseName(name: string): string {
   const [, family, given] =
     /^([^,]+),([^,]+)$/.exec(name) ?? /^((?:\p{Lu}[\p{Lu}'’-]+ )+)(.*\p{Ll}.*)$/u.exec(name) ?? [];
   return foldName(family ? `${given} ${family}` : name)

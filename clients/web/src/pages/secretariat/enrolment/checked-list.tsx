@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import type { Locale } from "../../../api/generated/types.js";
 import { list, number } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
@@ -24,10 +24,11 @@ interface CheckedListProps {
 }
 
 /** Shows the effect of each line, and enrols the lines without problems, part by part. After a failure it goes on with the rest. */
-export function CheckedList({ checked, withoutName, language, enrol, onBusy }: CheckedListProps) {
+export function CheckedList({ checked: first, withoutName, language, enrol, onBusy }: CheckedListProps) {
   const [enrolled, setEnrolled] = useState<ReadonlyMap<Line, Line>>(new Map());
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
+  const { checked, isChecking, toggleName } = useConfirmedNames(first, enrol, setProblem);
   const open = checked.filter((line) => isChange(line) && !enrolled.has(line));
   const isDone = enrolled.size > 0 && open.length === 0;
   const enrolOpen = async (): Promise<void> => {
@@ -51,12 +52,22 @@ export function CheckedList({ checked, withoutName, language, enrol, onBusy }: C
   return (
     <>
       {withoutName.length > 0 && <p>{t("list.withoutName", { lines: list(withoutName) })}</p>}
-      <EnrolmentTable lines={lines} isDone={isDone} isBegun={enrolled.size > 0} />
+      <EnrolmentTable
+        lines={lines}
+        isDone={isDone}
+        isBegun={enrolled.size > 0}
+        onToggleName={isBusy || enrolled.size > 0 ? null : (line) => void toggleName(line)}
+      />
       <Problem message={problem} />
       {isBusy && <ListProgress done={enrolled.size} all={enrolled.size + open.length} />}
       <div className="list-actions">
         {open.length > 0 && (
-          <button type="button" className="button is-main" disabled={isBusy} onClick={() => void enrolOpen()}>
+          <button
+            type="button"
+            className="button is-main"
+            disabled={isBusy || isChecking}
+            onClick={() => void enrolOpen()}
+          >
             {t("list.apply", { count: open.length })}
           </button>
         )}
@@ -67,6 +78,27 @@ export function CheckedList({ checked, withoutName, language, enrol, onBusy }: C
       </div>
     </>
   );
+}
+
+/** Checks the whole list again when a name is confirmed, because lines depend on each other. The last response counts. */
+function useConfirmedNames(first: readonly Line[], enrol: Enrol, onProblem: (problem: string | null) => void) {
+  const [checked, setChecked] = useState(first);
+  const [asked, setAsked] = useState<readonly Line[] | null>(null);
+  const requests = useRef(0);
+  const toggleName = async (line: Line): Promise<void> => {
+    const request = (requests.current += 1);
+    const lines = (asked ?? checked).map((one) =>
+      one === line ? { ...one, isNameConfirmed: !one.isNameConfirmed } : one,
+    );
+    setAsked(lines);
+    onProblem(null);
+    const result = await enrol(lines, true);
+    if (request !== requests.current) return;
+    setAsked(null);
+    if (typeof result === "string") onProblem(result);
+    else setChecked(result);
+  };
+  return { checked: asked ?? checked, isChecking: asked !== null, toggleName };
 }
 
 const isChange = ({ result }: Line): boolean => result?.action !== "PROBLEM" && result?.action !== "UNCHANGED";

@@ -9,20 +9,24 @@ interface EnrolmentTableProps {
   /** Whether all lines, or some, have been enrolled. */
   readonly isDone: boolean;
   readonly isBegun: boolean;
+  /** Confirms the name in a line, or takes that back. Null once the enrolment has started. */
+  readonly onToggleName: ((line: Line) => void) | null;
 }
 
 /** Drawing thousands of lines at once would take seconds. */
 const LINES_AT_ONCE = 500;
 
 /** The lines of the list with the effect of each; optionally only those with problems. */
-export function EnrolmentTable({ lines, isDone, isBegun }: EnrolmentTableProps) {
+export function EnrolmentTable({ lines, isDone, isBegun, onToggleName }: EnrolmentTableProps) {
   const [onlyProblems, setOnlyProblems] = useState(false);
   const [most, setMost] = useState(LINES_AT_ONCE);
   const hasSheets = lines.some(({ sheet }) => sheet !== null);
   const hasContacts = lines.some(({ email, language }) => email !== null || language !== null);
   const count = (action: string): number => lines.filter(({ result }) => result?.action === action).length;
   const problems = count("PROBLEM");
-  const shown = onlyProblems ? lines.filter(({ result }) => result?.action === "PROBLEM") : lines;
+  const shown = onlyProblems
+    ? lines.filter((line) => line.result?.action === "PROBLEM" || line.isNameConfirmed)
+    : lines;
   return (
     <>
       {(isDone || !isBegun) && (
@@ -55,7 +59,12 @@ export function EnrolmentTable({ lines, isDone, isBegun }: EnrolmentTableProps) 
           </thead>
           <tbody>
             {shown.slice(0, most).map((line) => (
-              <LineRow key={`${line.sheet} ${line.number}`} line={line} hasContacts={hasContacts} />
+              <LineRow
+                key={`${line.sheet} ${line.number}`}
+                line={line}
+                hasContacts={hasContacts}
+                onToggleName={onToggleName}
+              />
             ))}
           </tbody>
         </table>
@@ -69,7 +78,14 @@ export function EnrolmentTable({ lines, isDone, isBegun }: EnrolmentTableProps) 
   );
 }
 
-function LineRow({ line, hasContacts }: { readonly line: Line; readonly hasContacts: boolean }) {
+interface LineRowProps extends Pick<EnrolmentTableProps, "onToggleName"> {
+  readonly line: Line;
+  readonly hasContacts: boolean;
+}
+
+function LineRow({ line, hasContacts, onToggleName }: LineRowProps) {
+  // The box keeps the focus while the server checks a name that is no longer confirmed.
+  const [wasToggled, setToggled] = useState(false);
   const replaced = line.email && line.result?.contactBefore?.email;
   return (
     <tr data-action={line.result?.action}>
@@ -88,6 +104,20 @@ function LineRow({ line, hasContacts }: { readonly line: Line; readonly hasConta
       <td>
         {line.result ? enumLabel("enrolment", line.result.action) : "…"}
         {line.result?.problem && <span className="problem">{problemIn(line)}</span>}
+        {onToggleName && (wasToggled || line.isNameConfirmed || line.result?.mayConfirmName) && (
+          <label className="radio">
+            <input
+              type="checkbox"
+              checked={line.isNameConfirmed}
+              onChange={() => {
+                setToggled(true);
+                onToggleName(line);
+              }}
+            />
+            {t("list.confirmName")}
+            <span className="unseen"> {line.name}</span>
+          </label>
+        )}
       </td>
     </tr>
   );

@@ -40,7 +40,7 @@ export function useDelegateList(id: string) {
   const enrol: Enrol = async (lines, dryRun) => {
     const rows = lines.map(rowOf);
     const { data, error } = await client
-      .mutation(SecretariatEnrolDelegatesDocument, { input: { conferenceId: id, dryRun, rows } })
+      .mutation(SecretariatEnrolDelegatesDocument, { input: { conferenceId: id, dryRun, isStrict: true, rows } })
       .toPromise();
     const result = data?.enrolDelegates;
     if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
@@ -68,6 +68,7 @@ export function useDelegateList(id: string) {
       country: person.country!,
       delegation: names.get(person.country!) ?? person.country!,
       function: person.function!,
+      isNameConfirmed: false,
       result: null,
     }));
     const lines = people.length > 0 ? await enrol(people, true) : people;
@@ -77,8 +78,11 @@ export function useDelegateList(id: string) {
   return { read, enrol };
 }
 
-function rowOf({ number: line, sheet, country, name, function: place, email, language }: Line): DelegateRowInput {
-  return { line, sheet, country, name, function: place, email, language };
+function rowOf(line: Line): DelegateRowInput {
+  const { sheet, country, name, email, language } = line;
+  const row = { line: line.number, sheet, country, name, function: line.function, email, language };
+  // Left out where possible, so that the longest list fits into one request.
+  return line.isNameConfirmed ? { ...row, isNameConfirmed: true } : row;
 }
 
 /** The server's words are about the file, so they are more useful than the general message for INVALID_INPUT. */

@@ -36,6 +36,7 @@ export interface Line {
   /** The name of the delegation in the language of the page. */
   readonly delegation: string;
   readonly name: string;
+  readonly isNameConfirmed: boolean;
   readonly function: DelegateFunction;
   readonly email: string | null;
   readonly language: Locale | null;
