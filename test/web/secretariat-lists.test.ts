@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page, Route } from "playwright-core";
+import { FILE } from "../../releases/conference.mjs";
 import { packageRoot } from "../../src/platform/package-root.js";
 import { readQr } from "./qr-reader.js";
 import {
@@ -244,6 +245,36 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     await page.getByText("5 badges are ready.").waitFor();
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
     expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(2);
+    await context.close();
+  });
+
+  it("lists the codes from before the handover, and ends one or all", async () => {
+    const importer = await environment.client("demo-admin");
+    const { conference, access } = await importer.mutate(
+      "importConference",
+      { file: JSON.stringify(FILE) },
+      "conference { id } access { accessCode }",
+    );
+    const administrator = await environment.server.signIn(access[0].accessCode);
+    const { data } = await administrator.send(
+      `{ conference(id: "${conference.id}") { participants(first: 20) { nodes { id displayName } } } }`,
+    );
+    const people = data.conference.participants.nodes.filter((one: any) => /Chair|AT|DE/.test(one.displayName));
+    await administrator.mutate("issueAccessCodes", { participationIds: people.map(({ id }: any) => id) });
+
+    const { page, context } = await environment.visit(access[0].accessCode, `/conference/${conference.id}/badges`);
+    const press = (name: string): Promise<void> => page.getByRole("button", { name }).click();
+    await page.getByLabel("End the earlier codes of these people").check();
+    await press("New badge Secretariat");
+    await press("Done: hide the codes");
+    await page.getByText("Check the codes from before your new badge").click();
+    await press("End … Chair");
+    await expectAccessible(page, "the codes from before the handover");
+    await press("End now");
+    await expectCount(page.locator(".earlier-codes li"), 2);
+    await press("End all");
+    await press("End now");
+    await page.getByText("All listed codes have been ended.").waitFor();
     await context.close();
   });
 

@@ -5,3 +5,15 @@ export class ContinueAsSecretariatInput {
   @Field(() => ID, { description: "A conference that the viewer has imported." })
   conferenceId!: string;
 }
+
+@InputType({ description: "Input for revoking the codes from before a handover." })
+export class RevokeEarlierAccessCodesInput {
+  @Field(() => ID, { description: "The conference." })
+  conferenceId!: string;
+
+  @Field(() => [ID], {
+    nullable: true,
+    description: "Codes in `Conference.earlierAccessCodes`; by default all. Those that it does not list are skipped.",
+  })
+  accessCodeIds?: string[] | null;
+}

@@ -6,12 +6,15 @@ import { ConferenceImportMutations } from "./conference-import.mutations.js";
 import { ConferenceImportService } from "./conference-import.service.js";
 import { ConferenceLoader } from "./conference-loader.service.js";
 import { EditionsResolver } from "./editions/editions.fields.js";
+import { HandoverResolver } from "./handover.resolver.js";
+import { HandoverService } from "./handover.service.js";
 
 /** A file is imported completely or not at all. */
 export const conferenceImportModule: DomainModule = {
   create: ({ transactions, codes, keys }) => ({
     resolvers: [
       new AdministrationResolver(new AdministrationService(transactions, keys)),
+      new HandoverResolver(new HandoverService(transactions, codes)),
       new ConferenceImportResolver(),
       new EditionsResolver(transactions),
       new ConferenceImportMutations(

@@ -5,6 +5,7 @@ import { requireDistinct, requireId } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import type { AccessCodeService, IssuedCode } from "../identity/access-code.service.js";
+import { lockOwnAccount } from "../identity/open-sessions.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import {
@@ -67,12 +68,15 @@ export class ConferenceAccessCodeService {
     const kind = request.replace ? AccessCodesReissuedEvent : AccessCodeIssuedEvent;
     return this.transactions.run(viewer, async (tx) => {
       const issued: BadgeCode[] = [];
-      for (const participation of await lockOwners(tx, viewer, ids)) {
+      const owners = await lockOwners(tx, viewer, ids);
+      // The viewer's own code comes first, or the others would count as issued before it was replaced.
+      const rank = ({ accountId }: Participation): number => (accountId === viewer.accountId ? 0 : 1);
+      for (const participation of owners.toSorted((one, other) => rank(one) - rank(other))) {
         const { accountId, conferenceId } = participation;
         const code = request.replace
           ? await this.codes.replace(tx, accountId, expiresAt, viewer)
           : await this.codes.issue(tx, accountId, expiresAt, viewer.accountId);
-        issued.push({ participation, ...code });
+        issued[owners.indexOf(participation)] = { participation, ...code };
         tx.publish(kind, conferenceId, { accountId });
       }
       return issued;
@@ -120,6 +124,7 @@ export async function lockOwners(tx: EntityManager, viewer: Viewer, ids: readonl
   // In ascending order, so that two requests for the same people cannot deadlock.
   const accountIds = owners.map(({ accountId }) => accountId);
   await tx.query("SELECT FROM account WHERE id = ANY($1) ORDER BY id FOR UPDATE", [accountIds]);
+  await lockOwnAccount(tx, viewer);
   await requireNotAnonymised(tx, ids);
   const byId = new Map(owners.map((owner) => [owner.id, owner]));
   return ids.map((id) => byId.get(id)!);

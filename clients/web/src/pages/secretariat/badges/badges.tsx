@@ -13,6 +13,7 @@ import { useApp } from "../../../parts/app-context.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { searchable } from "../../../parts/names.js";
 import { type Badge, BadgeSheet, linesBelow } from "./badge-sheet.js";
+import { EarlierCodes } from "./earlier-codes.js";
 import type { Conference } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
 import { useQuery } from "../../../parts/use-query.js";
@@ -93,7 +94,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
     );
   return (
     <>
-      <Introduction conference={names} />
+      <Introduction conference={names} onEnded={reload} />
       <label className="search">
         {t("people.search")}
         <input type="search" value={search} onChange={({ target }) => setSearch(target.value)} dir="auto" />
@@ -137,7 +138,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   );
 }
 
-function Introduction({ conference }: { readonly conference: Names }) {
+function Introduction({ conference, onEnded }: { readonly conference: Names; readonly onEnded: () => void }) {
   return (
     <>
       <h1>{t("desk.badges")}</h1>
@@ -147,6 +148,7 @@ function Introduction({ conference }: { readonly conference: Names }) {
           {t("badge.singleSignOn")}
         </Link>
       )}
+      <EarlierCodes conferenceId={conference.id} onEnded={onEnded} />
     </>
   );
 }
