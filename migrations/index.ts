@@ -80,6 +80,7 @@ import { CreateMailQueue1764000250000 } from "./1764000250000-CreateMailQueue.js
 import { HashSentInput1764000260000 } from "./1764000260000-HashSentInput.js";
 import { RecordMover1764000270000 } from "./1764000270000-RecordMover.js";
 import { KeepOfficersInRecord1764000270010 } from "./1764000270010-KeepOfficersInRecord.js";
+import { CloseTopicsWithTrail1764000270020 } from "./1764000270020-CloseTopicsWithTrail.js";
 import { HashParagraphsOfConclusions1764000280000 } from "./1764000280000-HashParagraphsOfConclusions.js";
 import { GuardWhatPeopleRead1764000280100 } from "./1764000280100-GuardWhatPeopleRead.js";
 import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js";
@@ -169,6 +170,7 @@ export const MIGRATIONS = [
   HashSentInput1764000260000,
   RecordMover1764000270000,
   KeepOfficersInRecord1764000270010,
+  CloseTopicsWithTrail1764000270020,
   HashParagraphsOfConclusions1764000280000,
   GuardWhatPeopleRead1764000280100,
   EraseAmendments1764000280200,

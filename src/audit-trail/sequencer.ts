@@ -113,12 +113,14 @@ export class Sequencer {
     return this.running;
   }
 
-  /** Closes an audit trail: later events of this scope are not added. Returns false if it was already closed. */
-  async close(scopeId: string, by: string | null): Promise<boolean> {
+  /** Closes an audit trail: later events are not added. Returns false if it was closed before. `check` can throw to prevent it. */
+  async close(scopeId: string, by: string | null, check: (tx: EntityManager) => Promise<void>): Promise<boolean> {
     await this.checkTimeline();
     return this.database.transaction(async (tx) => {
       await store.lockTrail(tx, scopeId);
       if ((await store.headOf(tx, scopeId))?.kind === CLOSED) return false;
+      await store.markTopicsClosed(tx, scopeId);
+      await check(tx);
       while ((await this.chainIn(tx, scopeId)).processed === BATCH);
       const head = (await store.headOf(tx, scopeId))!;
       const entry = chainEntry(

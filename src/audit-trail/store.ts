@@ -41,6 +41,16 @@ export async function lockTrail(tx: Pick<EntityManager, "query">, scopeId: strin
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('trail ' || $1::text, 0))", [scopeId]);
 }
 
+/**
+ * Waits for the transactions that have stored events of the scope. All later ones see the mark when they lock their topic.
+ * The second statement also finds the topics that were created during the wait.
+ */
+export async function markTopicsClosed(tx: EntityManager, scopeId: string): Promise<void> {
+  const ofScope = "scope_id = $1 AND parent_id IS NULL";
+  await tx.query(`SELECT FROM live_topic WHERE ${ofScope} ORDER BY topic_id FOR NO KEY UPDATE`, [scopeId]);
+  await tx.query(`UPDATE live_topic SET is_trail_closed = true WHERE ${ofScope}`, [scopeId]);
+}
+
 export async function hashAt(tx: EntityManager, scopeId: string, number: number): Promise<Buffer | null> {
   const [row]: { hash: Buffer }[] = await queryPrepared(
     tx,

@@ -154,18 +154,29 @@ export async function keepEvents({ conference, days }: { conference: string | nu
   say(`Events of conference ${conference} are now kept for ${days} days. Votes, decisions and texts are kept forever.`);
 }
 
-/** Writes the last entry of an audit trail. Later events are not recorded, and the verification reports them. */
+/** Writes the last entry of an audit trail. The record of the conference cannot change afterwards. */
 export async function closeTrail({ conference: name }: { conference: string }): Promise<void> {
   const { Sequencer } = await import("../audit-trail/sequencer.js");
   const { trailTerms } = await import("../server/trail-terms.js");
   const closed = await withInfrastructure(readConfig(process.env), async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
-    return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null);
+    return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null, (tx) =>
+      requireNoOpenBallot(tx, id),
+    );
   });
   if (!closed) throw new CommandRefused(`The audit trail of conference ${name} was closed before.`);
   say(
     `The audit trail of conference ${name} is closed. Print its last signed head and keep it: ${commandLine("audit", `head ${name}`)}`,
   );
+}
+
+/** Its decision could never enter the audit trail. */
+async function requireNoOpenBallot(tx: EntityManager, conferenceId: string): Promise<void> {
+  const [open]: { code: string }[] = await tx.query(
+    "SELECT t.code FROM ballot b JOIN round_table t ON t.id = b.round_table_id WHERE t.conference_id = $1 AND b.closed_at IS NULL",
+    [conferenceId],
+  );
+  if (open) throw new CommandRefused(`A ballot is open at the round table ${open.code}. Close or cancel it first.`);
 }
 
 /** Adds an event about access codes to the audit trail of the conference that they open. Those of an administrator open none. */

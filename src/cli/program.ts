@@ -112,7 +112,7 @@ admin
   .action(lazy(loadAdmin, "keepEvents"));
 admin
   .command("close-trail")
-  .description("closes the audit trail of a conference for good")
+  .description("closes the audit trail of a conference, and ends its proceedings for good")
   .requiredOption("--conference <name>", "SERIES/NUMBER, such as HNCB/15", conferenceName)
   .action(lazy(loadAdmin, "closeTrail"));
 admin

@@ -47,6 +47,7 @@ export const REASONS = {
   BALLOT_MODE: "This is not possible in ballots of this mode.",
   BALLOT_STATE: "The ballot is in a state that does not allow this.",
   CHAIRS_TEXT: "Delegations cannot sponsor a chair's text, or accept amendments to it as sponsors.",
+  TRAIL_CLOSED: "The audit trail of the conference is closed, so nobody can change its record any more.",
   CONFERENCE_STATE: "The conference is in a state that does not allow this.",
   CREDENTIALS_STATE: "This decision cannot follow the current state of the credentials.",
   DRAFT_EMPTY: "The private draft has no text yet.",

@@ -24,6 +24,8 @@ export interface EventOptions {
   readonly by?: string | null;
   /** The rows that the mutation wrote, for the audit trail. Never sent to clients. */
   readonly record?: AuditRows;
+  /** Stores the rows of `Transaction.audit()` with this event, because the first one is dropped if its topic has ended. */
+  readonly carriesAuditRows?: boolean;
 }
 
 /** The columns that the database adds to a new event. */
@@ -63,7 +65,7 @@ const APPEND = `
       FROM entry e JOIN locked l USING (topic_id) GROUP BY topic_id, l.mark
     ) c
     WHERE t.topic_id = c.topic_id
-    RETURNING t.topic_id, t.scope_id, t.parent_id, t.epoch, t.last_seq - c.entries AS before, c.prior
+    RETURNING t.topic_id, t.scope_id, t.parent_id, t.epoch, t.is_trail_closed, t.last_seq - c.entries AS before, c.prior
   ), stored AS (
     INSERT INTO live_event (scope_id, topic_id, seq, mark, prior, kind, body, cuts, renews, ends, by, record)
     SELECT scope_id, topic_id, before + row_number() OVER here, mark, coalesce(lag(mark) OVER here, prior), kind, payload, revokes, rechecks, ends,
@@ -71,7 +73,7 @@ const APPEND = `
     FROM entry JOIN counted USING (topic_id) WINDOW here AS (PARTITION BY topic_id ORDER BY place)
     RETURNING topic_id, seq, mark, prior, at, by
   )
-  SELECT e.topic_id, e.seq, e.mark, e.prior, t.epoch, e.at, e.by
+  SELECT e.topic_id, e.seq, e.mark, e.prior, t.epoch, e.at, e.by, t.is_trail_closed
   FROM stored e JOIN counted t USING (topic_id) ORDER BY e.topic_id, e.seq`;
 
 const COLUMNS = "e.topic_id, e.seq, e.mark, e.prior, t.epoch, e.at, e.by, e.kind, e.body, e.cuts, e.renews, e.ends";
@@ -87,15 +89,15 @@ export async function appendEvents(
   tx: EntityManager,
   events: readonly NewEvent[],
   actorId: string | null,
-): Promise<LiveEvent[]> {
+): Promise<{ stored: LiveEvent[]; isTrailClosed: boolean }> {
   const all = [...events];
   for (const event of events)
     if (event.revokes?.length || event.rechecks?.length || event.ends)
       all.push(...(await eventsForChildTopics(tx, event)));
-  const stored = await queryPrepared<StoredEvent>(tx, "live_append", APPEND, [
+  const stored = await queryPrepared<StoredEvent & { is_trail_closed: boolean }>(tx, "live_append", APPEND, [
     JSON.stringify(groupEvents(all, actorId)),
   ]);
-  return toLiveEvents(all, stored);
+  return { stored: toLiveEvents(all, stored), isTrailClosed: stored.some((row) => row.is_trail_closed) };
 }
 
 async function eventsForChildTopics(tx: EntityManager, event: NewEvent): Promise<NewEvent[]> {

@@ -108,6 +108,8 @@ export class Transactions implements Reader {
   constructor(
     private readonly database: Database,
     private readonly transport: Pick<Transport, "publish">,
+    /** Runs before the commit of events whose audit trail is closed. It throws to roll the transaction back. */
+    private readonly checkAfterTrail?: (events: readonly NewEvent[]) => void,
   ) {}
 
   read<T>(work: (manager: EntityManager) => Promise<T>): Promise<T> {
@@ -127,7 +129,8 @@ export class Transactions implements Reader {
       if (changes.length > 0) collected.auditRows["content"] = changes;
       const events = withAuditRows(collected);
       if (events.length > 0) {
-        const stored = await appendEvents(tx, events, tx.actorId);
+        const { stored, isTrailClosed } = await appendEvents(tx, events, tx.actorId);
+        if (isTrailClosed) this.checkAfterTrail?.(events);
         tx.afterCommit(() => this.transport.publish(stored));
       }
       return { value: result, callbacks: collected.callbacks };
@@ -154,12 +157,12 @@ export class Transactions implements Reader {
   }
 }
 
-/** Returns the events, with the rows for the audit trail in the first one. */
+/** Returns the events, with the rows for the audit trail in the one that asks for them, or else the first. */
 function withAuditRows({ events, auditRows }: Collected): readonly NewEvent[] {
-  const [first, ...others] = events;
+  const carrier = events.find(({ carriesAuditRows }) => carriesAuditRows) ?? events[0];
   if (Object.keys(auditRows).length === 0) return events;
-  if (!first) throw new Error("Rows for the audit trail need an event, with which they are stored.");
-  return [{ ...first, record: { ...first.record, ...auditRows } }, ...others];
+  if (!carrier) throw new Error("Rows for the audit trail need an event, with which they are stored.");
+  return events.map((one) => (one === carrier ? { ...one, record: { ...one.record, ...auditRows } } : one));
 }
 
 /** Ends the transaction of a dry run and carries its result. */

@@ -21,6 +21,7 @@ import { migrate } from "../platform/database/migrate.js";
 import { openTransport } from "./transports.js";
 import { ApiTokenService } from "../domain/identity/api-token.service.js";
 import { deleteWebhooksOf } from "../domain/webhooks/webhook.service.js";
+import { requireAllowedAfterTrail } from "../domain/audit-trail/closed-trail.policy.js";
 
 /** What the server and the commands need: the migrated database, the keys and the event log. */
 export interface Infrastructure extends Resources {
@@ -88,7 +89,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       mailSettings: config.mail,
       transport,
       journal,
-      transactions: new Transactions(database, transport),
+      transactions: new Transactions(database, transport, requireAllowedAfterTrail),
       ...identityServices(database, keys),
       close: async () => {
         isClosing = true;

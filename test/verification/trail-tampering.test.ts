@@ -468,12 +468,11 @@ describe("a closed audit trail", () => {
     expect(await close()).toMatchObject({ code: 1, err: expect.stringContaining("was closed before") });
     const closed = await verifiedTrail(server, other.id);
     expect(closed).toMatchObject({ closed: true, findings: [] });
-    const chair = await other.as("facilitator-africa");
-    await chair.execute("OpenRoundTable", { roundTableId: other.roundTableIds.get("africa") });
+    await (await other.as("secretariat")).mutate("closeConference", { conferenceId: other.id });
     // The log need not keep these events for the audit trail any more, so the audit trail counts as complete.
     const late = await verifiedTrail(server, other.id);
     expect(late.number).toBe(closed.number);
-    expect(late.notes.join("\n")).toMatch(/ROUND_TABLE_OPENED\) .* came after the closing entry/);
+    expect(late.notes.join("\n")).toMatch(/CONFERENCE_CLOSED\) .* came after the closing entry/);
     await client.query("BEGIN; SET LOCAL session_replication_role = replica; SET LOCAL TIME ZONE 'UTC'");
     await client.query(
       `INSERT INTO trail_entry SELECT scope_id, number + 1, NULL, NULL, 'X', at, by, content, previous, hash

@@ -4,7 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { Conference } from "../conference/conference.entity.js";
+import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { mayManage } from "../conference/conference.policy.js";
 import { CredentialDecision, CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
@@ -124,6 +124,8 @@ export class CredentialsService {
       if (delegation.kind !== DelegationKind.MEMBER)
         refuseState("OBSERVERS_CANNOT_VOTE", delegation.kind, "Observers have no voting rights.", [delegation]);
       if (delegation.votingSuspended === votingSuspended) return delegation;
+      const closed = await tx.findOneBy(Conference, { id: delegation.conferenceId, state: ConferenceState.CLOSED });
+      if (closed) refuseState("CONFERENCE_STATE", closed, "The conference is CLOSED, so voting rights cannot change.");
       const count = await tx.countBy(VotingRightRecord, { delegationId: id });
       const message = "The voting rights of a delegation can change {quota} times.";
       requireRoom("QUOTA_REACHED", count, QUOTAS.votingRightRecords, message);

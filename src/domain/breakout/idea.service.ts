@@ -12,6 +12,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
+import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
 import type { Breakout } from "./breakout.entity.js";
@@ -40,7 +41,7 @@ export class IdeaService {
     const forId = input.delegationId == null ? null : requireId(input.delegationId);
     const answerPartId = input.answerPartId == null ? null : requireId(input.answerPartId);
     return this.transactions.run(viewer, async (tx) => {
-      const { breakout, admission } = await lockBreakout(tx, viewer, input.breakoutId);
+      const { breakout, roundTable, admission } = await lockBreakout(tx, viewer, input.breakoutId);
       const id = uuidv7();
       const values = { breakoutId: breakout.id, ...wording, forId, answerPartId };
       const earlierId = await claimIdempotencyKey(tx, viewer, "postIdea", key, values, id);
@@ -48,6 +49,7 @@ export class IdeaService {
       const ownId = memberDelegationOf(admission);
       const delegationId = await requireAuthor(tx, admission, forId ?? ownId);
       requireOpenBreakout(breakout);
+      requireNotOver(roundTable);
       requireNamesAsShown(breakout, input.namesHidden);
       if (answerPartId) await requireOwnAnswer(tx, answerPartId, delegationId === ownId ? ownId : null);
       await takeRoom(tx, breakout, delegationId);
@@ -71,12 +73,13 @@ export class IdeaService {
   edit(viewer: Viewer, input: EditIdeaInput): Promise<Idea> {
     const wording = requireWording(input);
     return this.transactions.run(viewer, async (tx) => {
-      const { row: idea, breakout, admission } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
+      const { row: idea, breakout, roundTable, admission } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
       if (!(await mayEdit(tx, admission, idea)))
         refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
       const { kind, body, locale, number } = (await findIn(tx, wordingOf, idea.id))!;
       if (kind === wording.kind && body === wording.body && locale === wording.locale) return idea;
       requireOpenBreakout(breakout);
+      requireNotOver(roundTable);
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
       await writeWording(tx, idea.id, number + 1, wording, admission);

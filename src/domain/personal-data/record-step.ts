@@ -33,7 +33,7 @@ export async function recordStep(
   const id = uuidv7();
   await tx.insert(PersonalDataRecord, { id, conferenceId, kind, subjectId, recordedById, renewedHashes });
   await tx.audit(PERSONAL_DATA_ROWS, { id });
-  tx.publish(EVENTS[kind] ?? TextErasedEvent, conferenceId, { recordId: id, subjectId });
+  tx.publish(EVENTS[kind] ?? TextErasedEvent, conferenceId, { recordId: id, subjectId }, { carriesAuditRows: true });
   return tx.findOneByOrFail(PersonalDataRecord, { id });
 }
 

@@ -13,7 +13,7 @@ import { Seat } from "./seat.entity.js";
 
 /** A locked round table and the viewer's admission to it. Both were read after the lock was taken. */
 export interface RoundTableAccess {
-  readonly roundTable: RoundTable;
+  readonly roundTable: RoundTable & { readonly isConferenceClosed?: boolean };
   readonly admission: Admission;
 }
 
@@ -54,9 +54,18 @@ export async function lockRoundTable(
   const lock = `SELECT ${LOCK[mode]}(hashtextextended(a.round_table_id::text, 0)) FROM ${admitted}`;
   if ((await queryPrepared(tx, `lock_if_admitted_${mode}`, lock, values)).length === 0) return refuse(new NotFound());
   // Only a new statement sees what was committed during the wait for the lock.
-  const read = `SELECT a.*, ${columnsOf(tx, RoundTable, "r")} FROM ${admitted} JOIN round_table r ON r.id = $2`;
-  const [row] = await queryPrepared<AdmissionRow>(tx, "round_table_with_admission", read, values);
-  return row ? { roundTable: toEntity(tx, RoundTable, row), admission: toAdmission(row) } : refuse(new NotFound());
+  const read = `SELECT a.*, ${columnsOf(tx, RoundTable, "r")},
+    (SELECT state = 'CLOSED' FROM conference WHERE id = r.conference_id) AS is_conference_closed
+    FROM ${admitted} JOIN round_table r ON r.id = $2`;
+  const [row] = await queryPrepared<AdmissionRow & { is_conference_closed: boolean }>(
+    tx,
+    "round_table_with_admission",
+    read,
+    values,
+  );
+  if (!row) return refuse(new NotFound());
+  const roundTable = Object.assign(toEntity(tx, RoundTable, row), { isConferenceClosed: row.is_conference_closed });
+  return { roundTable, admission: toAdmission(row) };
 }
 
 /**
@@ -78,10 +87,15 @@ export async function lockRow<Row extends { id: string; roundTableId: string }>(
   return row ? { ...access, row } : refuse(new NotFound());
 }
 
-/** Throws `InvalidState` if the round table is CLOSED or CANCELLED. */
-export function requireNotOver({ id, state }: Pick<RoundTable, "id" | "state">): void {
-  if (state !== RoundTableState.CLOSED && state !== RoundTableState.CANCELLED) return;
-  refuseState("ROUND_TABLE_STATE", state, `The round table is ${state}.`, [{ id }]);
+/** Throws `InvalidState` if the round table is CLOSED or CANCELLED, or if `lockRoundTable()` found its conference closed. */
+export function requireNotOver({
+  id,
+  state,
+  isConferenceClosed,
+}: Pick<RoundTableAccess["roundTable"], "id" | "state" | "isConferenceClosed">): void {
+  if (state === RoundTableState.CLOSED || state === RoundTableState.CANCELLED)
+    refuseState("ROUND_TABLE_STATE", state, `The round table is ${state}.`, [{ id }]);
+  if (isConferenceClosed) refuseState("CONFERENCE_STATE", "CLOSED", "The conference is CLOSED.");
 }
 
 /** Whether an agenda item is CLOSED or DEFERRED. No text may be moved to such an item until it is reopened. */

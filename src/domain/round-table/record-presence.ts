@@ -134,7 +134,7 @@ function requireDelegate(person: AdmittedPerson | undefined): SeatedDelegate {
 const isCheckedIn = (newestNumber: number): boolean => newestNumber % 2 === 1;
 
 interface AdmittedPerson {
-  readonly roundTable: Pick<RoundTable, "id" | "state">;
+  readonly roundTable: Pick<RoundTable, "id" | "state"> & { readonly isConferenceClosed: boolean };
   /** Null for people who are not delegates of a delegation with a seat at the round table. */
   readonly delegate: SeatedDelegate | null;
 }
@@ -158,6 +158,7 @@ const admissionsHere = admissionsOf("t.id = $1 AND p.account_id = ANY($2::uuid[]
 
 const peopleStatement = (seatColumns: string): string => `
   SELECT a.account_id, a.delegate_id, t.state, ${seatColumns}, ${ACCREDITED_DELEGATION} AS is_accredited,
+         (SELECT state = 'CLOSED' FROM conference WHERE id = t.conference_id) AS is_conference_closed,
          (SELECT json_object_agg(delegate_id, newest) FROM (
             SELECT delegate_id, max(number) AS newest FROM presence_record WHERE seat_id = s.id GROUP BY delegate_id) p) AS newest_numbers,
          (SELECT count(*)::int FROM presence_record WHERE seat_id = s.id AND delegate_id = a.delegate_id
@@ -171,6 +172,7 @@ interface PersonRow {
   account_id: string;
   delegate_id: string | null;
   state: RoundTableState;
+  is_conference_closed: boolean;
   /** The id of the seat. */
   id: string | null;
   is_accredited: boolean | null;
@@ -197,7 +199,8 @@ async function lockAndReadPeople(
   return new Map(
     rows.map((row): [string, AdmittedPerson] => {
       const { account_id: accountId, delegate_id: delegateId, id: seatId, state } = row;
-      if (!seatId || !delegateId) return [accountId, { roundTable: { id: roundTableId, state }, delegate: null }];
+      const roundTable = { id: roundTableId, state, isConferenceClosed: row.is_conference_closed };
+      if (!seatId || !delegateId) return [accountId, { roundTable, delegate: null }];
       const newestNumbers = bySeat.get(seatId) ?? new Map(Object.entries(row.newest_numbers ?? {}));
       bySeat.set(seatId, newestNumbers);
       const seat = toEntity(tx, Seat, row);
@@ -211,7 +214,7 @@ async function lockAndReadPeople(
         recentCheckIns: row.recent_check_ins,
         newestNumbers,
       };
-      return [accountId, { roundTable: { id: roundTableId, state }, delegate }];
+      return [accountId, { roundTable, delegate }];
     }),
   );
 }
