@@ -1,6 +1,7 @@
 /**
  * How many things people can create. The values lie above real use, and keep the queries of a round table's pages below
  * the limit of rows. docs/reference/limits.md lists them, with the quotas that single modules keep.
+ * A quota that delegations share is at least three times that of one delegation, so that two cannot use it up.
  */
 export const QUOTAS = {
   textsOfDelegation: 30,
@@ -9,10 +10,6 @@ export const QUOTAS = {
   textsWithForwarded: 1_000,
   /** Of a delegation or of the staff at a round table, without those that were proposed or discarded. */
   privateDrafts: 20,
-  amendmentsOfDelegation: 100,
-  /** Pages also load the words of withdrawn amendments. */
-  amendmentCharactersOfDelegation: 1_000_000,
-  amendmentsToText: 200,
   /** On one agenda item, with withdrawn ones. */
   ideasOfDelegation: 100,
   ideasOfBreakout: 5_000,
@@ -37,6 +34,18 @@ export const QUOTAS = {
   /** Of a person. A further notice is not refused, but displaces the oldest one. */
   noticesOfKind: 50,
   announcements: 300,
+} as const;
+
+/**
+ * What the amendments to one text can hold together. `own`: those of a delegation, unless the round table has adopted or
+ * rejected them. `open`: those of all delegations that are not settled. `stored`: all, because pages and records list them.
+ */
+export const AMENDMENT_QUOTAS = {
+  amendments: { own: 100, open: 300, stored: 1_000 },
+  changes: { own: 1_000, open: 3_000, stored: 5_000 },
+  /** The changed phrases. A page loads up to three pieces for each. */
+  phrases: { own: 10_000, open: 30_000, stored: 30_000 },
+  characters: { own: 1_000_000, open: 3_000_000, stored: 5_000_000 },
 } as const;
 
 export const RATE_MINUTES = 10;

@@ -444,5 +444,5 @@ it("takes 200 amendments that each change one word of a long paragraph", async (
     [first],
   );
   await propose({ ...change, text: words.replace("word2 ", "other ") });
-  expect(await tryToPropose({ ...change, text: "More." })).toMatchObject({ reason: "TOO_MANY_AMENDMENTS" });
+  expect(await tryToPropose({ ...change, text: "More." })).toMatchObject({ reason: "TOO_MANY_OWN_AMENDMENTS" });
 });

@@ -4,7 +4,7 @@ import { groupByKey } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { countParagraphs } from "./numbering.rules.js";
-import { ParagraphText, RecommendationParagraph } from "./paragraph.entity.js";
+import { RecommendationParagraph } from "./paragraph.entity.js";
 import type { OutdatedTranslation, Paragraph as ParagraphObject } from "./paragraph.types.js";
 import type { Place } from "./place.rules.js";
 import { RecommendationText, RecommendationVersion } from "./recommendation-version.entity.js";
@@ -28,30 +28,38 @@ export const textsOf = rowsBy(RecommendationText, "versionId", { orderBy: "local
 
 export type PlacedParagraph = Omit<ParagraphObject, "locale"> & { readonly place: Place };
 
-/** Returns the paragraphs of each version, in all languages. `text` is null. The caller sets it for one language. */
+/**
+ * Returns the paragraphs of each version, in all languages. `text` is null. The caller sets it for one language. The settled
+ * amendments of a text can need hundreds of versions, so these are read in parts, and equal paragraphs share their texts.
+ */
 export async function paragraphsOf(reader: Reader, versionIds: readonly string[]): Promise<PlacedParagraph[][]> {
-  const where = { versionId: In([...versionIds]) };
-  const [rows, texts] = await Promise.all([
-    reader.read((tx) => tx.find(RecommendationParagraph, { where, order: { position: "ASC" } })),
-    reader.read((tx) => tx.find(ParagraphText, { where, order: { locale: "ASC" } })),
-  ]);
-  const byParagraph = new Map<string, ParagraphText[]>();
-  const keyOf = (one: { versionId: string; paragraphId: string }): string => `${one.versionId} ${one.paragraphId}`;
-  for (const one of texts) byParagraph.set(keyOf(one), [...(byParagraph.get(keyOf(one)) ?? []), one]);
-  return groupByKey(versionIds, rows, (row) => row.versionId).map((paragraphs) => {
-    const counts = countParagraphs(paragraphs);
-    return paragraphs.map((row, index) => ({
-      paragraphId: row.paragraphId,
-      kind: row.kind,
-      place: row.place,
-      level: row.level,
-      count: counts[index]!,
-      number: counts[index]!.number,
-      text: null,
-      texts: (byParagraph.get(keyOf(row)) ?? []).map(({ locale, text }) => ({ locale, text })),
-    }));
-  });
+  const known = new Map<string, PlacedParagraph["texts"]>();
+  const versions: PlacedParagraph[][] = [];
+  for (let start = 0; start < versionIds.length; start += VERSIONS_AT_ONCE) {
+    const ids = versionIds.slice(start, start + VERSIONS_AT_ONCE);
+    const rows = await reader.read<(RecommendationParagraph & { texts: string })[]>((tx) =>
+      tx.query(PARAGRAPHS, [ids]),
+    );
+    for (const { texts } of rows)
+      if (!known.has(texts)) known.set(texts, JSON.parse(texts) as PlacedParagraph["texts"]);
+    for (const paragraphs of groupByKey(ids, rows, (row) => row.versionId))
+      versions.push(
+        countParagraphs(paragraphs).map((count, index) => {
+          const { paragraphId, kind, place, level, texts } = paragraphs[index]!;
+          return { paragraphId, kind, place, level, count, number: count.number, text: null, texts: known.get(texts)! };
+        }),
+      );
+  }
+  return versions;
 }
+
+const VERSIONS_AT_ONCE = 25;
+
+const PARAGRAPHS = `
+  SELECT version_id AS "versionId", paragraph_id AS "paragraphId", position, kind, place, level,
+    (SELECT coalesce(json_agg(json_build_object('locale', locale, 'text', text) ORDER BY locale)::text, '[]')
+     FROM paragraph_text t WHERE t.version_id = p.version_id AND t.paragraph_id = p.paragraph_id) AS texts
+  FROM recommendation_paragraph p WHERE version_id = ANY($1) ORDER BY position`;
 
 /** Returns the numbers of the paragraphs of each version by their ids, without reading their texts. */
 export async function numbersOf(reader: Reader, versionIds: readonly string[]): Promise<Map<string, string | null>[]> {

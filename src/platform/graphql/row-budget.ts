@@ -37,6 +37,9 @@ export const smallRows = Extensions({ hasSmallRows: true }) as ClassDecorator;
  */
 export const smallRowsWithLists = Extensions({ hasSmallRows: true, hasComputedLists: true }) as ClassDecorator;
 
+/** The same for one list, which is mostly empty or computed from its parent. */
+export const lightList = Extensions({ hasComputedLists: true }) as MethodDecorator;
+
 /** Counts the rows that one operation or event really loads, and stops it when there are too many. */
 export class RowBudget {
   /** The rows that were loaded so far. */
@@ -76,8 +79,9 @@ export function enforceRowBudget(schema: GraphQLSchema): void {
   for (const type of Object.values(schema.getTypeMap())) {
     // The rows of a page are counted with the page.
     if (!isObjectType(type) || type.name.startsWith("__") || type.name.endsWith("Connection")) continue;
-    const count = type.extensions["hasComputedLists"] === true ? countComputedRows : countRows;
-    for (const field of Object.values(type.getFields())) if (loadsRows(field)) count(field);
+    for (const field of Object.values(type.getFields()).filter(loadsRows))
+      if ([type, field].some(({ extensions }) => extensions["hasComputedLists"] === true)) countComputedRows(field);
+      else countRows(field);
   }
 }
 

@@ -138,7 +138,7 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
     attempt: ({ head, roundTable: { agendaItemId } }, size) =>
       mutate(head, "proposeRecommendation", { agendaItemId, title: "A", paragraphs: paragraphsOf([1, size - 3]) }),
   },
-  "a text with what its open amendments add": {
+  "a text with what the open amendments of one delegation add": {
     attempt: async (scene, size) => {
       const { id: recommendationId } = await propose(scene, [1]);
       const lengths = [...times(Math.floor((size - 2) / 100_000), () => 100_000), ((size - 2) % 100_000) + 1];

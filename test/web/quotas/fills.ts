@@ -42,9 +42,9 @@ const draft = ({ head, plenary }: Scene, country: string, text = "Urges action."
     "recommendation { id }",
   );
 
-/** 150 letters with commas between them. Each amendment changes them all, so it has the most pieces for its length. */
+/** 90 letters with commas between them. Each amendment changes them all, so it has the most pieces for its length. */
 const letters = (letter: (index: number) => string): string =>
-  Array.from({ length: 150 }, (_, index) => letter(index)).join(", ");
+  Array.from({ length: 90 }, (_, index) => letter(index)).join(", ");
 const amend = ({ head, ids }: Scene, country: string, n: number) =>
   head(country).mutate("proposeAmendment", {
     recommendationId: ids["text"],
@@ -149,7 +149,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
         1,
       ),
   },
-  "amendments of a delegation to a text, with settled ones": {
+  "amendments of a delegation to a text, without adopted and rejected ones": {
     pages: [],
     async fill(scene, limit) {
       await expectSuccess(amend(scene, "ke", 1));
@@ -158,8 +158,8 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => amend(scene, "ke", 2);
     },
   },
-  "amendments to a text": {
-    pages: [...TEXT, "translation"],
+  "open amendments to a text": {
+    pages: [],
     async fill(scene, limit) {
       const first = `r.recommendation_id = '${scene.ids["text"]}' AND r.number = 1`;
       await copyRows(scene.server, "amendment", first, [101, limit - 1], { ...NEW_ID, number: "n" });
@@ -174,7 +174,20 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => amend(scene, "ng", 3);
     },
   },
-  "characters in the amendments of a delegation to a text, with settled ones": {
+  "amendments to a text, with settled ones": {
+    pages: [...TEXT, "translation"],
+    async fill(scene, limit) {
+      const last = `r.recommendation_id = '${scene.ids["text"]}' AND r.number = 300`;
+      await scene.server.sql(`UPDATE amendment r SET state = 'REJECTED', settled_at = now() WHERE ${last}`);
+      await copyRows(scene.server, "amendment", last, [301, limit - 1], {
+        ...NEW_ID,
+        number: "n",
+        edits: "jsonb_build_array(r.edits -> 0)",
+      });
+      return () => amend(scene, "ng", 4);
+    },
+  },
+  "characters in the amendments of a delegation to a text, without adopted and rejected ones": {
     pages: ["chair's drafting", "delegate's drafting", "hall's drafting"],
     check: putFullTextOnScreens,
     cleanUp: ({ chair, plenary }) => expectSuccess(chair.mutate("endFocus", { roundTableId: plenary.id })),

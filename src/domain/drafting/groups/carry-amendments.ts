@@ -2,8 +2,8 @@ import type { Transaction } from "../../../event-log/transactions.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
 import type { RequestedAmendment, RequestedChange } from "../../recommendation/amendments/amendment-input.js";
-import { nextNumber, requireRoomForWords } from "../../recommendation/amendments/amendment-limits.js";
-import { AMENDMENT_ROWS, AMENDMENT_CONTENT } from "../../recommendation/amendments/amendment.audit.js";
+import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/amendment-limits.js";
+import { AMENDMENT_CONTENT, AMENDMENT_ROWS } from "../../recommendation/amendments/amendment.audit.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
 import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
@@ -90,9 +90,9 @@ async function proposeAgain(
   const id = uuidv7();
   let checked, number;
   try {
-    number = await nextNumber(tx, to, proposedById);
-    checked = checkAgainstText(target, open, { id, number }, requested);
-    await requireRoomForWords(tx, to.id, proposedById, { text: checked.columns.text, changes: checked.count });
+    number = await nextNumber(tx, to.id);
+    checked = checkAgainstText(target, open, { id, number, proposedById }, requested);
+    await requireRoomForAmendment(tx, to, proposedById, checked);
   } catch (error) {
     if (error instanceof Refusal) return null;
     throw error;

@@ -1,6 +1,6 @@
 import type { EntityManager } from "typeorm";
-import { QUOTAS } from "../../quotas.rules.js";
-import { refuseInput, refuseState, requireRoom } from "../../refusals.js";
+import { AMENDMENT_QUOTAS } from "../../quotas.rules.js";
+import { refuseInput, refuseState } from "../../refusals.js";
 import { MAX_PARAGRAPHS, type Paragraph } from "../paragraphs.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
@@ -9,67 +9,81 @@ import { MAX_AMENDED_CHARACTERS } from "./apply-amendment.rules.js";
 import { type AmendmentChange, paragraphsWrittenBy } from "./change.rules.js";
 import { titleIn, withoutTitle } from "./title.rules.js";
 
-/** What the amendments to one text may hold together, with settled ones. Pages load all of it. */
-const MAX_CHANGES_TO_TEXT = 1_000;
-const MAX_CHARACTERS_TO_TEXT = 2_000_000;
-/** Paragraphs that amendments may add to the longest text that can be proposed. */
-const MAX_AMENDED_PARAGRAPHS = MAX_PARAGRAPHS + QUOTAS.amendmentsToText;
+/** Amendments may add 200 paragraphs to the longest text that can be proposed. */
+export const MAX_AMENDED_PARAGRAPHS = MAX_PARAGRAPHS + 200;
+/** What the open amendments of all delegations may add. The negotiating text shows them all. */
+const MAX_PROPOSED_PARAGRAPHS = 3 * MAX_AMENDED_PARAGRAPHS;
 
-/** Returns the number of the delegation's new amendment, or refuses if a quota is used up. Settled amendments count too. */
-export async function nextNumber(
-  tx: EntityManager,
-  { id, state }: Recommendation,
-  delegationId: string,
-): Promise<number> {
-  const [row]: { last: number; own: number }[] = await tx.query(
-    `SELECT coalesce(max(number), 0)::int AS last, (count(*) FILTER (WHERE proposed_by_id = $2))::int AS own
-     FROM amendment WHERE recommendation_id = $1`,
-    [id, delegationId],
+export async function nextNumber(tx: EntityManager, recommendationId: string): Promise<number> {
+  const [row]: { last: number }[] = await tx.query(
+    "SELECT coalesce(max(number), 0)::int AS last FROM amendment WHERE recommendation_id = $1",
+    [recommendationId],
   );
-  if (row!.last >= QUOTAS.amendmentsToText)
-    refuseState(
-      "TOO_MANY_AMENDMENTS",
-      state,
-      `The recommendation has ${QUOTAS.amendmentsToText} amendments. No more can be proposed.`,
-      [{ id }],
-    );
-  const message = "A delegation can propose {quota} amendments to one text.";
-  requireRoom("TOO_MANY_OWN_AMENDMENTS", row!.own, QUOTAS.amendmentsOfDelegation, message);
   return row!.last + 1;
 }
 
-/** Refuses a new amendment with this text and number of changes if the amendments to the text would become too large. */
-export async function requireRoomForWords(
+type Size = Record<keyof typeof AMENDMENT_QUOTAS, number>;
+
+/** Refuses a delegation's new amendment if it exceeds one of `AMENDMENT_QUOTAS`. The text must be locked. */
+export async function requireRoomForAmendment(
   tx: EntityManager,
-  recommendationId: string,
+  recommendation: Recommendation,
   delegationId: string,
-  { text, changes }: { readonly text: string | null; readonly changes: number },
+  {
+    columns,
+    changes,
+  }: { readonly columns: { readonly text: string | null }; readonly changes: readonly AmendmentChange[] },
 ): Promise<void> {
-  const [row]: { own: number; characters: number; changes: number }[] = await tx.query(
-    `SELECT coalesce(sum(length(text)) FILTER (WHERE proposed_by_id = $2), 0)::int AS own,
-       coalesce(sum(length(text)), 0)::int AS characters,
-       coalesce(sum(coalesce(jsonb_array_length(changes), 1)), 0)::int AS changes
-     FROM amendment WHERE recommendation_id = $1`,
-    [recommendationId, delegationId],
-  );
-  const length = [...(text ?? "")].length;
-  const own = "The amendments of a delegation to one text can have {quota} characters together, with settled ones.";
-  requireRoom("TOO_MANY_OWN_AMENDMENTS", row!.own + length - 1, QUOTAS.amendmentCharactersOfDelegation, own);
-  const all = "The amendments to one text can have {quota} characters together, with settled ones.";
-  requireRoom("TOO_MANY_AMENDMENTS", row!.characters + length - 1, MAX_CHARACTERS_TO_TEXT, all);
-  const parts = "The amendments to one text can have {quota} changes together, with settled ones.";
-  requireRoom("TOO_MANY_AMENDMENTS", row!.changes + changes - 1, MAX_CHANGES_TO_TEXT, parts);
+  const groups: (Size & Record<keyof typeof MESSAGES, boolean>)[] = await tx.query(SIZES, [
+    recommendation.id,
+    delegationId,
+  ]);
+  const added: Size = {
+    amendments: 1,
+    changes: changes.length,
+    phrases: sum(changes.map(({ edits }) => edits?.length ?? 0)),
+    characters: [...(columns.text ?? "")].length,
+  };
+  for (const scope of ["own", "stored", "open"] as const)
+    for (const unit of Object.keys(added) as (keyof Size)[]) {
+      const quota = AMENDMENT_QUOTAS[unit][scope];
+      if (added[unit] + sum(groups.map((group) => (group[scope] ? group[unit] : 0))) <= quota) continue;
+      const message = MESSAGES[scope](unit === "amendments" ? `${quota} amendments` : `${quota} ${unit} in amendments`);
+      if (scope === "own") refuseState("TOO_MANY_OWN_AMENDMENTS", "FULL", message);
+      refuseState("TOO_MANY_AMENDMENTS", unit === "amendments" ? recommendation : "FULL", message);
+    }
 }
 
-/** Counts what all open amendments add, so that adopting them can never exceed the limits of a stored text. */
+const MESSAGES = {
+  own: (quota: string): string => `A delegation can have ${quota} to one text, besides adopted and rejected ones.`,
+  stored: (quota: string): string => `A text can have ${quota}, with settled ones.`,
+  open: (quota: string): string => `A text can have ${quota} that are open. The round table must settle some first.`,
+};
+
+// Delegations can withdraw and accept amendments, and let them lapse, without the chair. So these stay in their share.
+const SIZES = `
+  SELECT proposed_by_id = $2 AND state NOT IN ('ADOPTED', 'REJECTED') AS own, settled_at IS NULL AS open, true AS stored,
+    count(*)::int AS amendments,
+    sum(coalesce(jsonb_array_length(changes), 1))::int AS changes,
+    sum(coalesce(jsonb_array_length(coalesce(edits, jsonb_path_query_array(changes, '$[*].edits[*].from'))), 0))::int AS phrases,
+    coalesce(sum(length(text)), 0)::int AS characters
+  FROM amendment WHERE recommendation_id = $1 GROUP BY 1, 2`;
+
+/**
+ * Refuses if the text could not be stored with all open amendments of the proposer, whose numbers are `own`. Those of other
+ * delegations take none of this room, so `requireApplicable()` checks again before each decision.
+ */
 export function requireWithinLimits(
   paragraphs: readonly Paragraph[],
   pending: readonly AmendmentChange[],
   proposed: readonly AmendmentChange[],
+  own: ReadonlySet<number>,
 ): void {
-  const open = [...pending, ...proposed];
+  const all = [...pending, ...proposed];
+  const isAmended = ({ id }: AmendmentChange): boolean => id === proposed[0]!.parentId;
+  const open = [...pending.filter((one) => own.has(one.number) || isAmended(one)), ...proposed];
   const titleId = paragraphs.at(-1)!.id;
-  const ofTitle = new Set(open.flatMap(({ id, paragraphId }) => (paragraphId === titleId ? id : [])));
+  const ofTitle = new Set(all.flatMap(({ id, paragraphId }) => (paragraphId === titleId ? id : [])));
   const isOfTitle = ({ id, parentId }: AmendmentChange): boolean => ofTitle.has(parentId ?? id);
   if (
     titleIn(paragraphs).length + sum(open.filter(isOfTitle).map(addedCharacters)) > MAX_TITLE_LENGTH &&
@@ -81,10 +95,16 @@ export function requireWithinLimits(
     refuseLength("text", `the text would have more than ${MAX_AMENDED_PARAGRAPHS} paragraphs`);
   if (sum(body.map(({ text }) => text.length)) + sum(changes.map(addedCharacters)) > MAX_AMENDED_CHARACTERS)
     refuseLength("text", `the text would have more than ${MAX_AMENDED_CHARACTERS} characters`);
+  if (sum(all.map(addedParagraphs)) > MAX_PROPOSED_PARAGRAPHS)
+    refuseState(
+      "TOO_MANY_AMENDMENTS",
+      "FULL",
+      MESSAGES.open(`${MAX_PROPOSED_PARAGRAPHS} new paragraphs in amendments`),
+    );
 }
 
 function refuseLength(field: string, result: string): never {
-  return refuseInput("VALUE_TOO_LONG", field, `With all open amendments, ${result}.`);
+  return refuseInput("VALUE_TOO_LONG", field, `With all open amendments of the delegation, ${result}.`);
 }
 
 function addedParagraphs(change: AmendmentChange): number {

@@ -19,8 +19,8 @@ import { Recommendation } from "../recommendation.entity.js";
 import { readCurrentText } from "../text-versions.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { idempotentInput, requireAmendment } from "./amendment-input.js";
-import { nextNumber, requireRoomForWords } from "./amendment-limits.js";
-import { AMENDMENT_ROWS, AMENDMENT_CONTENT } from "./amendment.audit.js";
+import { nextNumber, requireRoomForAmendment } from "./amendment-limits.js";
+import { AMENDMENT_CONTENT, AMENDMENT_ROWS } from "./amendment.audit.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
 import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
@@ -56,17 +56,14 @@ export class AmendmentProposalService {
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));
-      const number = await nextNumber(tx, recommendation, delegationId);
+      const number = await nextNumber(tx, recommendationId);
       await limitRate(tx, admission, "drafting", RATES.drafting);
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
       const [text, open] = [await readCurrentText(tx, recommendation), await unsettledAmendments(tx, recommendationId)];
-      const { columns, count } = checkAgainstText(text, open, { id, number }, requested);
-      await requireRoomForWords(tx, recommendationId, delegationId, {
-        text: columns.text,
-        changes: count,
-      });
+      const checked = checkAgainstText(text, open, { id, number, proposedById: delegationId }, requested);
+      await requireRoomForAmendment(tx, recommendation, delegationId, checked);
       await tx.insert(Amendment, {
-        ...columns,
+        ...checked.columns,
         roundTableId: roundTable.id,
         number,
         baseVersion: recommendation.currentVersion,

@@ -1,12 +1,13 @@
 import { Arg, Ctx, FieldResolver, ID, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { guard, signedIn } from "../../../platform/graphql/policy.js";
+import { lightList } from "../../../platform/graphql/row-budget.js";
 import { shareableFor } from "../../../platform/graphql/read-plan.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { isUuid } from "../../../platform/kernel/ids.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
-import { QUOTAS } from "../../quotas.rules.js";
+import { AMENDMENT_QUOTAS } from "../../quotas.rules.js";
 import { toPieces } from "../paragraph.fields.js";
 import { Paragraph, ParagraphTextObject, TextPiece } from "../paragraph.types.js";
 import { ParagraphKind } from "../paragraph.enums.js";
@@ -135,6 +136,7 @@ export class AmendmentResolver {
 
   @shareable
   @FieldResolver(() => [AmendmentAcceptance], { description: "The acceptances by sponsors, the earliest first." })
+  @lightList
   acceptances(@Root() amendment: Amendment, @Ctx() context: Context): Promise<AmendmentAcceptance[]> {
     return context.load(acceptancesOf, amendment.id);
   }
@@ -187,6 +189,7 @@ export class AmendmentResolver {
     description:
       "What adopted amendments contradict in this one. The chair lets it lapse or keeps the rest with `ruleOnContradiction`, or puts it to the vote with its own words.",
   })
+  @lightList
   contradictions(@Root() amendment: Amendment, @Ctx() context: Context): Promise<AmendmentContradiction[]> {
     return openContradictionsOf(context, amendment);
   }
@@ -214,6 +217,7 @@ export class AmendmentResolver {
     description:
       "Like `pieces`, but without the changes that adopted amendments contradict: the amendment after a KEEP_REST ruling. Empty if there are no `contradictions` or nothing would remain.",
   })
+  @lightList
   async remainingPieces(@Root() amendment: Amendment, @Ctx() context: Context): Promise<TextPiece[]> {
     return toPieces(await remainingPiecesOf(context, amendment));
   }
@@ -241,7 +245,7 @@ export class AmendmentAcceptanceResolver {
 export class RecommendationAmendmentsResolver {
   @shareable
   @FieldResolver(() => [Amendment], {
-    description: `The amendments to this recommendation, at most ${QUOTAS.amendmentsToText}, in the order of their numbers.`,
+    description: `The amendments to this recommendation, at most ${AMENDMENT_QUOTAS.amendments.stored}, in the order of their numbers.`,
   })
   amendments(@Root() recommendation: Recommendation, @Ctx() context: Context): Promise<Amendment[]> {
     return context.load(amendmentsOf, recommendation.id);

@@ -2,7 +2,7 @@ import type { GraphQLResolveInfo } from "graphql";
 import { Ctx, Field, FieldResolver, ID, Info, ObjectType, Resolver, Root } from "type-graphql";
 import type { Context } from "../../../platform/graphql/context.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
-import { smallRows } from "../../../platform/graphql/row-budget.js";
+import { lightList, smallRows } from "../../../platform/graphql/row-budget.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
 import { ParagraphLevel } from "../paragraph.enums.js";
 import { toPieces } from "../paragraph.fields.js";
@@ -89,6 +89,7 @@ export class AmendmentChangesResolver {
   @FieldResolver(() => [ChangeObject], {
     description: "Everything that the amendment changes if it is adopted. One vote decides on all of it.",
   })
+  @lightList
   changes(@Root() amendment: Amendment): ChangeObject[] {
     return changesOf(amendment).map((change) => new ChangeObject(amendment, change));
   }

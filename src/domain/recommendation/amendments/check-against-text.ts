@@ -15,7 +15,7 @@ import type { CurrentText } from "../text-versions.js";
 export function checkAgainstText(
   { version, paragraphs: body }: CurrentText,
   open: readonly Amendment[],
-  identity: Pick<Amendment, "id" | "number">,
+  { proposedById, ...identity }: Pick<Amendment, "id" | "number" | "proposedById">,
   requested: RequestedAmendment,
 ) {
   const { recommendationId } = version;
@@ -26,7 +26,8 @@ export function checkAgainstText(
       ? proposedChanges(text, identity, requested.changes)
       : [proposedSubChange(text, identity, requested.changes[0]!, requireParent(open, requested))];
   const changes = proposed.map(({ change }) => change);
-  requireWithinLimits(text.paragraphs, text.pending, changes);
+  const own = new Set(open.filter((one) => one.proposedById === proposedById).map(({ number }) => number));
+  requireWithinLimits(text.paragraphs, text.pending, changes, own);
   // The table expects a text exactly if the kind has one.
   const leading = Math.max(
     0,
@@ -54,7 +55,7 @@ export function checkAgainstText(
     meant: [],
   };
   const cited = citedBy(after, new Set(written.map(({ id }) => id)));
-  return { columns: { ...row, ...columnsFor(row, changes), cited }, count: changes.length };
+  return { columns: { ...row, ...columnsFor(row, changes), cited }, changes };
 }
 
 /** Returns the change that is to be amended. Throws `InvalidInput` if this is not possible. */

@@ -4,9 +4,10 @@ import { refuseState } from "../../refusals.js";
 import { paragraphName } from "../paragraph-name.rules.js";
 import type { Recommendation } from "../recommendation.entity.js";
 import { MAX_TITLE_LENGTH } from "../text-input.js";
+import { MAX_AMENDED_PARAGRAPHS } from "./amendment-limits.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
-import { applyChanges } from "./apply-amendment.rules.js";
+import { applyChanges, MAX_AMENDED_CHARACTERS } from "./apply-amendment.rules.js";
 import { changesOf } from "./change.rules.js";
 import { readAmendedText } from "./settle-amendments.js";
 import { titleIn, withoutTitle } from "./title.rules.js";
@@ -30,6 +31,11 @@ export async function requireApplicable(
   if (withoutTitle(after).length === 0 || !after.at(-1)!.isTitle) refuseBecause("no text would remain");
   if ([...titleIn(after)].length > MAX_TITLE_LENGTH)
     refuseBecause(`the title would have more than ${MAX_TITLE_LENGTH} characters`);
+  const body = withoutTitle(after);
+  if (body.length > MAX_AMENDED_PARAGRAPHS)
+    refuseBecause(`the text would have more than ${MAX_AMENDED_PARAGRAPHS} paragraphs`);
+  if (body.reduce((sum, { text }) => sum + text.length, 0) > MAX_AMENDED_CHARACTERS)
+    refuseBecause(`the text would have more than ${MAX_AMENDED_CHARACTERS} characters`);
 }
 
 /** A delegation outside of a drafting group cannot reach the group's copy of its amendment. */

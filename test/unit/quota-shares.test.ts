@@ -1,0 +1,54 @@
+import { expect, it } from "@jest/globals";
+import { AMENDMENT_QUOTAS, QUOTAS as IN_CODE } from "../../src/domain/quotas.rules.js";
+import { QUOTAS } from "../support/quotas.js";
+
+/** The quotas that delegations fill together, each with the share of one delegation. A person's quota is no share. */
+const SHARES: Readonly<Record<string, string>> = {
+  "texts of a round table": "texts that a delegation writes at a round table, with drafts and withdrawn ones",
+  "texts of the plenary, when one is forwarded or merged":
+    "texts that a delegation writes at a round table, with drafts and withdrawn ones",
+  "open amendments to a text": "amendments of a delegation to a text, without adopted and rejected ones",
+  "amendments to a text, with settled ones": "amendments of a delegation to a text, without adopted and rejected ones",
+  "open requests for the floor at a round table; points of order stay possible":
+    "open requests for the floor of a delegation at a round table",
+  "ideas on an agenda item, with withdrawn ones": "ideas of a delegation on an agenda item, with withdrawn ones",
+  "delegates of a conference": "delegates of a delegation",
+};
+
+const OF_ONE_OWNER = ["versions of a text, when its proposer revises it", "progress reports of an action"];
+
+const FILLED_BY_STAFF = [
+  "topics of an agenda item",
+  "agenda items on which a round table reports to the plenary",
+  "rows that the secretariat arranges in the table of all regions",
+  "straw polls of a round table",
+  "drafting groups that chairs form at a conference",
+  "ballots of a round table",
+  "read-in votes of a ballot",
+  "attendance calls of a round table",
+  "polls of a presentation",
+  "consultations of a conference (`INVALID_INPUT`)",
+  "valid API tokens of a conference",
+  "announcements of a conference, with withdrawn ones",
+  "webhooks of a conference",
+];
+
+const limits = new Map(QUOTAS.map(({ what, limit }) => [what, limit]));
+
+it("every quota has one owner, is filled by staff, or states the share of a delegation", () => {
+  const others = [...limits.keys()].filter((what) => !/\b(of|that) a (delegation|person|country)\b/.test(what));
+  expect(others.sort()).toEqual([...Object.keys(SHARES), ...OF_ONE_OWNER, ...FILLED_BY_STAFF].sort());
+  expect([...limits.values()]).toEqual(expect.arrayContaining(Object.values(IN_CODE)));
+});
+
+it.each(Object.entries(SHARES))("two delegations leave a whole share of: %s", (total, share) => {
+  expect(share).toContain("a delegation");
+  expect(limits.get(total)).toBeGreaterThanOrEqual(3 * limits.get(share)!);
+});
+
+it.each(Object.entries(AMENDMENT_QUOTAS))(
+  "two delegations leave a whole share of a text's %s",
+  (_, { own, open, stored }) => {
+    expect(Math.min(open, stored)).toBeGreaterThanOrEqual(3 * own);
+  },
+);
