@@ -1,6 +1,5 @@
 import { expect, it } from "@jest/globals";
 import pg from "pg";
-import { markTopicsClosed } from "../../src/audit-trail/store.js";
 import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
@@ -104,10 +103,12 @@ it("the audit trail is not closed during a ballot, and its close stops a mutatio
   await closing.connect();
   try {
     await closing.query("BEGIN");
-    await markTopicsClosed(closing as never, conference.id);
+    await closing.query("UPDATE live_topic SET is_trail_closed = true WHERE scope_id = $1", [conference.id]);
     const answer = table.chair.mutate("postComment", { recommendationId: table.recommendationId, body: "Wait!" });
-    const waiting = "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY(pg_blocking_pids(pid))";
-    await eventually(async () => (await closing.query(waiting)).rowCount! > 0, 10_000, "a waiting mutation");
+    const { pid } = (await closing.query("SELECT pg_backend_pid() AS pid")).rows[0];
+    const waiting =
+      "SELECT FROM pg_stat_activity WHERE datname = current_database() AND $1 = ANY(pg_blocking_pids(pid))";
+    await eventually(async () => (await server.sql(waiting, [pid])).length > 0, 10_000, "a waiting mutation");
     await closing.query("COMMIT");
     expect(await answer).toMatchObject({ code: "NOT_ENTITLED", reason: "TRAIL_CLOSED" });
   } finally {

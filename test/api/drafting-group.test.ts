@@ -11,6 +11,7 @@ import { recountAfter } from "../support/recount.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, paragraphTextsOf, proposeText, recommendationOf } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
+import { copiedId, copyRows } from "../support/quotas.js";
 
 const server = useServer();
 let conference: TestConference;
@@ -170,9 +171,11 @@ it("gives back a reworded amendment once, and the text also if it has no room fo
   await agree(chair, (await amendmentsTo(recommendationId))[1].id);
   await replaceWords(zambia, recommendationId, "a report", "a note");
   const last = await replaceWords(outsider, id, "frontline", "all");
-  await server.sql("UPDATE amendment SET number = 199 WHERE id = $1", [last]);
+  const settled = { id: copiedId("r.id"), number: "n", state: "'REJECTED'", settled_at: "now()" };
+  await copyRows(server, "amendment", `r.id = '${last}'`, [4, 999], settled);
   await expectSuccess(giveBack(id));
-  expect((await amendmentsTo(id)).map(({ state, text }) => `${state} ${text.split(" ").at(-1)}`)).toEqual([
+  const amendments = (await amendmentsTo(id)).filter(({ state }) => state !== "REJECTED");
+  expect(amendments.map(({ state, text }) => `${state} ${text.split(" ").at(-1)}`)).toEqual([
     "PROPOSED monthly.",
     "LAPSED quarterly.",
     "PROPOSED databases.",
