@@ -49,7 +49,7 @@ describeInBrowser("motions", () => {
         await expectText(page.locator("body"), "Keep this in the text?");
         await expectText(page.locator("body"), "(b) To share their rosters;");
       }
-      await expectText(home, "Vote open");
+      await expectText(home.locator("main"), "Vote open");
       await choose(phone, "FOR");
       await send(phone);
       await waitForRecordedVote(phone, "FOR");
@@ -69,7 +69,7 @@ describeInBrowser("motions", () => {
         sheet.locator("main"),
         /Shall paragraph 1 of \S+ be retained\?[^]*Yes keeps this part[^]*Not retained/,
       );
-      await expectText(sheet, /MOTION\.1[^]*Moved by\s+Kenya[^]*Not voted \(1\)[^]*Absent \(1\)/);
+      await expectText(sheet.locator("main"), /MOTION\.1[^]*Moved by\s+Kenya[^]*Not voted \(1\)[^]*Absent \(1\)/);
     });
 
     await step("the proposer can still withdraw the text", async () => {
