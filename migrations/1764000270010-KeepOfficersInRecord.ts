@@ -6,7 +6,7 @@ export class KeepOfficersInRecord1764000270010 implements MigrationInterface {
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query("ALTER TABLE appointment ADD is_in_record boolean NOT NULL DEFAULT true");
-    await runner.query("CREATE INDEX IF NOT EXISTS appointment_round_table_id_idx ON appointment (round_table_id)");
+    await runner.query("CREATE INDEX appointment_round_table_id_idx ON appointment (round_table_id)");
     // The time of the opening is not stored, so the first check-in stands for it.
     await runner.query(`
       UPDATE appointment a SET is_in_record = false WHERE ended_at IS NOT NULL
@@ -16,7 +16,7 @@ export class KeepOfficersInRecord1764000270010 implements MigrationInterface {
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    await runner.query("DROP INDEX IF EXISTS appointment_round_table_id_idx");
+    await runner.query("DROP INDEX appointment_round_table_id_idx");
     await runner.query("ALTER TABLE appointment DROP is_in_record");
   }
 }

@@ -31,7 +31,6 @@ const COLUMNS: Readonly<Record<string, readonly string[]>> = {
   announcement: ["round_table_id"],
   annulment: ["confirmed_by_id", "proposed_by_id"],
   answer_part: ["consultation_id"],
-  appointment: ["round_table_id"],
   arranged_row: ["theme_id"],
   ballot: ["amendment_id", "closed_by_id", "opened_by_id", "previous_round_id", "recommendation_id", "rule_set_id"],
   ballot_call: ["called_by_id"],

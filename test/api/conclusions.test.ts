@@ -8,6 +8,8 @@ import { adopt, forward, propose } from "../support/plenary.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
 import { recommendationOf } from "../support/texts.js";
+import { expectSuccess } from "../support/presentation.js";
+import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
 
 const DOCUMENT = `version title publishedAt hash preambles { locale text } preamble(locale: FR) text(locale: EN) french: text(locale: FR)
   items { number symbol title titles { locale text } french: title(locale: FR) text texts { locale text } origins paragraphs { kind number text } }`;
@@ -358,4 +360,27 @@ describe("the list of adopted texts of a closed conference", () => {
     );
     expect(data.conference.conclusions).toEqual([{ id, text: "In English.", fr: null, es: "ES text" }]);
   });
+});
+
+it("records the conclusions of a conference whose plenary was cancelled", async () => {
+  const {
+    id: conferenceId,
+    roundTableIds,
+    as,
+  } = await buildConference(server, { africanDelegations: 1, series: "OFF" });
+  const secretariat = await as("secretariat");
+  await expectSuccess(
+    secretariat.mutate("cancelRoundTable", { roundTableId: roundTableIds.get("plenary"), reason: "A storm." }),
+  );
+  await waitForCompleteTrail(server, conferenceId);
+  await expectSuccess(
+    secretariat.mutate("arrangeConclusions", {
+      conferenceId,
+      expectedVersion: 0,
+      recommendationIds: [],
+      preamble: PREAMBLE,
+    }),
+  );
+  await expectSuccess(secretariat.mutate("publishConclusions", { conferenceId }));
+  expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
 });

@@ -9,7 +9,7 @@ export function requireAllowedAfterTrail(events: readonly NewEvent[]): void {
   // One listed event is enough, because the others follow from it: who leaves a delegation is also checked out.
   const has = (kinds: readonly string[]): boolean => events.some(({ kind }) => kinds.includes(kind));
   if (has(PERSONAL_DATA)) return;
-  const writesAuditedRows = events.some(({ record }) => record);
+  const writesAuditedRows = events.some(({ record = {} }) => Object.values(record).some((rows) => rows.length > 0));
   if (!writesAuditedRows && (has(ACCESS) || has(ENDINGS) || has(OF_SERVER))) return;
   refuseViewer("TRAIL_CLOSED");
 }

@@ -11,7 +11,7 @@ import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { RecommendationState } from "../recommendation/recommendation.entity.js";
 import { lockRoundTable, requireNoOpenBallot } from "../round-table/access.js";
-import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { RoundTable, RoundTableKind, RoundTableState } from "../round-table/round-table.entity.js";
 import { Conclusions } from "./conclusions.entity.js";
 import { ConclusionsArrangedEvent, ConclusionsPublishedEvent } from "./conclusions.events.js";
 import { type ArrangedConclusions, documentOf, paragraphsOfItems } from "./conclusions.loaders.js";
@@ -94,7 +94,9 @@ export class ConclusionsService {
         tx.auditNew(CONCLUSIONS_CONTENT, conference.id);
         await tx.audit(PUBLISHED_CONCLUSIONS_ROWS, { conference_id: conference.id });
         const payload = { conferenceId: conference.id };
-        tx.publish(ConclusionsPublishedEvent, plenary.id, payload);
+        // The topic of a cancelled plenary has ended, but the audit trail needs the event.
+        const topicId = plenary.state === RoundTableState.CANCELLED ? conference.id : plenary.id;
+        tx.publish(ConclusionsPublishedEvent, topicId, payload);
       },
     );
   }
