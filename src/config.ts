@@ -6,6 +6,7 @@ import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.r
 import { FORMER_VARIABLES } from "./former-names/table.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { packageFile } from "./platform/package-root.js";
+import { QUOTAS } from "./domain/quotas.rules.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
 
@@ -86,6 +87,7 @@ export const Environment = z.object({
   PUBLIC_URL: z.string().refine(isSecureUrl, SECURE_URL).optional(),
   MAX_SOCKETS: wholeNumber("a number of sockets from 1 to 100000", 1, 100_000).default(2_000),
   COMMENT_RATE: wholeNumber("a number of comments from 1 to 1000000", 1, 1_000_000).default(300),
+  TEXT_QUOTA: wholeNumber("a number of texts from 1 to 500", 1, 500).default(QUOTAS.textsOfDelegation),
   DRAIN_SECONDS: wholeNumber("a number of seconds from 0 to 300", 0, 300).default(5),
   LOG_LEVEL: z.enum(["fatal", "error", "warn", "info", "debug", "trace", "silent"]).optional(),
   OTEL_EXPORTER_OTLP_ENDPOINT: z
@@ -155,6 +157,7 @@ export interface Config {
   readonly maxSockets: number;
   /** How many comments a delegation can post at a round table in ten minutes. */
   readonly commentRate: number;
+  readonly textQuota: number;
   /** After SIGTERM, /readyz responds with 503 for this time before the server accepts no more connections. */
   readonly drainSeconds: number;
   readonly logLevel: string;
@@ -300,6 +303,7 @@ function configOf(env: Variables): Config {
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
     maxSockets: env.MAX_SOCKETS,
     commentRate: env.COMMENT_RATE,
+    textQuota: env.TEXT_QUOTA,
     drainSeconds: env.DRAIN_SECONDS,
     logLevel: env.LOG_LEVEL ?? (production ? "info" : "warn"),
     otlpEndpoint: env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,

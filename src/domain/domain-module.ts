@@ -78,6 +78,8 @@ export interface Resources {
   readonly isDurable: boolean;
   /** How many comments a delegation can post at a round table in ten minutes. */
   readonly commentRate: number;
+  /** How many texts a delegation can write at a round table. */
+  readonly textQuota: number;
   /** Where webhooks may be sent; null if they are switched off. */
   readonly webhookDestinations: Destinations | null;
   /** Null unless SMTP_URL is set. */

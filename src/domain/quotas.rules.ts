@@ -4,6 +4,7 @@
  * A quota that delegations share is at least three times that of one delegation, so that two cannot use it up.
  */
 export const QUOTAS = {
+  /** The default of the setting TEXT_QUOTA. */
   textsOfDelegation: 30,
   textsOfRoundTable: 500,
   /** Higher, so that the texts of delegations cannot keep those of the regions out of the plenary. */

@@ -85,6 +85,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       identityProvider: config.identityProvider && new IdentityProvider(config.identityProvider, keys),
       isDurable: config.isDurable,
       commentRate: config.commentRate,
+      textQuota: config.textQuota,
       webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
       mailSettings: config.mail,
       transport,

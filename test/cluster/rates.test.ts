@@ -9,7 +9,7 @@ import { replaceWords } from "../support/drafting.js";
 import { useServer } from "../support/server.js";
 import { proposeText } from "../support/texts.js";
 
-const server = useServer({ COMMENT_RATE: "" }); // the default, which other tests raise
+const server = useServer({ COMMENT_RATE: "", TEXT_QUOTA: "31" }); // the default rate, which other tests raise
 let conference: TestConference;
 let roundTable: OpenRoundTable;
 const head = (country: string): Client => roundTable.heads.get(`head-${country}`)!;
@@ -159,5 +159,14 @@ describe("the rates", () => {
     await expectSuccess((await conference.as("alternate-ug")).mutate("checkIn", input));
     await server.advanceClock(601);
     await expectSuccess((await conference.as("head-ug")).mutate("checkIn", input));
+  });
+});
+
+it("TEXT_QUOTA sets how many texts a delegation can write", async () => {
+  roundTable = await openRoundTable(await buildConference(server));
+  for (let count = 0; count < 31; count += 1) await expectSuccess(draft(head("ke")));
+  expect(await draft(head("ke"))).toMatchObject({
+    reason: "TOO_MANY_OWN_TEXTS",
+    message: expect.stringContaining("31 texts"),
   });
 });

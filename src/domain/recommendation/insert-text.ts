@@ -37,7 +37,12 @@ export interface NewText {
 }
 
 /** Puts a new text before the round table, which must be locked for writing. The caller has checked who may do this. */
-export async function insertText(tx: Transaction, access: RoundTableAccess, text: NewText): Promise<Recommendation> {
+export async function insertText(
+  tx: Transaction,
+  access: RoundTableAccess,
+  textQuota: number,
+  text: NewText,
+): Promise<Recommendation> {
   const { roundTable, admission } = access;
   const { id, item, state, delegationId, topicId, title, locale } = text;
   const isDraft = state === RecommendationState.DRAFT;
@@ -45,7 +50,7 @@ export async function insertText(tx: Transaction, access: RoundTableAccess, text
   else requireOpen(roundTable);
   requireItemNotOver(item);
   await requireTopic(tx, roundTable.id, topicId);
-  if (delegationId) await requireRoomForText(tx, roundTable.id, delegationId);
+  if (delegationId) await requireRoomForText(tx, roundTable.id, delegationId, textQuota);
   else await requireRoomAtRoundTable(tx, roundTable.id, QUOTAS.textsOfRoundTable);
   await limitRate(tx, admission, "drafting", RATES.drafting);
 

@@ -76,16 +76,16 @@ export const recommendationModule: DomainModule = {
     DisownedAmendment,
   ],
   events: [amendmentEvents, positionEvents, recommendationEvents],
-  create: ({ transactions }) => ({
+  create: ({ transactions, textQuota }) => ({
     resolvers: [
       new RecommendationMutations(
-        new ProposalService(transactions),
+        new ProposalService(transactions, textQuota),
         new RecommendationService(transactions),
         new SponsorshipService(transactions),
       ),
       new RemovalMutations(new RecommendationService(transactions)),
       new AuthorshipResolver(new RecommendationService(transactions)),
-      new PrivateDraftMutations(new PrivateDraftService(transactions)),
+      new PrivateDraftMutations(new PrivateDraftService(transactions, textQuota)),
       new PrivateDraftResolver(),
       new TranslationMutations(new TranslationService(transactions)),
       new RecommendationResolver(),

@@ -35,7 +35,10 @@ export interface SubmittedText {
 
 /** Creates drafts, proposes recommendations, and proposes withdrawn ones again. */
 export class ProposalService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly textQuota: number,
+  ) {}
 
   /** Proposes a new recommendation. The round table must be open. */
   propose(viewer: Viewer, input: ProposeRecommendationInput): Promise<SubmittedText> {
@@ -134,7 +137,7 @@ export class ProposalService {
       if (earlierId) return { recommendation: await requireNotRemoved(tx, earlierId), notes };
       const author = await requireAuthor(tx, access.admission, isForChair, onBehalfOfId);
       const text = { ...author, id, item, state, topicId, title, locale, paragraphs };
-      return { recommendation: await insertText(tx, access, text), notes };
+      return { recommendation: await insertText(tx, access, this.textQuota, text), notes };
     });
   }
 

@@ -11,12 +11,17 @@ const WRITTEN_TEXTS = `
     AND NOT EXISTS (SELECT FROM recommendation_origin o WHERE o.recommendation_id = r.id)`;
 
 /** Refuses if the delegation cannot write another text. The round table must be locked for writing. */
-export async function requireRoomForText(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {
+export async function requireRoomForText(
+  tx: EntityManager,
+  roundTableId: string,
+  delegationId: string,
+  quota: number,
+): Promise<void> {
   const [written]: { count: number }[] = await tx.query(WRITTEN_TEXTS, [roundTableId, delegationId]);
   requireRoom(
     "TOO_MANY_OWN_TEXTS",
     written!.count,
-    QUOTAS.textsOfDelegation,
+    quota,
     "A delegation can write {quota} texts at a round table, with drafts and withdrawn ones. Ask the chair to remove one.",
   );
   await requireRoomAtRoundTable(tx, roundTableId, QUOTAS.textsOfRoundTable);

@@ -56,7 +56,7 @@ export function createServices({ database, transactions, keys, keyStore }: Infra
     readIns: new ReadInVoteService(transactions),
     intentions: new VoteIntentionService(transactions),
     annulments: new AnnulmentService(transactions),
-    proposing: new ProposalService(transactions),
+    proposing: new ProposalService(transactions, 30),
     texts: new RecommendationService(transactions),
     sponsoring: new SponsorshipService(transactions),
     motions: new AmendmentProposalService(transactions),

@@ -28,7 +28,10 @@ const KEPT_VERSIONS = 100;
 
 /** Nothing here publishes an event or writes to the audit trail, until a draft is proposed. */
 export class PrivateDraftService {
-  constructor(private readonly transactions: Transactions) {}
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly textQuota: number,
+  ) {}
 
   async create(viewer: Viewer, input: inputs.CreatePrivateDraftInput): Promise<PrivateDraft> {
     const agendaItemId = requireId(input.agendaItemId);
@@ -87,7 +90,7 @@ export class PrivateDraftService {
       const { title, paragraphs } = await tx.findOneByOrFail(PrivateDraftVersion, { draftId, number });
       if (paragraphs.length === 0) refuseState("DRAFT_EMPTY", "EMPTY", "The draft has no text yet. Write it first.");
 
-      const text = await insertText(tx, access, {
+      const text = await insertText(tx, access, this.textQuota, {
         id: uuidv7(),
         item: await tx.findOneByOrFail(AgendaItem, { id: draft.agendaItemId }),
         state: input.asDraft ? RecommendationState.DRAFT : RecommendationState.PROPOSED,
