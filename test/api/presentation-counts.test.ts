@@ -62,7 +62,7 @@ describe("the counts of a presentation", () => {
 
     const where = "scope_id = $1 AND kind = 'QUESTION_SUPPORT_CHANGED'";
     expect(await server.sql(`SELECT by, body, record FROM live_event WHERE ${where}`, [conference.id])).toEqual([
-      { by: null, body: { presentationId, questionIds: [first, hidden].sort() }, record: null },
+      { by: null, body: { presentationId, questionIds: [first, hidden].sort() }, record: { content: [] } },
     ]);
     // The transaction of the event has also begun the next pause, for all nodes.
     const pause = `SELECT xmin = (SELECT xmin FROM live_event WHERE ${where}) AS "hasBegun"

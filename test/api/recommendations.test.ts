@@ -7,6 +7,7 @@ import { openRoundTable, type OpenRoundTable } from "../support/open-round-table
 import { rulesWith } from "../support/rules.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, proposeText, recommendationOf } from "../support/texts.js";
+import { copiedId, copyRows } from "../support/quotas.js";
 
 const server = useServer();
 let conference: TestConference;
@@ -231,6 +232,10 @@ describe("a revision of a text", () => {
 
   it("is rejected after 100 versions", async () => {
     const { id } = await proposeText(zambia!, roundTable.agendaItemId);
+    await copyRows(server, "recommendation_version", `r.recommendation_id = '${id}'`, [100, 100], {
+      id: copiedId("r.id"),
+      number: "n",
+    });
     await server.sql("UPDATE recommendation SET current_version = 100 WHERE id = $1", [id]);
     const revision = { recommendationId: id, expectedVersion: 100, text: "Once more." };
     expect(await errorOf(zambia!, "reviseRecommendation", revision)).toEqual({

@@ -36,7 +36,7 @@ const AFTER_TRAIL = {
     openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
     reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
     saveSummaryNote setContact setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
-    unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
+    revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
