@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { anyOf, queryPrepared } from "../platform/database/prepared-statements.js";
 import type { AuditRow } from "./audit-rows.js";
 
 /**
@@ -57,13 +58,13 @@ const BATCH = 50;
 
 async function readHashes(
   tx: EntityManager,
-  { table, key = "id", values }: AuditedContent,
+  { kind, table, key = "id", values }: AuditedContent,
   ids: readonly string[],
 ): Promise<ContentHash[]> {
   const sql = `SELECT x.${key} AS id, encode(sha256(convert_to(jsonb_build_array(x.${key}, ${values})::text, 'UTF8')), 'hex') AS hash
-    FROM ${table} x WHERE x.${key} = ANY($1)`;
+    FROM ${table} x WHERE x.${key} = ${anyOf("$1")}`;
   const hashes: ContentHash[] = [];
   for (let from = 0; from < ids.length; from += BATCH)
-    hashes.push(...(await tx.query<ContentHash[]>(sql, [ids.slice(from, from + BATCH)])));
+    hashes.push(...(await queryPrepared<ContentHash>(tx, `content ${kind}`, sql, [ids.slice(from, from + BATCH)])));
   return hashes;
 }
