@@ -38,8 +38,8 @@ export const QUOTAS = {
 } as const;
 
 /**
- * What the amendments to one text can hold together. `own`: those of a delegation, unless the round table has adopted or
- * rejected them. `open`: those of all delegations that are not settled. `stored`: all, because pages and records list them.
+ * What the amendments to one text can hold together. `own`: those of a delegation, unless the round table has adopted
+ * them. `open`: those of all delegations that are not settled. `stored`: all, because pages and records list them.
  */
 export const AMENDMENT_QUOTAS = {
   amendments: { own: 100, open: 300, stored: 1_000 },

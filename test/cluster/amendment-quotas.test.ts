@@ -2,7 +2,7 @@ import { beforeAll, beforeEach, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference } from "../support/conference.js";
 import { agree } from "../support/drafting.js";
-import { proposeStructuredText } from "../support/motions.js";
+import { proposeStructuredText, voteAndDeclare } from "../support/motions.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { webOperations } from "../support/operations.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -88,6 +88,16 @@ it.each([
     reason: "AMENDMENT_NOT_APPLICABLE",
     message: expect.stringContaining(limit),
   });
+});
+
+it("rejected amendments stay in the share of their proposer", async () => {
+  const rejected = await amend(kenya, replacing(50, 1));
+  const input = { recommendationId: text.id, amendmentId: rejected.id };
+  const { ballot } = await expectSuccess(table.chair.mutate("openBallot", input, "ballot { id }"));
+  await voteAndDeclare(table, ballot.id, ["AGAINST"]);
+  await multiply(rejected, 20);
+  expect((await tryToAmend(kenya, adding())).reason).toBe("TOO_MANY_OWN_AMENDMENTS");
+  await amend(ghana, adding());
 });
 
 it("a session goes on after 700 agreements, and the text loads when its quotas are full", async () => {

@@ -149,7 +149,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
         1,
       ),
   },
-  "amendments of a delegation to a text, without adopted and rejected ones": {
+  "amendments of a delegation to a text, without adopted ones": {
     pages: [],
     async fill(scene, limit) {
       await expectSuccess(amend(scene, "ke", 1));
@@ -178,7 +178,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     pages: [...TEXT, "translation"],
     async fill(scene, limit) {
       const last = `r.recommendation_id = '${scene.ids["text"]}' AND r.number = 300`;
-      await scene.server.sql(`UPDATE amendment r SET state = 'REJECTED', settled_at = now() WHERE ${last}`);
+      await scene.server.sql(`UPDATE amendment r SET state = 'ADOPTED', settled_at = now() WHERE ${last}`);
       await copyRows(scene.server, "amendment", last, [301, limit - 1], {
         ...NEW_ID,
         number: "n",
@@ -187,7 +187,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => amend(scene, "ng", 4);
     },
   },
-  "characters in the amendments of a delegation to a text, without adopted and rejected ones": {
+  "characters in the amendments of a delegation to a text, without adopted ones": {
     pages: ["chair's drafting", "delegate's drafting", "hall's drafting"],
     check: putFullTextOnScreens,
     cleanUp: ({ chair, plenary }) => expectSuccess(chair.mutate("endFocus", { roundTableId: plenary.id })),

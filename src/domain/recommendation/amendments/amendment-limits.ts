@@ -55,14 +55,14 @@ export async function requireRoomForAmendment(
 }
 
 const MESSAGES = {
-  own: (quota: string): string => `A delegation can have ${quota} to one text, besides adopted and rejected ones.`,
+  own: (quota: string): string => `A delegation can have ${quota} to one text, besides adopted ones.`,
   stored: (quota: string): string => `A text can have ${quota}, with settled ones.`,
   open: (quota: string): string => `A text can have ${quota} that are open. The round table must settle some first.`,
 };
 
-// Delegations can withdraw and accept amendments, and let them lapse, without the chair. So these stay in their share.
+// Only what the round table has wanted leaves the share of its proposer.
 const SIZES = `
-  SELECT proposed_by_id = $2 AND state NOT IN ('ADOPTED', 'REJECTED') AS own, settled_at IS NULL AS open, true AS stored,
+  SELECT proposed_by_id = $2 AND state <> 'ADOPTED' AS own, settled_at IS NULL AS open, true AS stored,
     count(*)::int AS amendments,
     sum(coalesce(jsonb_array_length(changes), 1))::int AS changes,
     sum(coalesce(jsonb_array_length(coalesce(edits, jsonb_path_query_array(changes, '$[*].edits[*].from'))), 0))::int AS phrases,
