@@ -84,6 +84,19 @@ it("follows codes that were issued with such a code, also after it was replaced 
   expect(await names()).toEqual(["Head of AT"]);
 });
 
+it("is not misled by codes that expired before the handover", async () => {
+  const { conferenceId, administrator, secretariat, issue, names } = await create();
+  const [{ since }] = await server.sql("SELECT clock_timestamp()::text AS since");
+  await issue(administrator, ["Secretariat", "Second", "Chair"]);
+  await server.sql(
+    "UPDATE access_code SET expires_at = now() WHERE created_at > $2 AND account_id IN (SELECT id FROM account WHERE conference_id = $1)",
+    [conferenceId, since],
+  );
+  await issue(administrator, ["Head of AT"]);
+  await issue(secretariat, ["Secretariat"], true);
+  expect((await names()).sort()).toEqual(["Head of AT", "Second"]);
+});
+
 it("is only for the secretariat of the conference", async () => {
   const { secretariat, issue, list, revoke } = await create();
   const chair = await server.signIn((await issue(secretariat, ["Chair"]))[0]!);

@@ -64,14 +64,16 @@ export function earlierCodes(
 /**
  * SQL after FROM for the valid codes that the account $1 issued before its own codes were replaced, and those that their owners
  * issued while they had one. The administrator and the secretariat share the first code, so only the time tells them apart.
- * The code of the session $2 is never among them.
+ * The code of the session $2 is never among them. A replacement leaves expired codes unrevoked, so these do not date it.
+ * An expired code of a colleague counts, because the API tokens and webhooks that were made with it outlive it.
  */
 export const EARLIER_CODES = `(
     WITH RECURSIVE other AS NOT MATERIALIZED (
       SELECT * FROM access_code WHERE id <> (SELECT access_code_id FROM sign_in_session WHERE id = $2)
     ), earlier AS (
       SELECT * FROM other WHERE created_by = $1
-        AND created_at < (SELECT min(created_at) FROM access_code WHERE account_id = $1 AND revoked_at IS NULL)
+        AND created_at < (SELECT min(created_at) FROM access_code own WHERE account_id = $1 AND revoked_at IS NULL
+          AND NOT EXISTS (SELECT FROM access_code WHERE account_id = $1 AND revoked_at > own.expires_at))
       UNION
       SELECT c.* FROM earlier e JOIN other c ON c.created_by = e.account_id
       WHERE c.created_at BETWEEN e.created_at AND least(e.revoked_at, e.expires_at)
@@ -79,4 +81,4 @@ export const EARLIER_CODES = `(
           SELECT FROM sign_in_session s WHERE s.access_code_id = e.id AND s.created_at < c.created_at))
     ) SELECT * FROM earlier
   ) item JOIN participation p ON p.account_id = item.account_id
-  WHERE item.revoked_at IS NULL AND item.expires_at > now()`;
+  WHERE item.revoked_at IS NULL AND (item.expires_at > now() OR p.is_secretariat AND p.account_id <> $1)`;
