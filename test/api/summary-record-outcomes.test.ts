@@ -158,6 +158,7 @@ it("keeps the people who served, and does not change with appointments after the
   await send("endAppointment", { appointmentId: await appoint("RAPPORTEUR") });
   const table = await openRoundTable(conference);
   await send("endAppointment", { appointmentId: await appoint("VICE_CHAIR") });
+  await send("endAppointment", { appointmentId: await appoint("VICE_CHAIR") });
   const ballotId = await vote(table, "FOR");
   await declare(table, ballotId);
   await send("closeRoundTable", { roundTableId });

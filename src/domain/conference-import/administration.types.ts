@@ -29,7 +29,7 @@ export class ConferenceSummary {
   mayContinueAsSecretariat!: boolean;
 }
 
-@ObjectType({ description: "A valid access code that somebody may know who had an earlier code of the viewer." })
+@ObjectType({ description: "An access code that somebody may know who had an earlier code of the viewer." })
 @guard(inherited)
 export class EarlierAccessCode {
   @Field(() => ID, { name: "accessCodeId", description: "Identifier for `revokeEarlierAccessCodes`." })

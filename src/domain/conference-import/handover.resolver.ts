@@ -23,7 +23,7 @@ export class HandoverResolver {
   @FieldResolver(() => EarlierAccessCodeConnection, {
     nullable: true,
     description:
-      "The valid codes that were issued in the viewer's name before the viewer's own codes were replaced, for example by the administrator who imported the conference, and the codes that their owners have issued since. Those of the secretariat come first. Null unless the viewer is a person in the secretariat.",
+      "The valid codes that were issued in the viewer's name before the viewer's own codes were replaced, for example by the administrator who imported the conference, and the codes that their owners have issued since. Those of the secretariat come first, also if they have expired, because API tokens and webhooks outlive them. Null unless the viewer is a person in the secretariat.",
   })
   async earlierAccessCodes(
     @Root() { id }: Conference,

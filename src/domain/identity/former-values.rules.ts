@@ -48,6 +48,7 @@ function formerWording({ text, paragraphs }: Fields): Json {
       .map((part) => ({ kind: "OPERATIVE", text: part.trim() }));
   return ((paragraphs ?? []) as readonly Fields[]).map((one) => ({
     kind: one["kind"],
+    ...(one["level"] != null && one["level"] !== "PARAGRAPH" && { level: one["level"] }),
     text: formerText(one["text"] as string),
   }));
 }

@@ -21,7 +21,10 @@ export async function openingSentences(
   for (const source of await context.load(sittingsOf, roundTable.id))
     if (source.startsAt && !source.isCancelled)
       sentences.push({ source, text: wording.text("record.sitting", { at: wording.time(source.startsAt) }) });
-  for (const source of await context.load(officersOf, roundTable.id)) {
+  const officers = await context.load(officersOf, roundTable.id);
+  for (const source of officers) {
+    const first = officers.find((one) => one.participationId === source.participationId && one.role === source.role);
+    if (source !== first) continue; // appointed again
     const role = source.role as Exclude<AppointmentRole, AppointmentRole.OBSERVER>;
     const name = await nameOf(source.participationId);
     sentences.push({ source, text: wording.text(`record.${role}`, { name }) });
