@@ -27,7 +27,7 @@ export const VOTE_ROWS: AuditedTable = {
 const microseconds = (column: string): string => `(extract(epoch FROM ${column}) * 1000000)::bigint`;
 
 /** What is asked and by which rules, beyond `BALLOT_ROWS`. */
-export const QUESTION_CONTENT: AuditedContent = {
+const QUESTION_CONTENT: AuditedContent = {
   kind: "question",
   table: "ballot",
   values: `x.question_translations, x.tally_visibility, x.subject, x.motion_id, x.motion_kind, x.motion_paragraph_ids, x.moved_by_id,
@@ -57,6 +57,11 @@ export const RESULT_CONTENT: AuditedContent = {
     ARRAY(SELECT jsonb_build_array(i.delegation_id, i.choice, i.statement, ${microseconds("i.recorded_at")})
       FROM vote_intention i WHERE i.ballot_id = x.id ORDER BY i.delegation_id)`,
 };
+
+export async function auditOpening(tx: Transaction, ballotId: string): Promise<void> {
+  await tx.audit(BALLOT_ROWS, { id: ballotId });
+  tx.auditNew(QUESTION_CONTENT, ballotId);
+}
 
 /** Records a ballot that this transaction closes or cancels. */
 export function auditEnd(tx: Transaction, ballotId: string): void {

@@ -21,7 +21,7 @@ import { BallotOpenedEvent } from "./ballot.events.js";
 import { OF_QUORUM_BASE } from "./ballot-counts.js";
 import { hasQuorum, requiredPresence } from "../conference/quorum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
-import { BALLOT_ROWS, QUESTION_CONTENT } from "./ballot.audit.js";
+import { auditOpening } from "./ballot.audit.js";
 import type { OpenBallotInput } from "./ballot.inputs.js";
 import { requireEntitledDelegations } from "./entitled-delegations.js";
 import { freezeEligibleDelegations } from "./freeze-eligible-delegations.js";
@@ -113,8 +113,7 @@ export async function createBallot(
   const warnings = [...subjectWarnings, ...sealed];
   if (warnings.length > 0) await tx.update(Ballot, { id }, { warnings });
   await tx.createTopic(id, roundTable.conferenceId, roundTable.id);
-  await tx.audit(BALLOT_ROWS, { id });
-  tx.auditNew(QUESTION_CONTENT, id);
+  await auditOpening(tx, id);
   const turnout = { voted: 0, eligible, present: counts.presentAtOpen };
   publishBallotEvent(tx, BallotOpenedEvent, ballot, { ballotId: ballot.id, turnout });
   await beginConsideration(tx, recommendation, motion !== null);
