@@ -43,7 +43,7 @@ export class Transaction extends EntityManager {
   ): void {
     const { kind, isOmitted } = declarationOf(Class);
     // By `content`, the verifier tells these events from those of releases that changed content without recording it.
-    const marked = isOmitted ? options : { ...options, record: { ...options.record, content: [] } };
+    const marked = isOmitted ? options : { ...options, record: { content: [], ...options.record } };
     this.append([topicIds].flat().map((topicId) => ({ ...marked, topicId, kind, payload })));
   }
 

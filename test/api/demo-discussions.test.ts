@@ -28,3 +28,12 @@ it("the demo has an open breakout, comments on paragraphs, positions, and the re
   expect(await server.sql("SELECT FROM ranking_answer WHERE cardinality(topic_ids) NOT BETWEEN 1 AND 3")).toEqual([]);
   expect((await verifiedTrail(server, id)).findings).toEqual([]);
 });
+
+it("each conference of the demo has its own content in its audit trail", async () => {
+  const conferences = await server.sql("SELECT id FROM conference");
+  expect(conferences.length).toBeGreaterThan(1);
+  for (const { id } of conferences) {
+    const { findings, notes } = await verifiedTrail(server, id);
+    expect([...findings, ...notes.filter((note) => note.includes("not proved"))]).toEqual([]);
+  }
+});

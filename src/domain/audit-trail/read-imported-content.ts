@@ -1,15 +1,21 @@
-import type { AuditedContent } from "../../event-log/audit-content.js";
-import type { Transaction } from "../../event-log/transactions.js";
+import type { EntityManager } from "typeorm";
+import { type AuditedContent, ContentChanges } from "../../event-log/audit-content.js";
+import type { AuditRows } from "../../event-log/audit-rows.js";
 import { DELEGATION_CONTENT } from "../conference/delegations/delegation.audit.js";
 import { AMENDMENT_CONTENT } from "../recommendation/amendments/amendment.audit.js";
 import { PARAGRAPHS_CONTENT, TEXT_CONTENT } from "../recommendation/recommendation.audit.js";
 
-/** Adds the content of a conference that this transaction has created to its audit trail. */
-export async function auditImportedContent(tx: Transaction, conferenceId: string): Promise<void> {
+/**
+ * Returns the content of a new conference as the record of its own event. `tx.auditNew()` would not do, because one
+ * transaction can import several conferences, each with its own audit trail.
+ */
+export async function readImportedContent(tx: EntityManager, conferenceId: string): Promise<AuditRows> {
+  const changes = new ContentChanges();
   for (const [content, condition] of IMPORTED) {
     const rows: { id: string }[] = await tx.query(`SELECT id FROM ${content.table} WHERE ${condition}`, [conferenceId]);
-    for (const { id } of rows) tx.auditNew(content, id);
+    for (const { id } of rows) changes.addNew(content, id);
   }
+  return { content: await changes.read(tx) };
 }
 
 const AT_ROUND_TABLE = "round_table_id IN (SELECT id FROM round_table WHERE conference_id = $1)";
