@@ -66,6 +66,7 @@ it("finds and erases a withdrawn amendment to a text that had a ballot", async (
   expect([await erase(id), await erase(id)]).toMatchObject([{ record }, { record }]);
   await watch.until(1);
   expect(JSON.stringify(watch.messages)).toContain('{"text":"[erased]"}');
+  expect(await amendmentOf(zambia, id, "pieces { op text }")).toEqual({ pieces: [{ op: "INSERT", text: "[erased]" }] });
   expect(await rowsWith("Quillfeather")).toBe(0);
   expect(await erasable("withAmendments: true")).not.toContainEqual(expect.objectContaining({ kind: "AMENDMENT" }));
   expect(await paragraphTextsOf(zambia, text.id)).toEqual(words);

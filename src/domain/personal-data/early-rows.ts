@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import type { EntityManager } from "typeorm";
 import type { AuditRow } from "../../event-log/audit-rows.js";
 import { hashOfRows, unrecordedRows } from "../audit-trail/existing-rows.js";
-import { ERASED } from "./erase-comments.js";
 import type { RenewedHashes } from "./personal-data.entity.js";
+import { ERASED } from "../erased.rules.js";
 
 /**
  * Copies of the imported rows of a conference. The first entry of an older audit trail has only one hash for those of a

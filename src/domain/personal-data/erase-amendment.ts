@@ -12,10 +12,10 @@ import { endByWithdrawal } from "../recommendation/amendments/amendment.service.
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { refuseState } from "../refusals.js";
 import { EarlyRows } from "./early-rows.js";
-import { ERASED } from "./erase-comments.js";
 import { lockWithCopies } from "./erase-draft.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordStep } from "./record-step.js";
+import { ERASED } from "../erased.rules.js";
 
 /**
  * Erases an amendment that had no ballot and changed nothing. The amendments to it and its copies in drafting groups have

@@ -1,7 +1,5 @@
 import type { EntityManager } from "typeorm";
-
-/** What stands in place of an erased text. The triggers and the verifier of the audit trail accept nothing else. */
-export const ERASED = "[erased]";
+import { ERASED } from "../erased.rules.js";
 
 /** Erases all wordings and the quotation of one comment, or of all comments on a text. */
 export async function eraseComments(tx: EntityManager, column: "id" | "recommendation_id", id: string): Promise<void> {

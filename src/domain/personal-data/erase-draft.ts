@@ -9,9 +9,10 @@ import { removeText, requireRemovable } from "../recommendation/recommendation.s
 import { requireNotWithGroup } from "../recommendation/require-not-with-group.js";
 import { acquireRoundTableLock, requireNoOpenBallot } from "../round-table/access.js";
 import { EarlyRows } from "./early-rows.js";
-import { ERASED, eraseComments } from "./erase-comments.js";
+import { eraseComments } from "./erase-comments.js";
 import { type PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { recordStep } from "./record-step.js";
+import { ERASED } from "../erased.rules.js";
 
 /**
  * Erases a text on which no ballot was opened: all its versions, translations, amendments and comments. The copies of drafting

@@ -14,10 +14,11 @@ import { Comment } from "../comments/comment.entity.js";
 import { withdrawComment } from "../comments/comment.service.js";
 import { lockRow } from "../round-table/access.js";
 import { eraseDraft } from "./erase-draft.js";
-import { ERASED, eraseComments } from "./erase-comments.js";
+import { eraseComments } from "./erase-comments.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
 import { eraseAmendment } from "./erase-amendment.js";
+import { ERASED } from "../erased.rules.js";
 
 const { COMMENT_ERASED, QUESTION_ERASED, IDEA_ERASED } = PersonalDataRecordKind;
 
