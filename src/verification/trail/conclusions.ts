@@ -31,7 +31,7 @@ export async function checkConclusions(query: Query, scope: string, findings: Fi
     );
   const structure = items.map(({ languages }) => languages.map(({ locale, paragraphs }) => ({ locale, paragraphs })));
   if (paragraphsHash !== null && sha256(canonical({ hash, items: structure })) !== paragraphsHash)
-    findings.add("The paragraphs of the published conclusions no longer have their hash.");
+    findings.add("The paragraphs of the conclusions were changed after their publication.");
 }
 
 function hashedItem({ languages, ...item }: Item): JsonObject {

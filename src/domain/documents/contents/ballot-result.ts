@@ -29,7 +29,7 @@ export async function readBallotResult(query: Query, locale: Locale): Promise<Do
   return {
     reference: motion?.symbol ?? (ballot.round > 1 ? `${symbol}/round-${ballot.round}` : symbol),
     pages: pagesOf(wording, heading, roundTable, [
-      ...optionalBlock("strong", warning),
+      ...optionalBlock("title", warning),
       { kind: "heading", text: ballot.question },
       { kind: "small", text: wording.list([symbol]) },
       ...optionalBlock("paragraph", ballot.meaningOfYes),

@@ -30,7 +30,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference }, [
       ...optionalBlock("strong", !publishedAt && wording.text("conclusions.draft")),
-      ...optionalBlock("strong", !isIntact && wording.text("conclusions.altered")),
+      ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
       ...items.flatMap((item) => blocksOf(item, wording)),

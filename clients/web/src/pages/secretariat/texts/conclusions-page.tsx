@@ -71,6 +71,7 @@ function LoadedConclusions({ conference, plenary }: LoadedConclusionsProps) {
   if (saved?.publishedAt)
     return (
       <>
+        {!saved.isIntact && <p className="notice is-wrong">{t("conclusions.altered")}</p>}
         <p role="status">{t("conclusions.published", { at: times.moment(saved.publishedAt) })}</p>
         <Link className="button is-main" href={`/conference/${conference.id}/conclusions`}>
           {t("conclusions.open")}
