@@ -117,6 +117,8 @@ describe.each(["postgres", "redis"])("three nodes with an unreliable %s transpor
     // These connections are not cut. One client follows the node that is killed, another the node that is frozen.
     const pinned = await Promise.all(PINNED.map((code, node) => follow(code, () => node)));
     const writers = [...AUTHORS.map(write), ...VISITORS.map(comeAndGo)];
+    // A subscription that is still starting when its node freezes ends with UNAVAILABLE, and these clients do not retry.
+    await eventually(() => pinned.every(({ events }) => events.length > 0), 60_000, "the first event on each node");
     await Promise.all([killOneAndFreezeOne(), breakConnections(movable)]);
     writing = false;
     await Promise.all(writers);

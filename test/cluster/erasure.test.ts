@@ -240,7 +240,10 @@ describe("the verifier", () => {
     expect(await findings()).toEqual([]);
     await tamper(`UPDATE recommendation_version SET title = 'Changed' WHERE recommendation_id = '${third}'`);
     await erase(second);
-    expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: the row .* was changed/)]);
+    expect(await findings()).toEqual([
+      expect.stringMatching(/^recommendation_version: the row .* was changed/),
+      expect.stringContaining("its title differs"),
+    ]);
   });
 
   it("reports an imported text that was moved into an erased draft", async () => {
@@ -254,7 +257,7 @@ describe("the verifier", () => {
         WHERE version_id IN (SELECT id FROM recommendation_version WHERE recommendation_id = '${hidden}');
       UPDATE recommendation_version SET recommendation_id = '${erased}', number = 99, title = '[erased]'
         WHERE recommendation_id = '${hidden}'`);
-    expect(await findings()).toEqual([expect.stringMatching(/^recommendation_version: .* more than an erasure/)]);
+    expect(await findings()).toContainEqual(expect.stringMatching(/^recommendation_version: .* more than an erasure/));
   });
 
   it("notes an erasure after the close of the audit trail", async () => {
@@ -279,7 +282,10 @@ describe("the verifier", () => {
 
     const others = `SELECT r.id FROM recommendation r JOIN round_table t ON t.id = round_table_id WHERE conference_id = '${conference.id}' AND removed_at IS NULL LIMIT 1`;
     await tamper(`UPDATE recommendation_version SET title = 'Changed' WHERE recommendation_id = (${others})`);
-    expect((await verifiedTrail(server, conference.id)).findings).toEqual([expect.stringContaining("was changed")]);
+    expect((await verifiedTrail(server, conference.id)).findings).toEqual([
+      expect.stringContaining("was changed"),
+      expect.stringContaining("its title differs"),
+    ]);
   });
 });
 

@@ -25,7 +25,7 @@ const FAULTS = [
      SELECT (SELECT t.text FROM paragraph_text t WHERE (t.version_id, t.paragraph_id, t.locale) = (v.id, p.paragraph_id, x.locale))
      FROM recommendation_paragraph p WHERE p.version_id = v.id ORDER BY p.position), E'\\n\\n', '')`,
 
-  `SELECT r.symbol, format('it shows version %s, but the newest is %s', r.current_version, v.newest)
+  `SELECT r.symbol, format('it shows version %s, but the newest is %s', r.current_version, coalesce(v.newest::text, 'missing'))
    FROM r, LATERAL (SELECT max(number) AS newest FROM recommendation_version WHERE recommendation_id = r.id) v
    WHERE r.current_version IS DISTINCT FROM v.newest`,
 
