@@ -13,7 +13,7 @@ import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
-import { sitting } from "./scenarios/sitting.js";
+import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { texts } from "./scenarios/texts.js";
 import { trail } from "./scenarios/trail.js";
@@ -31,7 +31,9 @@ const SCENARIOS: readonly Scenario[] = [
   texts,
   hostile,
   arrivals,
-  sitting,
+  plenaryVote,
+  comments,
+  breakouts,
   votes,
   secret,
   trail,
@@ -43,6 +45,7 @@ const USAGE = `Usage: npm run bench -- <scenario or group> [options]
   requests    ${describeGroup("requests")}
   arrivals    ${describeGroup("arrivals")}
   sitting     ${describeGroup("sitting")}
+  breakouts   ${describeGroup("breakouts")}
   votes       ${describeGroup("votes")}
   all         all scenarios
   <scenario>  one of: ${SCENARIOS.map(({ name }) => name).join(", ")}

@@ -1,20 +1,16 @@
 import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
-import { withDemoDatabase } from "../demo-database.js";
 import { DemoClient } from "../demo-client.js";
 import { Device } from "../device.js";
 import { Failures } from "../failures.js";
-import type { Usage } from "../messages.js";
-import { PostgresCpu } from "../postgres-cpu.js";
 import { type Child, withChild } from "../processes.js";
-import type { DataLocation } from "../rotunda-app.js";
 import { logProgress, type Outcome, type Scenario } from "../scenario.js";
 import type { BaselineOptions } from "../servers/requests/baseline.js";
 import type { Settings } from "../settings.js";
 import { alternateOrder, medianRows, percentile, ratio, roundTo, type Row } from "../statistics.js";
 import { BreakoutRun, type BreakoutSize } from "./sitting-breakout.js";
 import { Crowd, Room } from "./sitting-room.js";
+import { type Cpu, cpuOf, type Environment, withSittingServer } from "./sitting-server.js";
 
 interface Plan {
   readonly rounds: number;
@@ -60,12 +56,6 @@ interface Job {
   onBaseline(crowd: Crowd): Promise<void>;
 }
 
-/** In milliseconds. */
-interface Cpu {
-  readonly server: number;
-  readonly postgres: number;
-}
-
 interface Sample {
   readonly job: string;
   /** The first round runs on servers that have just started. */
@@ -76,9 +66,8 @@ interface Sample {
   readonly delays: readonly number[];
 }
 
-function jobsOf(plan: Plan): Job[] {
-  const { voters, voteMilliseconds, readers, comments, commentMilliseconds } = plan;
-  const vote: Job = {
+function voteJob({ voters, voteMilliseconds }: Plan): Job {
+  return {
     name: `a plenary vote, ${voters} phones`,
     region: "plenary",
     phones: voters,
@@ -89,7 +78,10 @@ function jobsOf(plan: Plan): Job[] {
     },
     onBaseline: (crowd) => crowd.vote(randomUUID(), voteMilliseconds),
   };
-  const comment: Job = {
+}
+
+function commentJob({ readers, comments, commentMilliseconds }: Plan): Job {
+  return {
     name: `${comments} comments, ${readers} readers`,
     region: "africa",
     phones: readers,
@@ -100,39 +92,28 @@ function jobsOf(plan: Plan): Job[] {
     },
     onBaseline: (crowd) => crowd.comment(randomUUID(), comments, commentMilliseconds),
   };
-  return [vote, comment];
 }
 
-async function run(settings: Settings): Promise<Outcome> {
+async function runJob(jobOf: (plan: Plan) => Job, settings: Settings): Promise<Outcome> {
   const plan = settings.short ? SHORT : FULL;
+  const job = jobOf(plan);
   const failures = new Failures();
   const samples: Sample[] = [];
-  const breakouts: Row[] = [];
-  await withDemoDatabase(async (location) => {
-    const postgres = await PostgresCpu.connect(location.databaseUrl!);
-    for (const job of jobsOf(plan))
-      await failures.run(job.name, () =>
-        withChild("servers/requests/rotunda.js", { ...location, metrics: true }, async (server) => {
-          const rounds = settings.rounds ?? plan.rounds;
-          samples.push(...(await measureJob(job, rounds, { server, postgres, location })));
-        }),
-      );
-    await postgres.close();
-  });
-  await failures.run("breakouts", async () => void breakouts.push(...(await measureBreakouts(plan))));
-  const tables = {
-    ...tablesOf(samples),
-    "Breakouts: CPU time, and the delay from a request to the facilitator, in ms": breakouts,
-  };
-  return { plan, tables, failures: failures.errors };
+  await failures.run(job.name, () =>
+    withSittingServer(async (environment) => {
+      samples.push(...(await measureJob(job, settings.rounds ?? plan.rounds, environment)));
+    }),
+  );
+  return { plan, tables: tablesOf(samples), failures: failures.errors };
 }
 
 /** Runs once, whatever the number of rounds, because it takes minutes. Each breakout has an agenda item of its own. */
-async function measureBreakouts({ readers, breakouts }: Plan): Promise<Row[]> {
+async function runBreakouts(settings: Settings): Promise<Outcome> {
+  const { readers, breakouts } = settings.short ? SHORT : FULL;
+  const failures = new Failures();
   const rows: Row[] = [];
-  await withDemoDatabase((location) =>
-    withChild("servers/requests/rotunda.js", { ...location, metrics: true }, async (server) => {
-      const postgres = await PostgresCpu.connect(location.databaseUrl!);
+  await failures.run("breakouts", () =>
+    withSittingServer(async ({ server, postgres }) => {
       const room = await Room.open(server.port, "africa", readers);
       const { agendaItems } = await new DemoClient(server.port).roundTable("africa");
       try {
@@ -146,17 +127,11 @@ async function measureBreakouts({ readers, breakouts }: Plan): Promise<Row[]> {
         }
       } finally {
         room.close();
-        await postgres.close();
       }
     }),
   );
-  return rows;
-}
-
-interface Environment {
-  readonly server: Child;
-  readonly postgres: PostgresCpu;
-  readonly location: DataLocation;
+  const tables = { "Breakouts: CPU time, and the delay from a request to the facilitator, in ms": rows };
+  return { plan: { readers, breakouts }, tables, failures: failures.errors };
 }
 
 async function measureJob(job: Job, rounds: number, { server, postgres, location }: Environment): Promise<Sample[]> {
@@ -205,23 +180,6 @@ function withBaseline(
   });
 }
 
-/** Measures a server and its connections to PostgreSQL, with the background work that follows, such as the audit trail. */
-async function cpuOf(
-  server: Child,
-  postgres: PostgresCpu,
-  application: string,
-  work: () => Promise<void>,
-): Promise<Cpu> {
-  const usage = async (): Promise<number> => {
-    const { user, system } = await server.send<Usage>({ do: "usage", gc: false });
-    return user + system;
-  };
-  await sleep(500);
-  const before = await usage();
-  const microseconds = await postgres.during(application, () => work().then(() => sleep(500)));
-  return { server: roundTo(((await usage()) - before) / 1_000, 0), postgres: roundTo(microseconds / 1_000, 0) };
-}
-
 /** The time of an event is taken before its commit, so each delay is a little too long. */
 async function delaysOf({ id, voteArrivals }: Room, databaseUrl: string): Promise<number[]> {
   const client = new pg.Client({ connectionString: databaseUrl });
@@ -250,10 +208,23 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
   return { "CPU time, and the delay from a vote's commit to the facilitator, in ms": rows };
 }
 
-export const sitting: Scenario = {
-  name: "sitting",
+export const plenaryVote: Scenario = {
+  name: "plenary-vote",
   group: "sitting",
-  description:
-    "CPU time of a plenary vote, comments and breakouts as the web app sends them; the first two beside bare ws",
-  run,
+  description: "a whole vote as the web app sends it, beside bare ws",
+  run: (settings) => runJob(voteJob, settings),
+};
+
+export const comments: Scenario = {
+  name: "comments",
+  group: "sitting",
+  description: "a minute of comments, beside bare ws",
+  run: (settings) => runJob(commentJob, settings),
+};
+
+export const breakouts: Scenario = {
+  name: "breakouts",
+  group: "breakouts",
+  description: "phones post and support ideas",
+  run: runBreakouts,
 };
