@@ -4,7 +4,7 @@ export interface Problem {
    * One of:
    * - `extensions.code` of the server (docs/reference/errors.md)
    * - `CLOSE_1012` and the like: the close code of the WebSocket
-   * - `GAP`: an event was missing
+   * - `GAP`: an event was missing, or a patch did not fit
    * - `ROUND_TABLE_JOINED`: an event came from a round table that has no cursor in the list
    * - `BEHIND`: more than `maxPending` events were waiting
    * - `NO_CURSOR`: a message had no `extensions.live`

@@ -2,6 +2,7 @@ import type { Client, ClientOptions, SubscribePayload } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
 import { isObject, problemOf } from "./error-handling.js";
 import { socketWithFallback } from "./fallback-socket.js";
+import { withWholeResults } from "./patches.js";
 import { jitter } from "./timers.js";
 
 export interface LiveClientSettings {
@@ -121,9 +122,14 @@ export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
   };
 }
 
-/** Subscribes through a graphql-ws client. */
+/** Subscribes through a graphql-ws client. It asks for patches where the server has them, and applies them. */
 export function overGraphqlWs(client: Client): Subscribe<string> {
-  return withConnection(client, (payload, sink) => client.subscribe(payload, sink));
+  return withConnection(client, (payload, sink) =>
+    client.subscribe(
+      { ...payload, extensions: { patches: true, ...(payload as SubscribePayload).extensions } },
+      withWholeResults(sink),
+    ),
+  );
 }
 
 /** Reports the connection state of a graphql-ws client to the sinks. Every transport over such a client needs this. */

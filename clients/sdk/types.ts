@@ -43,7 +43,10 @@ export interface Live<Cursor extends After = string> {
 }
 
 export interface LiveEvent<Data> {
-  /** The selected fields. Fields that failed are null, and `errors` says why. */
+  /**
+   * The selected fields. Fields that failed are null, and `errors` says why. Do not change a result of `liveRecommendation`:
+   * the next one shares its unchanged parts.
+   */
   readonly data: Data | null;
   /** Errors of single fields; almost always empty. The event itself is valid. */
   readonly errors: readonly GraphQLErrorLike[];

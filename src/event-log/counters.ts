@@ -4,6 +4,8 @@ export class LiveCounters {
   executions = 0;
   /** Payloads encoded as bytes. Equals `executions`. */
   encodings = 0;
+  /** Executions of a live query or of some of its fields, each for all followers with the same rights. */
+  liveQueryExecutions = 0;
   /** Messages written to sockets. */
   deliveries = 0;
   /** Pages read from the database for subscribers that need events older than those in memory. */

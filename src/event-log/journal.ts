@@ -119,6 +119,22 @@ export async function readHeads(tx: EntityManager, topicIds: readonly string[]):
   return rows.map((row) => toHead(row, readAt));
 }
 
+/** Returns up to `limit` events per topic that follow the given `seq`, in order. One query reads all topics. */
+export async function readEventsAfter(
+  tx: EntityManager,
+  after: ReadonlyMap<string, number>,
+  limit: number,
+): Promise<LiveEvent[]> {
+  const rows: Row[] = await tx.query(
+    `SELECT ${COLUMNS} FROM unnest($1::uuid[], $2::bigint[]) AS w(topic_id, after)
+     JOIN live_topic t ON t.topic_id = w.topic_id
+     CROSS JOIN LATERAL (SELECT * FROM live_event WHERE topic_id = w.topic_id AND seq > w.after ORDER BY seq LIMIT $3) e
+     ORDER BY e.topic_id, e.seq`,
+    [[...after.keys()], [...after.values()], limit],
+  );
+  return rows.map(toEvent);
+}
+
 /** Reads and manages the event log: the tables `live_topic` and `live_event`. */
 export class Journal {
   private readonly identity = new IdentityReader();
@@ -129,18 +145,8 @@ export class Journal {
     return this.database.read((tx) => readHeads(tx, topicIds));
   }
 
-  /** Returns up to `limit` events per topic that follow the given `seq`, in order. One query reads all topics. */
-  async eventsAfter(after: ReadonlyMap<string, number>, limit: number): Promise<LiveEvent[]> {
-    const rows: Row[] = await this.database.read((tx) =>
-      tx.query(
-        `SELECT ${COLUMNS} FROM unnest($1::uuid[], $2::bigint[]) AS w(topic_id, after)
-         JOIN live_topic t ON t.topic_id = w.topic_id
-         CROSS JOIN LATERAL (SELECT * FROM live_event WHERE topic_id = w.topic_id AND seq > w.after ORDER BY seq LIMIT $3) e
-         ORDER BY e.topic_id, e.seq`,
-        [[...after.keys()], [...after.values()], limit],
-      ),
-    );
-    return rows.map(toEvent);
+  eventsAfter(after: ReadonlyMap<string, number>, limit: number): Promise<LiveEvent[]> {
+    return this.database.read((tx) => readEventsAfter(tx, after, limit));
   }
 
   /**

@@ -10,6 +10,8 @@ import { RequestError } from "../platform/graphql/errors.js";
 import { type DocumentSharing, sharingOf, variablesKey } from "../platform/graphql/sharing.js";
 import { renderEvent } from "../platform/graphql/render-event.js";
 import type { Hub } from "./hub.js";
+import type { LiveQueries } from "./live-queries/live-queries.js";
+import { LiveQuerySource } from "./live-queries/source.js";
 import { SubscriberGroup } from "./subscriber-group.js";
 import { SubscriptionEnd } from "./subscription-end.js";
 import {
@@ -23,7 +25,14 @@ import {
 
 export interface SubscribeOptions {
   readonly hub: Hub;
+  /** Needed only if the schema has live queries. */
+  readonly liveQueries?: LiveQueries;
   readonly maskErrors: (errors: readonly GraphQLError[]) => GraphQLFormattedError[];
+}
+
+export interface SubscriptionArgs extends ExecutionArgs {
+  /** The `extensions` of the request. */
+  readonly extensions?: unknown;
 }
 
 const analysed = new WeakMap<object, Map<string, DocumentSharing>>();
@@ -34,16 +43,20 @@ const analysed = new WeakMap<object, Map<string, DocumentSharing>>();
  * that yields nothing and only ends when the subscription ends.
  */
 export async function subscribeToEvents(
-  args: ExecutionArgs,
+  { extensions, ...args }: SubscriptionArgs,
   sink: Sink,
-  { hub, maskErrors }: SubscribeOptions,
+  { hub, liveQueries, maskErrors }: SubscribeOptions,
 ): Promise<SubscriptionEnd | ExecutionResult> {
   const source = await createSourceEventStream(args);
   if (!(Symbol.asyncIterator in source)) return source;
   if (source instanceof PolledSource) return startPolled(source, args, sink, maskErrors);
-  if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
-  const end = new SubscriptionEnd();
   try {
+    if (liveQueries && source instanceof LiveQuerySource) {
+      const acceptsPatches = (extensions as { readonly patches?: unknown } | null | undefined)?.patches === true;
+      return liveQueries.follow(source.terms, { args, documentKey: documentSharing(args).key, sink, acceptsPatches });
+    }
+    if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
+    const end = new SubscriptionEnd();
     const { grant } = source;
     const selector = cohortSelectorFor(args, ("grants" in grant ? grant.grants[0]! : grant).principalId, maskErrors);
     const subscriber =

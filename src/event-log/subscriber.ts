@@ -132,7 +132,7 @@ export class Subscriber implements SubscriberLike {
 
   private revoke(): void {
     this.host.counters.revocations += 1;
-    this.fail(new RequestError("REVOKED", "Your admission has ended. You receive no further events."));
+    this.fail(admissionEnded());
   }
 
   fallBehind(): void {
@@ -271,6 +271,10 @@ export class Subscriber implements SubscriberLike {
     this.host.counters.splits += 1;
     this.cohort = this.host.joinCohort(this, this.attributes, true);
   }
+}
+
+export function admissionEnded(): RequestError {
+  return new RequestError("REVOKED", "Your admission has ended. You receive no further events.");
 }
 
 /** Whether there are events after the end of the topic. They must not be sent. */

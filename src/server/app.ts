@@ -10,6 +10,7 @@ import { FeedService, VOTE_KINDS } from "../domain/feed/feed.service.js";
 import { trailTerms } from "./trail-terms.js";
 import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
+import { LIVE_QUERY_INTERVALS } from "../event-log/live-queries/limits.js";
 import { pruneEvents } from "../event-log/retention.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
@@ -57,6 +58,7 @@ export interface App {
 export const INTERVALS = {
   ...CONNECTION_INTERVALS,
   ...DEMO_INTERVALS,
+  ...LIVE_QUERY_INTERVALS,
   /** Looks for new events even if no other node has sent a hint. */
   pollEvents: 1_000,
   /** Checks the permissions of all subscribers. */

@@ -16,6 +16,11 @@ export interface MetricSources {
 const TOTALS: readonly (readonly [keyof LiveCounters, string, string])[] = [
   ["executions", "live_executions", "Executions of a document for an event: one per event and cohort of subscribers."],
   ["encodings", "live_encodings", "Payloads encoded as bytes; the same number as executions."],
+  [
+    "liveQueryExecutions",
+    "live_query_executions",
+    "Executions of a live query, each for all viewers with the same rights.",
+  ],
   ["deliveries", "live_deliveries", "Messages of subscriptions written to sockets."],
   ["copies", "live_copies", "Events received through the transport without a query."],
   ["tails", "live_tail_reads", "Queries for the newest events."],

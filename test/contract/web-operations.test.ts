@@ -120,7 +120,7 @@ describe("the GraphQL operations of the web app", () => {
   it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({
       isShareable: true,
-      cursorVariable: name === "OpenPolls" ? null : "after", // it sends states, not events
+      cursorVariable: ["OpenPolls", "LiveText"].includes(name) ? null : "after", // these send states, not events
     });
   });
 

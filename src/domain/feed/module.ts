@@ -5,6 +5,7 @@ import { EventFilters } from "./event-filters.service.js";
 import { FeedResolver } from "./feed.resolver.js";
 import { FeedService } from "./feed.service.js";
 import { ConferenceCursorsResolver } from "./live-cursors.fields.js";
+import { LiveRecommendationResolver } from "./live-recommendation.resolver.js";
 import { OwnBallotEventsResolver } from "./own-ballot-events.resolver.js";
 
 /** Only people who are admitted to a round table receive its events. A filter reveals nothing that the events hide. */
@@ -14,7 +15,12 @@ export const feedModule: DomainModule = {
     const feed = new FeedService(database);
     const conferences = new ConferenceFeedService(database, feed);
     return {
-      resolvers: [new FeedResolver(events), new ConferenceCursorsResolver(), new OwnBallotEventsResolver()],
+      resolvers: [
+        new FeedResolver(events),
+        new ConferenceCursorsResolver(),
+        new OwnBallotEventsResolver(),
+        new LiveRecommendationResolver(),
+      ],
       services: [feed, conferences, new EventFilters(database)],
       jobs: [{ name: "followNewAdmissions", interval: 1_000, run: () => conferences.followNewAdmissions() }],
     };

@@ -43,12 +43,14 @@ export interface StreamRequest {
   readonly document: DocumentNode;
   readonly operationName: string | null;
   readonly variableValues: Readonly<Record<string, unknown>>;
+  readonly extensions: unknown;
 }
 
 const Parameters = z.object({
   query: z.string(),
   operationName: z.string().nullish(),
   variables: z.record(z.string(), z.unknown()).nullish(),
+  extensions: z.unknown().optional(),
 });
 
 /**
@@ -70,7 +72,12 @@ export class EventStreams {
     const definition = getOperationAST(read.document, data.operationName);
     if (definition?.operation !== OperationTypeNode.SUBSCRIPTION) return null;
     recordOf(request).operation = describeOperation(schema, read.document, definition);
-    return { document: read.document, operationName: data.operationName ?? null, variableValues: data.variables ?? {} };
+    return {
+      document: read.document,
+      operationName: data.operationName ?? null,
+      variableValues: data.variables ?? {},
+      extensions: data.extensions,
+    };
   }
 
   /** Starts the subscription. The response stays open after that. */

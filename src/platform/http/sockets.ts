@@ -64,6 +64,7 @@ interface Extra {
 /** The data that `prepare` passes to `subscribe` through graphql-ws. */
 interface Prepared extends ExecutionArgs {
   readonly operation: SubscriptionSink;
+  readonly extensions: unknown;
 }
 const REJECTION_TIMEOUT_MS = 2_000;
 const EXECUTION = { maxCoercionErrors: LIMITS.coercionErrors };
@@ -244,6 +245,7 @@ export class Sockets {
         variableValues,
         contextValue,
         operation: new SubscriptionSink(socket, id),
+        extensions: payload.extensions,
         options: EXECUTION,
       };
     } catch (error) {

@@ -1,0 +1,60 @@
+import type { Context } from "../../platform/graphql/context.js";
+import type { LiveCounters } from "../counters.js";
+import { SubscriptionEnd } from "../subscription-end.js";
+import type { Attributes, Sink } from "../subscription.types.js";
+import type { LiveQuery, SharedResult } from "./shared-result.js";
+
+export interface FollowerOptions {
+  readonly query: LiveQuery;
+  readonly context: Context;
+  readonly sink: Sink;
+  readonly acceptsPatches: boolean;
+  readonly counters: LiveCounters;
+}
+
+/** One subscription to a live query. It has no queue: a client that was too slow gets the newest whole result. */
+export class Follower {
+  readonly end = new SubscriptionEnd();
+  /** Null until a read has checked the admission. */
+  attributes: Attributes | null = null;
+  hasLeft = false;
+  private sent: { readonly result: SharedResult; readonly revision: number } | null = null;
+  private isWaiting = false;
+
+  constructor(readonly options: FollowerOptions) {}
+
+  /** Whether the client can receive this result, and has no revision of it yet. */
+  isNewTo(result: SharedResult): boolean {
+    return !this.isWaiting && this.sent?.result !== result;
+  }
+
+  /** Returns whether the client is up to date. If not, it calls `retry` when the client can receive more. */
+  send(result: SharedResult, retry: () => void): boolean {
+    const { sink, acceptsPatches, counters } = this.options;
+    if (this.hasLeft || this.isWaiting) return false;
+    const missed = this.sent?.result === result ? result.revision - this.sent.revision : Infinity;
+    if (missed === 0) return true;
+    if (sink.isReady() && sink.write(acceptsPatches && missed === 1 ? result.patch : result.whole)) {
+      this.sent = { result, revision: result.revision };
+      counters.deliveries += 1;
+      return true;
+    }
+    counters.lags += 1;
+    this.isWaiting = true;
+    sink.whenReady(() => {
+      this.isWaiting = false;
+      retry();
+    });
+    return false;
+  }
+
+  fail(error: Error): void {
+    this.end.leave();
+    this.end.fail(error);
+  }
+
+  complete(): void {
+    this.end.leave();
+    this.end.complete();
+  }
+}

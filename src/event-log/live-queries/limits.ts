@@ -1,0 +1,15 @@
+/** Live queries are different if their documents or variables are. Each node counts for itself. */
+export const LIVE_QUERY_LIMITS = {
+  differentPerAccount: 10,
+  differentPerTopic: 200,
+  /** The size of a whole result, which stays in memory. */
+  resultBytes: 8 * 1024 * 1024,
+} as const;
+
+/** In milliseconds. */
+export const LIVE_QUERY_INTERVALS = {
+  /** The shortest pause between two reads of a document. Changes during the pause share the next read. */
+  liveQueryPause: 200,
+  /** Executes everything again, for the changes that have no event. */
+  liveQueryRefresh: 30_000,
+};

@@ -1,0 +1,75 @@
+import { execute, type ExecutionArgs, type GraphQLError } from "graphql";
+import { isTemporary } from "../../platform/database/errors.js";
+import type { Context } from "../../platform/graphql/context.js";
+import { RequestError } from "../../platform/graphql/errors.js";
+import { NotShareable } from "../../platform/graphql/sharing.js";
+import { diff } from "../../platform/kernel/json-patch.js";
+import type { Json } from "../../platform/kernel/json.js";
+import { LIVE_QUERY_LIMITS } from "./limits.js";
+import { notShareable, type Part, type Selection } from "./selection.js";
+
+/** A document with its variables. */
+export interface LiveQuery extends Pick<ExecutionArgs, "schema" | "variableValues"> {
+  readonly key: string;
+  readonly selection: Selection;
+}
+
+type Fields = Readonly<Record<string, Json>>;
+
+/** The newest result of a live query for all viewers with the same attributes. Each message is encoded once. */
+export class SharedResult {
+  /** Grows by one with each change; 0 before the first execution. */
+  revision = 0;
+  /** The message that leads here from the previous revision. */
+  patch: readonly Buffer[] = [];
+  private encoded: readonly Buffer[] | null = null;
+  private fields: Fields = {};
+  private cursor = "";
+
+  constructor(readonly query: LiveQuery) {}
+
+  get whole(): readonly Buffer[] {
+    const { cursor, revision, fields, query } = this;
+    const data = { [query.selection.rootKey]: fields };
+    return (this.encoded ??= encode({ data, extensions: { live: { cursor, revision } } }));
+  }
+
+  /** Executes the parts again and keeps the others. Throws if a field fails, so no result is ever incomplete. */
+  async update(parts: readonly Part[], contextValue: Context, cursor: string): Promise<void> {
+    const { schema, variableValues, selection } = this.query;
+    const document = selection.documentFor(parts);
+    const { data, errors } = await execute({ schema, document, variableValues, contextValue });
+    if (errors) throw causeOf(errors);
+    const json = JSON.stringify(data![selection.rootKey]);
+    requireSmall(json);
+    const fields = { ...this.fields, ...(JSON.parse(json) as Fields) };
+    const patch = this.revision > 0 ? diff(this.fields, fields, `/${selection.rootKey}`) : null;
+    if (patch?.length === 0) return;
+    this.revision += 1;
+    this.fields = fields;
+    this.cursor = cursor;
+    this.encoded = null;
+    if (patch) this.patch = encode({ extensions: { live: { cursor, revision: this.revision, patch } } });
+  }
+}
+
+function causeOf(errors: readonly GraphQLError[]): Error {
+  // A statement that is wrong aborts the snapshot, and the later ones then fail with temporary errors.
+  const lasting = errors.find(({ originalError }) => !isTemporary(originalError));
+  if (!lasting) return errors[0]!.originalError!;
+  const cause = lasting.originalError ?? lasting;
+  return cause instanceof NotShareable ? notShareable([lasting.path!.join(".")]) : cause;
+}
+
+function requireSmall(json: string): void {
+  const limit = LIVE_QUERY_LIMITS.resultBytes;
+  if (Buffer.byteLength(json) > limit)
+    throw new RequestError("LIMIT_EXCEEDED", `The result is larger than ${limit} bytes. Select fewer fields.`, {
+      limit,
+    });
+}
+
+/** A `Sink` expects the brace that closes the message. */
+function encode(payload: object): readonly Buffer[] {
+  return [Buffer.from(`${JSON.stringify(payload)}}`)];
+}

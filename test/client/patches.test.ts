@@ -1,0 +1,89 @@
+import { describe, expect, it } from "@jest/globals";
+import { followState, type Sink } from "../../clients/sdk/live.js";
+import { applyPatch, type PatchOperation, withWholeResults } from "../../clients/sdk/patches.js";
+import { diff } from "../../src/platform/kernel/json-patch.js";
+import type { Json } from "../../src/platform/kernel/json.js";
+import { eventually } from "../support/eventually.js";
+import fc from "../support/fast-check.js";
+
+/** Few different values, so that two results have much in common. Long words keep a list from being replaced as a whole. */
+const leaf = fc.constantFrom<Json>(null, true, 0, 1, "", ...["a", "b", "c", "d"].map((letter) => letter.repeat(300)));
+const resultOf = (depth: number): fc.Arbitrary<Json> => {
+  if (depth === 0) return leaf;
+  const inner = resultOf(depth - 1);
+  return fc.oneof(
+    leaf,
+    fc.array(inner, { maxLength: 5 }),
+    fc.record({ id: leaf, constructor: inner }),
+    fc.record({ length: inner }),
+  );
+};
+
+describe("patches", () => {
+  it("turn any result into any other, and leave the first unchanged", () => {
+    const pairs = fc
+      .array(resultOf(3), { minLength: 1, maxLength: 10 })
+      .chain((items) => fc.tuple(fc.shuffledSubarray(items), fc.shuffledSubarray(items)));
+    fc.assert(
+      fc.property(pairs, ([from, to]) => {
+        const [before, after] = [JSON.stringify(from), JSON.stringify(to)];
+        const patch = diff(from, JSON.parse(after));
+        expect(JSON.stringify(applyPatch(from, patch))).toBe(after);
+        expect(JSON.stringify(from)).toBe(before);
+        expect(patch.length === 0).toBe(before === after);
+      }),
+      { numRuns: 1_000 },
+    );
+  });
+
+  it.each([
+    ["abXcdef", "X"],
+    ["abdef", ""],
+    ["fabcde", "f"],
+    ["bcdefa", "a"],
+  ])("send only new or moved words when the paragraphs abcdef become %s", (order, sent) => {
+    const textOf = (keys: string) => [...keys].map((key, number) => ({ number, key, text: key.repeat(200) }));
+    const patch = diff(textOf("abcdef"), textOf(order));
+    expect([...JSON.stringify(patch).matchAll(/(.)\1{199}/g)].map(([, key]) => key).join("")).toBe(sent);
+  });
+
+  it("keep the identity of unchanged parts", () => {
+    const data = { list: [{ id: "a" }, { id: "b" }], other: {} };
+    const next = applyPatch(data, [{ op: "remove", path: "/list/0" }]) as typeof data;
+    expect(next.other).toBe(data.other);
+    expect(next.list[0]).toBe(data.list[1]);
+  });
+
+  it.each([
+    "/__proto__/x",
+    "/constructor/prototype/x",
+    "/list/__proto__/x",
+    "/list/length",
+    "/list/2",
+    "/list/-1",
+    "/none",
+  ])("do not fit at %s", (path) => {
+    for (const op of ["add", "replace", "remove"] as const)
+      expect(() => applyPatch({ list: [1] }, [{ op, path, value: 1 }])).toThrow(path);
+  });
+
+  it.each([
+    ["skips a revision", 3, "/count"],
+    ["has an unknown path", 2, "/none"],
+  ])("make the SDK subscribe again if one %s", async (_what, revision, path) => {
+    const sinks: ReturnType<typeof withWholeResults>[] = [];
+    const results: unknown[] = [];
+    const subscribe = (_payload: unknown, sink: Sink) => {
+      sinks.push(withWholeResults(sink));
+      sinks.at(-1)!.next({ data: { count: sinks.length }, extensions: { live: { cursor: "c", revision: 1 } } });
+      return () => undefined;
+    };
+    const live = followState({ subscribe, query: "", onEvent: ({ data }) => results.push(data) });
+    await eventually(() => results.length === 1);
+    const patch: PatchOperation[] = [{ op: "replace", path, value: 9 }];
+    sinks[0]!.next({ extensions: { live: { cursor: "c", revision, patch } } });
+    await eventually(() => results.length === 2);
+    live.stop();
+    expect(results).toEqual([{ count: 1 }, { count: 2 }]);
+  });
+});
