@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { Agent, type IncomingMessage, request } from "node:http";
+import type { Socket } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { WebSocket } from "ws";
@@ -17,6 +18,7 @@ export class Device {
   private readonly agent = new Agent({ keepAlive: true, maxSockets: 6 });
   private socket: WebSocket | undefined;
   private pingTimer: NodeJS.Timeout | undefined;
+  private readonly connections = new Set<Socket>();
   private lastId = 0;
   private readonly listeners = new Map<string, (message: string) => void>();
 
@@ -25,6 +27,11 @@ export class Device {
     private readonly token: string,
     readonly locale = "EN",
   ) {}
+
+  /** All that the server has sent to this device, with the headers of HTTP and WebSocket. */
+  get receivedBytes(): number {
+    return [...this.connections].reduce((sum, { bytesRead }) => sum + bytesRead, 0);
+  }
 
   /** Sends an operation and returns its only root field. Throws after errors, and if a mutation is refused. */
   async send<Result>(name: string, variables: object): Promise<Result> {
@@ -39,6 +46,7 @@ export class Device {
     const [response] = (await once(sent.end(JSON.stringify({ query, operationName, variables })), "response")) as [
       IncomingMessage,
     ];
+    this.connections.add(response.socket);
     const bytes = await buffer(response);
     const text = String(response.headers["content-encoding"] ? gunzipSync(bytes) : bytes);
     const { data, errors } = JSON.parse(text) as { data?: Record<string, { __typename: string }>; errors?: unknown };
@@ -50,6 +58,7 @@ export class Device {
 
   async connect(): Promise<void> {
     const socket = (this.socket = new WebSocket(`ws://127.0.0.1:${this.port}/graphql`, "graphql-transport-ws"));
+    socket.once("upgrade", (response) => this.connections.add(response.socket));
     await once(socket, "open");
     socket.send(JSON.stringify({ type: "connection_init", payload: { authorization: `Bearer ${this.token}` } }));
     await once(socket, "message");

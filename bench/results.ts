@@ -15,6 +15,7 @@ export interface RunConditions {
 
 export function printResults({ tables }: Outcome, { minutes, loadBefore, loadAfter, machine }: RunConditions): void {
   for (const [title, rows] of Object.entries(tables)) {
+    if (rows.length === 0) continue;
     console.log(`\n${title}`);
     console.table(rows);
   }

@@ -5,7 +5,7 @@ import { checkOpenFiles, loadAverage, machineFacts } from "./machine.js";
 import { installPackages } from "./packages.js";
 import { printResults, type RunConditions, saveResults } from "./results.js";
 import type { Scenario } from "./scenario.js";
-import { arrivals } from "./scenarios/arrivals.js";
+import { arrivals, plenaryLoad } from "./scenarios/arrivals.js";
 import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
 import { hostile } from "./scenarios/hostile.js";
@@ -33,6 +33,7 @@ const SCENARIOS: readonly Scenario[] = [
   arrivals,
   plenaryVote,
   comments,
+  plenaryLoad,
   breakouts,
   votes,
   secret,

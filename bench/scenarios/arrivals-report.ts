@@ -4,6 +4,8 @@ import { medianRows, ratio } from "../statistics.js";
 
 export interface Plan {
   readonly rounds: number;
+  /** True: measures only how everybody loads the plenary. */
+  readonly onlyLoads?: boolean;
   /** How many delegates of the plenary take part. */
   readonly delegates: number;
   /** On how many devices they are signed in. */

@@ -73,9 +73,12 @@ interface Samples {
   readonly votes: VotesSample[];
 }
 
-async function run(settings: Settings): Promise<Outcome> {
-  const plan = settings.short ? SHORT : FULL;
-  const servers = settings.short && settings.servers === null ? SERVERS.slice(1, 3) : SERVERS;
+/** Rotunda, and the bare server that compresses as it does. */
+const MAIN_SERVERS = [SERVERS[1]!, SERVERS[3]!];
+
+async function run(settings: Settings, changes: Partial<Plan> = {}): Promise<Outcome> {
+  const plan = { ...(settings.short ? SHORT : FULL), ...changes };
+  const servers = (settings.short || plan.onlyLoads) && settings.servers === null ? MAIN_SERVERS : SERVERS;
   const failures = new Failures();
   const samples: Samples = { arrivals: [], votes: [] };
   await withDemoDatabase((location) =>
@@ -122,6 +125,7 @@ async function measureServer(
   const delegates = devices.slice(0, plan.delegates);
   const loads = devices.map((device) => loadRequest(device));
   add(load, await benchmark.measureLoads(loads));
+  if (plan.onlyLoads) return;
   add(ballot, await benchmark.measureBallot(delegates));
   await benchmark.measureCheckIns(delegates); // warms up the server
   add(checkIn, await benchmark.measureCheckIns(delegates));
@@ -145,7 +149,7 @@ async function withEnvironment(
   const postgresCpu = await PostgresCpu.connect(infrastructure.databaseUrl);
   try {
     const [plenary] = await openPlenary(client);
-    const groups = await createDraftingGroups(infrastructure, client, plan);
+    const groups = plan.onlyLoads ? [] : await createDraftingGroups(infrastructure, client, plan);
     await work({
       plan,
       infrastructure,
@@ -181,4 +185,11 @@ export const arrivals: Scenario = {
   group: "arrivals",
   description: "everybody loads a round table, fetches a ballot or checks in at the same moment",
   run,
+};
+
+export const plenaryLoad: Scenario = {
+  name: "plenary-load",
+  group: "sitting",
+  description: "only the first situation of arrivals, beside bare http",
+  run: (settings) => run(settings, { onlyLoads: true }),
 };

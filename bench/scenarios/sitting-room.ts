@@ -14,7 +14,7 @@ const REFETCH_DELAY = 300;
 export class Crowd {
   /** The newest event of the counted type that the first device has received. */
   lastMessage = "";
-  private readonly counts = new Map<Device, number>();
+  protected readonly counts = new Map<Device, number>();
 
   constructor(
     readonly phones: readonly Device[],
@@ -25,7 +25,11 @@ export class Crowd {
     return [...this.phones, ...this.screens];
   }
 
-  /** Each phone votes at a random moment. Resolves when every device has received every vote. */
+  get bytesToPhones(): number {
+    return this.phones.reduce((sum, { receivedBytes }) => sum + receivedBytes, 0);
+  }
+
+  /** Each phone votes at a random moment. Resolves when every device has the last totals. */
   vote(ballotId: string, milliseconds: number): Promise<void> {
     return this.write("VoteCastEvent", this.phones.length, async (index) => {
       await sleep(Math.random() * milliseconds);
@@ -191,6 +195,9 @@ export class Room extends Crowd {
   protected override received(device: Device, message: string): void {
     super.received(device, message);
     if (device === this.chair) this.voteArrivals.push(Date.now());
+    // The screens must receive each vote, and the phones only the totals.
+    const voted = this.screens.includes(device) ? null : /"voted":(\d+)/.exec(message);
+    if (voted) this.counts.set(device, Number(voted[1]));
   }
 
   /** Loads a page and subscribes from its cursor, which it returns. */

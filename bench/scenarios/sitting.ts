@@ -56,12 +56,17 @@ interface Job {
   onBaseline(crowd: Crowd): Promise<void>;
 }
 
+interface Cost extends Cpu {
+  /** What all phones have received. */
+  readonly megabytes: number;
+}
+
 interface Sample {
   readonly job: string;
   /** The first round runs on servers that have just started. */
   readonly isFirst: boolean;
-  readonly rotunda: Cpu;
-  readonly baseline: Cpu;
+  readonly rotunda: Cost;
+  readonly baseline: Cost;
   /** Of each vote, in milliseconds. */
   readonly delays: readonly number[];
 }
@@ -138,7 +143,15 @@ async function measureJob(job: Job, rounds: number, { server, postgres, location
   const databaseUrl = location.databaseUrl!;
   const room = await Room.open(server.port, job.region, job.phones);
   const samples: Sample[] = [];
-  const onRotunda = async (): Promise<Cpu> => cpuOf(server, postgres, "rotunda", await job.prepare(room));
+  const costOf = async (child: Child, application: string, crowd: Crowd, work: () => Promise<void>): Promise<Cost> => {
+    let before = 0;
+    const cpu = await cpuOf(child, postgres, application, () => {
+      before = crowd.bytesToPhones;
+      return work();
+    });
+    return { ...cpu, megabytes: roundTo((crowd.bytesToPhones - before) / 1e6, 2) };
+  };
+  const onRotunda = async (): Promise<Cost> => costOf(server, "rotunda", room, await job.prepare(room));
   try {
     // The baseline sends Rotunda's message, so Rotunda goes first.
     const first = await onRotunda();
@@ -146,7 +159,7 @@ async function measureJob(job: Job, rounds: number, { server, postgres, location
       { databaseUrl, message: room.lastMessage },
       room.phones.length,
       async (baselineServer, crowd) => {
-        const onBaseline = (): Promise<Cpu> => cpuOf(baselineServer, postgres, "baseline", () => job.onBaseline(crowd));
+        const onBaseline = (): Promise<Cost> => costOf(baselineServer, "baseline", crowd, () => job.onBaseline(crowd));
         for (let round = 0; round <= rounds; round += 1) {
           const cpu = { rotunda: first, baseline: first };
           for (const side of alternateOrder(["baseline", "rotunda"] as const, round))
@@ -201,6 +214,7 @@ function tablesOf(samples: readonly Sample[]): Outcome["tables"] {
       ...rotunda,
       baselineServer: baseline.server,
       baselinePostgres: baseline.postgres,
+      baselineMegabytes: baseline.megabytes,
       ratio: ratio(rotunda.server + rotunda.postgres, baseline.server + baseline.postgres),
       delayP95: percentile(delays, 95),
     }),
