@@ -32,6 +32,8 @@ export class Cohort implements CohortLike {
   /** The `seq` of the newest event that was offered to the subscribers. */
   position: number;
   private isRunning = false;
+  /** Runs during the interval of the filter. */
+  private pause: NodeJS.Timeout | undefined;
 
   constructor(readonly options: CohortOptions) {
     this.position = options.topic.head;
@@ -39,7 +41,7 @@ export class Cohort implements CohortLike {
 
   /** Offers new events to the subscribers, unless that is already in progress. */
   wake(): void {
-    if (!this.isRunning && this.position < this.options.topic.head) void this.offerNewEvents();
+    if (!this.isRunning && this.hasDueEvents()) void this.offerNewEvents();
   }
 
   /** Filters and renders events. Calls within half a second share the execution of an event. */
@@ -76,15 +78,31 @@ export class Cohort implements CohortLike {
     this.isRunning = true;
     const { topic, newestOnly } = this.options;
     try {
-      while (this.subscribers.size > 0 && this.position < topic.head) {
+      while (this.subscribers.size > 0 && this.hasDueEvents()) {
         const newest = newestOnly ? topic.newest() : undefined;
         const events = newest ? [newest] : topic.eventsAfter(this.position, MAX_BATCH);
+        if (events?.at(-1)?.seq === topic.head) this.startPause();
         if (events) await this.offer(events);
         else this.skipTo(topic.head); // the events are no longer in memory
       }
     } finally {
       this.isRunning = false;
     }
+  }
+
+  private hasDueEvents(): boolean {
+    const { head, urgentSeq } = this.options.topic;
+    return this.position < (this.pause ? urgentSeq : head);
+  }
+
+  private startPause(): void {
+    const milliseconds = this.options.filter?.intervalMs;
+    if (milliseconds === undefined) return;
+    clearTimeout(this.pause);
+    this.pause = setTimeout(() => {
+      this.pause = undefined;
+      this.wake();
+    }, milliseconds).unref();
   }
 
   /** Continues after an event that could not be offered. Each subscriber then reads the events on its own. */

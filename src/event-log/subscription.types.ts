@@ -34,6 +34,8 @@ export interface EventFilter {
    * the others. `$1` is the topic, and the values begin with `$5`.
    */
   readonly condition: { readonly sql: string; readonly values: readonly unknown[] };
+  /** Events that may wait are collected until this time has passed since the last ones, so that `select` gets them together. */
+  readonly intervalMs?: number;
 }
 
 /** One subscription to several topics. It goes on while at least one of them does. */

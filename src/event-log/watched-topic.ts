@@ -45,9 +45,11 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
   headReceivedAt = performance.now();
   /** True when the newest event is the last one of the topic. */
   ended: boolean;
+  /** The `seq` of the newest event that must not wait; 0 if this node has received none. */
+  urgentSeq = 0;
   private readonly recent: LiveEvent[] = [];
-  /** Whether an event that must not wait has arrived since the cohorts were woken. */
-  private isUrgent = false;
+  /** The head when the cohorts were last woken. */
+  private wokenSeq = 0;
   private wokenAt = -Infinity;
   private wakeTimer: NodeJS.Timeout | undefined;
 
@@ -74,7 +76,7 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
     this.mark = event.mark;
     this.headReceivedAt = performance.now();
     this.ended ||= event.ends;
-    this.isUrgent ||= !this.kindsThatMayWait?.has(event.kind);
+    if (!this.kindsThatMayWait?.has(event.kind)) this.urgentSeq = event.seq;
     this.recent.push(event);
     if (this.recent.length > this.ringSize) this.recent.shift();
     if (event.revokes.length > 0 || event.rechecks.length > 0)
@@ -95,14 +97,15 @@ export class WatchedTopic<Cohort extends CohortLike = CohortLike> {
 
   /** Lets the cohorts send the new events, at once or together with the next ones. */
   wake(): void {
-    if (this.isUrgent || (!this.wakeTimer && performance.now() - this.wokenAt > QUIET_MS)) this.wakeCohorts();
+    const isUrgent = this.urgentSeq > this.wokenSeq;
+    if (isUrgent || (!this.wakeTimer && performance.now() - this.wokenAt > QUIET_MS)) this.wakeCohorts();
     else this.wakeTimer ??= setTimeout(() => this.wakeCohorts(), SHARED_WRITE_MS).unref();
   }
 
   private wakeCohorts(): void {
     clearTimeout(this.wakeTimer);
     this.wakeTimer = undefined;
-    this.isUrgent = false;
+    this.wokenSeq = this.head;
     this.wokenAt = performance.now();
     for (const cohort of this.cohorts.values()) cohort.wake();
   }

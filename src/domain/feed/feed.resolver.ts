@@ -15,6 +15,7 @@ import { ConferenceFeedService, MAX_CURSORS } from "./conference-feed.service.js
 import { RoundTableEventFilter } from "./event-filter.types.js";
 import { EventFilters } from "./event-filters.service.js";
 import { FeedService } from "./feed.service.js";
+import { withLatestVotes } from "./latest-votes.js";
 import { MotionEvent } from "../ballot/motion.events.js";
 
 @ObjectType({ description: "A new state of a ballot." })
@@ -79,6 +80,13 @@ class RoundTableEventsArgs {
 
   @Field(() => Boolean, { defaultValue: false, description: MOTIONS_AS_BALLOTS })
   motionsAsBallots!: boolean;
+
+  @Field(() => Boolean, {
+    defaultValue: true,
+    description:
+      "False for clients that show only the turnout and the tally: of the votes in a ballot, the latest is sent about three times a second, with the totals after it. The last vote always arrives, and other events keep their order and do not wait. As with `filterBy`, the numbers in `seq` then have gaps.",
+  })
+  everyVote!: boolean;
 }
 
 @ArgsType()
@@ -112,7 +120,12 @@ export class FeedResolver {
       const filter = context.services.get(EventFilters).filterFor(args.filterBy);
       return context.services
         .get(FeedService)
-        .roundTable(viewerOf(context), args.roundTableId, args.after ?? null, filter);
+        .roundTable(
+          viewerOf(context),
+          args.roundTableId,
+          args.after ?? null,
+          args.everyVote ? filter : withLatestVotes(filter),
+        );
     },
   })
   roundTableEvents(
