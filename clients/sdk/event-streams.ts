@@ -1,29 +1,47 @@
-import {
-  type Channel,
-  type ChannelSettings,
-  isEventStream,
-  openWebSocket,
-  PATIENCE,
-  type Receiver,
-  requestStream,
-} from "./channel.js";
+import { type Channel, type ChannelSettings, type Closed, openWebSocket, PATIENCE, type Receiver } from "./channel.js";
+import { problemOf } from "./error-handling.js";
+import { type StreamEvent, StreamReader } from "./stream-reader.js";
 import { tabTurns } from "./tab-turns.js";
 import { jitter } from "./timers.js";
 import type { Message } from "./types.js";
 
-/** The server sends a comment every 3 seconds. A stream is dead after this much silence, in milliseconds. */
-const SILENCE = 10_000;
 /** The delay before WebSockets are tried again, in milliseconds (see `jitter`). */
 const WEBSOCKET_BACKOFF = { from: 4_000, to: 300_000 };
+/** How long a new or an ended subscription waits for further changes before the stream is replaced, in milliseconds. */
+const GATHER = { added: 20, removed: 1_000 };
+
+interface Subscription {
+  readonly id: string;
+  readonly payload: { readonly query: string };
+  /** Where it continues on the next stream. Empty if it starts again with its current state. */
+  cursors: string[];
+  /** Its last state, and whether the next message is the first of a stream, which may only repeat that. */
+  lastState?: string;
+  mayRepeat?: boolean;
+}
+
+type Result = Message & { readonly extensions?: { readonly live?: { cursor: string; previous: string | null } } };
+
+/** The fields of all events of a shared stream. */
+type SharedEvent = Closed & { readonly id: string; readonly payload: Result; readonly cursors: string[] };
 
 /**
- * Runs each subscription as a stream of server-sent events (the protocol of graphql-sse, with distinct connections). Like the
- * subscriptions of one WebSocket, all streams end if one breaks. They also end when WebSockets work again.
- *
- * The client of graphql-sse would not do: it hides the heartbeats, and so cannot notice a silent stream.
+ * Runs all subscriptions on one stream of server-sent events, because a browser has only six connections to a host. Each
+ * request may reach another node, so the stream cannot be changed: it is replaced by one that continues from the current
+ * cursors. As on a WebSocket, all subscriptions end if it breaks. They also end when WebSockets work again.
  */
 export class EventStreams implements Channel {
-  private readonly streams = new Map<string, AbortController>();
+  private readonly subscriptions = new Map<string, Subscription>();
+  private stream: StreamReader | undefined;
+  /** The subscriptions that `stream` carries, including those that the app has ended. */
+  private carried = new Set<string>();
+  /** The next stream, until all its subscriptions have started. */
+  private successor: StreamReader | undefined;
+  /** Settles when the server has accepted or refused the successor. */
+  private replacement: Promise<void> | undefined;
+  private readonly changeTimers = new Map<number, ReturnType<typeof setTimeout>>();
+  /** Queries and mutations, which must not be sent twice, and subscriptions for which a node refused a shared stream. */
+  private readonly ownStreams = new Map<string, StreamReader>();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private webSocket: Channel | undefined;
   private readonly leaveTurns: () => void;
@@ -39,67 +57,140 @@ export class EventStreams implements Channel {
   }
 
   send(message: string): void {
-    const { type, id, payload } = JSON.parse(message) as { type: string; id: string; payload?: unknown };
+    const { type, id, payload } = JSON.parse(message) as Subscription & { type: string };
     if (type === "connection_init") this.emit({ type: "connection_ack", payload: { transport: "sse" } });
-    else if (type === "subscribe") void this.subscribe(id, payload);
-    else if (type === "complete") this.streams.get(id)?.abort();
+    else if (type === "subscribe") this.add({ id, payload, cursors: [] });
+    else if (type === "complete") this.remove(id);
     // While there are streams, their heartbeats answer.
-    else if (type === "ping" && (this.streams.size === 0 || tabTurns.isWaiting))
+    else if (type === "ping" && (this.subscriptions.size + this.ownStreams.size === 0 || tabTurns.isWaiting))
       queueMicrotask(() => this.emit({ type: "pong" }));
   }
 
   close(): void {
     this.leaveTurns();
-    clearTimeout(this.timer);
+    this.subscriptions.clear();
+    this.closeShared();
+    for (const stream of this.ownStreams.values()) stream.close();
+    for (const timer of [this.timer, ...this.changeTimers.values()]) clearTimeout(timer);
     this.webSocket?.close(1000, "");
-    for (const stream of this.streams.values()) stream.abort();
   }
 
-  private async subscribe(id: string, payload: unknown): Promise<void> {
-    const stream = new AbortController();
-    this.streams.set(id, stream);
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const lose = (reason: string, code = 1006): void => {
-      if (!stream.signal.aborted) this.receiver.closed({ code, reason });
+  private add(subscription: Subscription): void {
+    if (!subscription.payload.query.includes("subscription")) return void this.runAlone(subscription).catch(this.fail);
+    this.subscriptions.set(subscription.id, subscription);
+    this.replaceAfter(GATHER.added);
+  }
+
+  private remove(id: string): void {
+    this.ownStreams.get(id)?.close();
+    this.ownStreams.delete(id);
+    if (!this.subscriptions.delete(id)) return;
+    if (this.subscriptions.size === 0) this.closeShared();
+    else this.replaceAfter(GATHER.removed);
+  }
+
+  private closeShared(): void {
+    this.stream?.close();
+    this.successor?.close();
+    this.stream = this.successor = undefined;
+    this.carried.clear();
+  }
+
+  private replaceAfter(delay: number): void {
+    const replaceIfChanged = (): void => {
+      this.changeTimers.delete(delay);
+      const all = [...this.subscriptions.values()];
+      const isSame = all.length === this.carried.size && all.every(({ id }) => this.carried.has(id));
+      if (!isSame && !this.successor) this.replacement = this.replace(all).catch(this.fail);
     };
-    const expectMore = (): void => {
-      clearTimeout(timer);
-      timer = setTimeout(() => lose("The stream is silent."), SILENCE);
-    };
-    try {
-      await tabTurns.turn();
-      if (stream.signal.aborted) return;
-      expectMore();
-      const response = await requestStream(this.settings, payload, stream.signal);
-      if (response.status === 401) return lose("Unauthorized", 4401);
-      if (!isEventStream(response) || !response.body) {
-        const body = await response.text();
-        // A node of a release without server-sent events answers BAD_REQUEST. The next attempt may reach another one.
-        const isRefused = [400, 413].includes(response.status) && !body.includes('"BAD_REQUEST"');
-        return isRefused ? this.deliver(id, "next", body) : lose(`HTTP ${response.status}`);
-      }
-      for await (const { event, data } of eventsOf(response.body, expectMore)) {
-        if (stream.signal.aborted) return;
-        this.deliver(id, event, data);
-      }
-      lose("The stream has ended.");
-    } catch (error) {
-      lose(String(error));
-    } finally {
-      clearTimeout(timer);
-      stream.abort();
-      this.streams.delete(id);
+    if (this.changeTimers.has(delay)) return;
+    const timer = setTimeout(() => void tabTurns.turn().then(replaceIfChanged), delay);
+    this.changeTimers.set(delay, timer);
+  }
+
+  private async replace(all: readonly Subscription[]): Promise<void> {
+    const subscriptions = all.map(({ id, payload, cursors }) => ({ id, payload, cursors }));
+    const stream = (this.successor = this.open({ subscriptions }));
+    let event = await stream.next();
+    while (event?.name === "") event = await stream.next();
+    if (!event || stream !== this.successor) return;
+    if (event.name === "accepted") {
+      this.stream?.close();
+      this.stream = stream;
+      this.carried = new Set(all.map(({ id }) => id));
+      for (const subscription of all) subscription.mayRepeat = true;
+      return void this.read(stream).catch(this.fail);
+    }
+    // A node of release 0.3.0 has no shared streams. What runs already stays where it is.
+    stream.close();
+    this.successor = undefined;
+    for (const subscription of this.subscriptions.values())
+      if (!this.carried.has(subscription.id)) this.runAlone(subscription).catch(this.fail);
+  }
+
+  private async read(stream: StreamReader): Promise<void> {
+    for (let event = await stream.next(); event; event = await stream.next()) {
+      // The successor will send this event too, unless it is refused.
+      await this.replacement;
+      if (stream !== this.stream) return;
+      this.handle(event);
     }
   }
 
-  private deliver(id: string, event: string, data: string): void {
-    if (event !== "next" && event !== "complete") return this.emit({ type: "pong" });
-    const result = event === "next" ? (JSON.parse(data) as Message) : null;
-    if (result && (result.data !== undefined || result.extensions || !result.errors))
-      return this.emit({ id, type: "next", payload: result });
-    this.streams.get(id)?.abort();
-    this.emit(result ? { id, type: "error", payload: result.errors } : { id, type: "complete" });
+  private handle({ name, data }: StreamEvent): void {
+    if (name === "close") return this.receiver.closed(JSON.parse(data) as Closed);
+    if (name === "started") {
+      this.successor = undefined;
+      this.replaceAfter(GATHER.added);
+    }
+    if (name === "" || name === "started") return this.emit({ type: "pong" });
+    const { id, payload, cursors } = JSON.parse(data) as SharedEvent;
+    const subscription = this.subscriptions.get(id);
+    if (name === "error" || name === "complete") this.end(id, name, payload);
+    else if (subscription && name === "position") subscription.cursors = cursors;
+    else if (subscription && name === "next" && advance(subscription, payload)) this.emit({ id, type: name, payload });
   }
+
+  private end(id: string, type: string, payload: unknown): void {
+    const subscription = this.subscriptions.get(id);
+    this.carried.delete(id);
+    if (this.carried.size === 0) {
+      this.closeShared(); // the server ends it now
+      this.replaceAfter(GATHER.added);
+    }
+    if (!subscription) return;
+    // It only looked like a subscription.
+    if (problemOf(payload).code === "BAD_REQUEST") return void this.runAlone(subscription).catch(this.fail);
+    this.remove(id);
+    this.emit({ id, type, payload });
+  }
+
+  /** Runs an operation with the protocol of graphql-sse. */
+  private async runAlone({ id, payload }: Subscription): Promise<void> {
+    this.remove(id);
+    const stream = this.open(payload);
+    this.ownStreams.set(id, stream);
+    await tabTurns.turn();
+    for (let event = await stream.next(); event; event = await stream.next()) {
+      const { name, data } = event;
+      // A node of a release without server-sent events answers like this. The next attempt may reach another one.
+      if (name === "refused" && data.includes('"BAD_REQUEST"')) return this.fail("HTTP 400");
+      const result = name === "next" || name === "refused" ? (JSON.parse(data) as Message) : null;
+      if (!result && name !== "complete") this.emit({ type: "pong" });
+      else if (result && (result.data !== undefined || result.extensions || !result.errors))
+        this.emit({ id, type: "next", payload: result });
+      else {
+        this.remove(id);
+        return this.emit({ id, type: result ? "error" : "complete", payload: result?.errors });
+      }
+    }
+  }
+
+  private open(body: unknown): StreamReader {
+    return new StreamReader(this.settings, body, (event) => this.receiver.closed(event));
+  }
+
+  private readonly fail = (error: unknown): void => this.receiver.closed({ code: 1006, reason: String(error) });
 
   private emit(message: object): void {
     this.receiver.message(JSON.stringify(message));
@@ -122,26 +213,19 @@ export class EventStreams implements Channel {
   }
 }
 
-/** Parses server-sent events. A comment gives an event without a name. Calls `onChunk` whenever bytes arrive. */
-async function* eventsOf(
-  body: ReadableStream<Uint8Array>,
-  onChunk: () => void,
-): AsyncGenerator<{ event: string; data: string }> {
-  const reader = body.getReader();
-  const decoder = new TextDecoder();
-  let [rest, event, data] = ["", "", ""];
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    onChunk();
-    const lines = (rest + decoder.decode(chunk.value, { stream: true })).split(/\r?\n/);
-    rest = lines.pop() ?? "";
-    for (const line of lines) {
-      if (line.startsWith(":")) yield { event: "", data: "" };
-      else if (line.startsWith("event:")) event = line.slice(6).trim();
-      else if (line.startsWith("data:")) data += `${line.slice(5)}\n`;
-      else if (line === "") {
-        if (event) yield { event, data };
-        event = data = "";
-      }
-    }
+/** Notes how far a subscription has come. Returns false for a state that is sent again only because the stream is new. */
+function advance(subscription: Subscription, result: Result): boolean {
+  const { cursors, lastState, mayRepeat } = subscription;
+  const live = result.extensions?.live;
+  if (!live) return true;
+  if (cursors.length > 0) {
+    subscription.cursors = [...cursors.filter((cursor) => cursor !== live.previous), live.cursor];
+    return true;
   }
+  subscription.mayRepeat = false;
+  subscription.lastState = JSON.stringify({
+    ...result,
+    extensions: { ...result.extensions, live: { ...live, previous: null } },
+  });
+  return !mayRepeat || subscription.lastState !== lastState;
 }

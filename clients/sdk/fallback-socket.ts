@@ -8,6 +8,8 @@ import {
   requestStream,
   type ChannelSettings,
 } from "./channel.js";
+// Not loaded on demand: a browser never repeats the download of a module that hangs, and some do not repeat a failed one.
+import { EventStreams } from "./event-streams.js";
 
 const OPEN = 1;
 const CLOSED = 3;
@@ -77,13 +79,12 @@ class FallbackSocket {
     this.webSocket = webSocket;
   }
 
-  /** Asks the server first, because a browser may never again load a module that it has once failed to load. */
+  /** Asks the server first, because one that is away must not be taken for a network that blocks WebSockets. */
   private async openStreams(init: string): Promise<void> {
     const response = await requestStream(this.settings, { query: "{__typename}" }, this.probe.signal);
     await response.text();
     if (response.status === 401) return this.close(4401, "Unauthorized");
     if (!response.ok || !isEventStream(response)) return;
-    const { EventStreams } = await import("./event-streams.js");
     if (this.probe.signal.aborted) return;
     const receiver: Receiver = {
       message: (data) => this.receive(streams, data),

@@ -6,8 +6,8 @@ type Page = EventTarget & { readonly hidden: boolean };
 const page = (globalThis as { document?: Page }).document;
 
 /**
- * Over HTTP/1.1, all tabs of a browser share six connections to a host, and each stream keeps one. With a few tabs, a vote
- * would wait for ever. So a hidden tab gives up its streams when a visible one needs some, until it is visible again.
+ * Over HTTP/1.1, all tabs of a browser share six connections to a host, and each stream keeps one. With six tabs, a vote
+ * would wait for ever. So a hidden tab gives up its stream when a visible one needs one, until it is visible again.
  */
 class TabTurns {
   /** A tab that is opened in the background must not take connections either. */

@@ -12,6 +12,7 @@ import { renderEvent } from "../platform/graphql/render-event.js";
 import type { Hub } from "./hub.js";
 import type { LiveQueries } from "./live-queries/live-queries.js";
 import { LiveQuerySource } from "./live-queries/source.js";
+import { resumeAfter, startCursorsOf } from "./resume-after.js";
 import { SubscriberGroup } from "./subscriber-group.js";
 import { SubscriptionEnd } from "./subscription-end.js";
 import {
@@ -47,7 +48,7 @@ export async function subscribeToEvents(
   sink: Sink,
   { hub, liveQueries, maskErrors }: SubscribeOptions,
 ): Promise<SubscriptionEnd | ExecutionResult> {
-  const source = await createSourceEventStream(args);
+  const source = await createSourceEventStream({ ...args, document: resumeAfter(args, sink.position?.cursors ?? []) });
   if (!(Symbol.asyncIterator in source)) return source;
   if (source instanceof PolledSource) return startPolled(source, args, sink, maskErrors);
   try {
@@ -58,6 +59,7 @@ export async function subscribeToEvents(
     if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
     const end = new SubscriptionEnd();
     const { grant } = source;
+    sink.position?.report(startCursorsOf(source));
     const selector = cohortSelectorFor(args, ("grants" in grant ? grant.grants[0]! : grant).principalId, maskErrors);
     const subscriber =
       "grants" in grant ? new SubscriberGroup(grant, hub, selector, sink, end) : hub.join(grant, selector, sink, end);
@@ -80,6 +82,7 @@ function startPolled(
   let hasLeft = false;
   const stop = source.start({
     isReady: () => sink.isReady(),
+    position: sink.position,
     async send(root) {
       try {
         const json = await renderEvent(operation, root, { contextFor, maskErrors });

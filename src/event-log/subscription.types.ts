@@ -80,6 +80,7 @@ export interface Channel {
    * rejects: an error ends the subscription.
    */
   send(root: object): Promise<boolean>;
+  readonly position?: SinkPosition | undefined;
 }
 
 /** Describes a cohort: subscribers that share one execution of a document per event. */
@@ -110,6 +111,15 @@ export interface Sink {
   whenReady(callback: () => void): void;
   /** Calls back once, when the connection is closed. Returns a function that cancels this, because a socket outlives many subscriptions. */
   whenClosed(callback: () => void): () => void;
+  readonly position?: SinkPosition;
+}
+
+/** Lets a client move a subscription to another connection, even if its document has no cursor. */
+export interface SinkPosition {
+  /** How far it has come on the previous connection; empty if it is new. Client input. */
+  readonly cursors: readonly string[];
+  /** Tells the client where the subscription stands, if its messages do not. */
+  report(cursors: readonly string[]): void;
 }
 
 /** Ends the subscription in the protocol of its transport. */

@@ -33,7 +33,24 @@ describeInBrowser("the delegate page in a network that blocks WebSockets", () =>
     expect([frames, environment.errors]).toEqual([[], []]);
   });
 
-  it("votes in a fourth tab, and brings a hidden tab up to date when it is shown again", async () => {
+  it("votes beside other visible windows, each of which holds one stream", async () => {
+    const roundTable = await openDelegateRoundTable(environment, "PLEN", "demo-facilitator-plenary");
+    environment.network.blockWebSockets("strip");
+    const { page: first, context } = await environment.visit("demo-delegate-zm", roundTable.path, { width: 360 });
+    for (let windows = 1; windows < 4; windows += 1) {
+      const page = await context.newPage();
+      await page.goto(`${environment.origin}/en${roundTable.path}#code=demo-delegate-zm`);
+      await page.locator(".connection[data-phase=live]").waitFor();
+    }
+    const id = await roundTable.openBallot();
+    await choose(first, "AGAINST");
+    await send(first);
+    for (const page of context.pages()) await waitForRecordedVote(page, "AGAINST");
+    expect(await voteOf(roundTable, id)).toBe("AGAINST");
+    await context.close();
+  });
+
+  it("votes in a sixth tab, and brings a hidden tab up to date when it is shown again", async () => {
     const roundTable = await openDelegateRoundTable(environment, "EUR", "demo-facilitator-europe");
     environment.network.blockWebSockets("strip");
     const { page: first, context } = await environment.visit("demo-delegate-fr", roundTable.path, { width: 360 });
@@ -44,7 +61,7 @@ describeInBrowser("the delegate page in a network that blocks WebSockets", () =>
         document.dispatchEvent(new Event("visibilitychange"));
       }, value);
     let page = first;
-    for (let tabs = 1; tabs < 4; tabs += 1) {
+    for (let tabs = 1; tabs < 6; tabs += 1) {
       await page.locator(".connection[data-phase=live]").waitFor();
       await setHidden(page, true);
       page = await context.newPage();

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { type Channel, PolledSource } from "../../event-log/subscription.types.js";
 import type { Database } from "../../platform/database/database.js";
 import { type ListedNotice, noticesOf, unreadHashesOf } from "./notice.loaders.js";
@@ -89,7 +90,17 @@ const accountsOf = (followers: readonly Follower[]): string[] => [...new Set(fol
 
 /** A message that the client cannot receive now is dropped. It is made again later, from what the person may see then. */
 async function send(follower: Follower, notices: readonly ListedNotice[]): Promise<void> {
+  const { position } = follower.channel;
+  // A subscription that has only moved to another stream does not begin again, unless it has missed a change.
+  if (!follower.sent && position?.cursors.includes(fingerprintOf(notices))) follower.sent = notices;
   const changes = new NoticeChanges(follower.sent, notices);
   follower.isDue = !changes.isEmpty && !(await follower.channel.send(changes));
-  if (!follower.isDue) follower.sent = notices;
+  if (follower.isDue) return;
+  follower.sent = notices;
+  if (!changes.isEmpty) position?.report([fingerprintOf(notices)]);
+}
+
+function fingerprintOf(notices: readonly ListedNotice[]): string {
+  const known = notices.map(({ id, isRead, sittings }) => `${id} ${isRead} ${sittings}`);
+  return createHash("sha256").update(known.sort().join()).digest("base64url");
 }

@@ -15,7 +15,7 @@ import { Extensions, getMetadataStorage } from "type-graphql";
 import { canonicalJson } from "../kernel/json.js";
 
 /** The argument of a subscription with the cursor. Members of a cohort may differ only in its value. */
-const CURSOR_ARGUMENT = "after";
+export const CURSOR_ARGUMENT = "after";
 
 /** Thrown when a field reads data of the viewer although the execution is shared by several viewers. */
 export class NotShareable extends Error {}

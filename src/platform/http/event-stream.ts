@@ -28,6 +28,12 @@ export function lastEvents(json: string): string {
   return `${String(NEXT)}${json}\n\n${COMPLETE}`;
 }
 
+/** The way from one subscription to its stream. */
+export interface StreamSink extends Pick<EventStream, "isReady" | "write" | "whenReady" | "whenClosed" | "complete"> {
+  /** Only on a shared stream: the cursors that the client has sent, and a way to tell it the current ones. */
+  readonly position?: { readonly cursors: readonly string[]; report(cursors: readonly string[]): void };
+}
+
 /**
  * The response that carries one subscription as server-sent events. It has no queue. The client cannot confirm what it has
  * read, so it counts as slow only when the buffers of the operating system are full.
@@ -37,7 +43,7 @@ export class EventStream implements LiveConnection {
   /** Since when a write waits for the client, counted from the last progress; null if none waits. */
   private waitingSince: number | null = null;
   private waiting: (() => void)[] = [];
-  private closeCallbacks: (() => void)[] | null = [];
+  private closeCallbacks: Set<() => void> | null = new Set();
 
   constructor(
     private readonly response: ServerResponse,
@@ -58,12 +64,13 @@ export class EventStream implements LiveConnection {
     return this.isOpen && this.response.writableLength <= CONNECTION_LIMITS.bufferedBytes;
   }
 
-  write(payloads: readonly Buffer[]): boolean {
+  /** `id` names the subscription on a shared stream. */
+  write(payloads: readonly Buffer[], id = ""): boolean {
     if (!this.isReady()) return false;
     // A single message may exceed the limit. Otherwise it could never be sent.
     const bytes = payloads.reduce((sum, payload) => sum + payload.length, 0);
     if (payloads.length > 1 && bytes > CONNECTION_LIMITS.windowBytes) return false;
-    this.send(encodeEvents(payloads));
+    this.send(encodeEvents(payloads, id));
     return true;
   }
 
@@ -72,9 +79,9 @@ export class EventStream implements LiveConnection {
   }
 
   whenClosed(callback: () => void): () => void {
-    if (this.closeCallbacks) this.closeCallbacks.push(callback);
+    if (this.closeCallbacks) this.closeCallbacks.add(callback);
     else callback();
-    return () => undefined; // the stream ends with its only subscription
+    return () => void this.closeCallbacks?.delete(callback);
   }
 
   heartbeat({ stalledAfter }: typeof CONNECTION_INTERVALS): "fine" | "stalled" {
@@ -100,11 +107,11 @@ export class EventStream implements LiveConnection {
     this.response.destroy();
   }
 
-  private get isOpen(): boolean {
+  get isOpen(): boolean {
     return !this.response.writableEnded && !this.response.destroyed;
   }
 
-  private send(chunk: Buffer | string): void {
+  protected send(chunk: Buffer | string): void {
     this.waitingSince ??= performance.now();
     this.response.write(chunk, this.afterWrite);
   }
@@ -114,7 +121,7 @@ export class EventStream implements LiveConnection {
     if (this.isReady()) for (const callback of this.waiting.splice(0)) callback();
   };
 
-  private end(text: string): void {
+  protected end(text: string): void {
     if (!this.isOpen) return;
     this.response.end(text);
     // A client that reads nothing never receives the end.
@@ -124,14 +131,17 @@ export class EventStream implements LiveConnection {
 }
 
 /** The subscribers of a cohort get the same list of payloads, so they share its encoding. */
-const encoded = new WeakMap<readonly Buffer[], Buffer>();
+const encoded = new WeakMap<readonly Buffer[], Map<string, Buffer>>();
 
-/** Leaves out the last byte of each payload, which closes a WebSocket message. */
-function encodeEvents(payloads: readonly Buffer[]): Buffer {
-  let events = encoded.get(payloads);
+/** The last byte of each payload closes the message around it. Without an id there is no such message. */
+function encodeEvents(payloads: readonly Buffer[], id: string): Buffer {
+  let byId = encoded.get(payloads);
+  if (!byId) encoded.set(payloads, (byId = new Map()));
+  let events = byId.get(id);
   if (!events) {
-    events = Buffer.concat(payloads.flatMap((payload) => [NEXT, payload.subarray(0, -1), END_OF_EVENT]));
-    encoded.set(payloads, events);
+    const start = id ? Buffer.from(`${String(NEXT)}{"id":${JSON.stringify(id)},"payload":`) : NEXT;
+    events = Buffer.concat(payloads.flatMap((one) => [start, id ? one : one.subarray(0, -1), END_OF_EVENT]));
+    byId.set(id, events);
   }
   return events;
 }

@@ -14,9 +14,10 @@ import type { Context, Principal } from "../graphql/context.js";
 import { asGraphQLError, maskAll, RequestError } from "../graphql/errors.js";
 import { LIMITS, readDocument } from "../graphql/limits.js";
 import { describeOperation } from "../monitoring/operation.js";
-import type { RequestRecord } from "../monitoring/request-record.js";
+import { type RequestObserver, RequestRecord } from "../monitoring/request-record.js";
 import { quality } from "./assets.js";
-import { EventStream } from "./event-stream.js";
+import { type SharedEntry, SharedRequest, SharedStream } from "./event-stream-shared.js";
+import { EventStream, type StreamSink } from "./event-stream.js";
 import type { HttpConnections } from "./http-connections.js";
 import { CLOSE, CONNECTION_LIMITS } from "./limits.js";
 import type { LiveConnections } from "./live-connections.js";
@@ -31,10 +32,11 @@ export interface EventStreamsOptions {
   readonly makeContext: (principal: Principal | null, clientAddress: string, record: RequestRecord) => Context;
   readonly clientAddressOf: (request: IncomingMessage) => string;
   readonly mask: (formatted: GraphQLFormattedError, thrown: unknown) => GraphQLFormattedError;
+  readonly observers: readonly RequestObserver[];
   /** Starts a subscription. Returns errors, or an iterator that yields nothing and ends with the subscription. */
   readonly subscribe: (
     args: ExecutionArgs,
-    stream: EventStream,
+    sink: StreamSink,
   ) => Promise<AsyncIterableIterator<never> | ExecutionResult>;
 }
 
@@ -46,6 +48,12 @@ export interface StreamRequest {
   readonly extensions: unknown;
 }
 
+interface Refusal {
+  readonly errors: readonly GraphQLError[];
+}
+
+type Authenticate = () => Promise<Principal | null>;
+
 const Parameters = z.object({
   query: z.string(),
   operationName: z.string().nullish(),
@@ -55,7 +63,8 @@ const Parameters = z.object({
 
 /**
  * Subscriptions over server-sent events, for networks that block WebSockets. They follow the protocol of graphql-sse with a
- * connection for each subscription. Its other mode needs all requests of a client to reach the same node.
+ * connection for each subscription. Its other mode needs all requests of a client to reach the same node, so several
+ * subscriptions share a stream by a protocol of our own.
  */
 export class EventStreams {
   constructor(private readonly options: EventStreamsOptions) {}
@@ -66,12 +75,60 @@ export class EventStreams {
     const { data } = Parameters.safeParse(request.method === "GET" ? searchParameters(request) : body);
     // urql accepts a stream for every query, whose document need not be parsed twice.
     if (!data?.query.includes("subscription")) return null;
+    const read = this.read(data, recordOf(request));
+    return "errors" in read ? null : read;
+  }
+
+  /** Starts the subscription. The response stays open after that. */
+  async start(subscription: StreamRequest, response: ServerResponse, authenticate: Authenticate): Promise<void> {
+    const record = recordOf(response.req);
+    const stream = await this.open(EventStream, response, authenticate);
+    if (!stream) return;
+    await this.subscribe(subscription, stream, stream, record);
+    record.finish(200);
+  }
+
+  /** Starts the subscriptions of a shared stream one after the other, because the request has only one turn in the queue. */
+  async startShared(body: unknown, response: ServerResponse, authenticate: Authenticate): Promise<void> {
+    const { data, error } = SharedRequest.safeParse(body);
+    if (!data) return sendJson(response, 400, { errors: this.noteErrors(recordOf(response.req), [badRequest(error)]) });
+    const stream = await this.open(SharedStream, response, authenticate);
+    if (!stream) return;
+    stream.accept(data.subscriptions);
+    for (const [index, entry] of data.subscriptions.entries()) {
+      if (!stream.isOpen) break;
+      const record = new RequestRecord(this.options.observers);
+      const read = this.readEntry(entry, index, record);
+      const sink = stream.sinkFor(entry);
+      if ("errors" in read) sink.complete(this.noteErrors(record, read.errors));
+      else await this.subscribe(read, stream, sink, record);
+      record.finish();
+    }
+    stream.reportStart();
+    recordOf(response.req).finish(200);
+  }
+
+  private readEntry(entry: SharedEntry, index: number, record: RequestRecord): StreamRequest | Refusal {
+    const { subscriptionsPerSocket: count, payloadBytes: bytes } = CONNECTION_LIMITS;
+    try {
+      if (index >= count) return aboveLimit(`At most ${count} subscriptions share a stream. End one first.`, count);
+      if ([entry.payload ?? null, entry.cursors].some((part) => Buffer.byteLength(JSON.stringify(part)) > bytes))
+        return aboveLimit(`The subscription is larger than ${bytes} bytes.`, bytes);
+      const { data, error } = Parameters.safeParse(entry.payload);
+      return data ? this.read(data, record) : { errors: [badRequest(error)] };
+    } catch (error) {
+      return { errors: [asGraphQLError(error)] };
+    }
+  }
+
+  private read(data: z.infer<typeof Parameters>, record: RequestRecord): StreamRequest | Refusal {
     const { schema, introspection } = this.options;
     const read = readDocument(schema, data.query, introspection);
-    if ("errors" in read) return null;
+    if ("errors" in read) return read;
     const definition = getOperationAST(read.document, data.operationName);
-    if (definition?.operation !== OperationTypeNode.SUBSCRIPTION) return null;
-    recordOf(request).operation = describeOperation(schema, read.document, definition);
+    if (definition?.operation !== OperationTypeNode.SUBSCRIPTION)
+      return { errors: [new RequestError("BAD_REQUEST", "This is no subscription. Send it in a request of its own.")] };
+    record.operation = describeOperation(schema, read.document, definition);
     return {
       document: read.document,
       operationName: data.operationName ?? null,
@@ -80,35 +137,32 @@ export class EventStreams {
     };
   }
 
-  /** Starts the subscription. The response stays open after that. */
-  async start(
+  private async subscribe(
     subscription: StreamRequest,
-    response: ServerResponse,
-    authenticate: () => Promise<Principal | null>,
+    { principal, clientAddress }: EventStream,
+    sink: StreamSink,
+    record: RequestRecord,
   ): Promise<void> {
     const { schema, makeContext, subscribe } = this.options;
-    const record = recordOf(response.req);
-    const stream = await this.open(response, authenticate);
-    if (!stream) return;
-    const contextValue = makeContext(stream.principal, stream.clientAddress, record);
+    const contextValue = makeContext(principal, clientAddress, record);
     const options = { maxCoercionErrors: LIMITS.coercionErrors };
-    const result = await subscribe({ ...subscription, schema, contextValue, options }, stream).catch(
+    const result = await subscribe({ ...subscription, schema, contextValue, options }, sink).catch(
       (error: unknown) => ({ errors: [asGraphQLError(error)] }),
     );
     if (Symbol.asyncIterator in result)
       result.next().then(
-        () => stream.complete(),
-        (error: unknown) => stream.complete(maskAll([asGraphQLError(error)], this.options.mask)),
+        () => sink.complete(),
+        (error: unknown) => sink.complete(maskAll([asGraphQLError(error)], this.options.mask)),
       );
-    else stream.complete(this.noteErrors(record, result.errors ?? []));
-    record.finish(200);
+    else sink.complete(this.noteErrors(record, result.errors ?? []));
   }
 
   /** Returns null if the client has left or has been refused. */
-  private async open(
+  private async open<Stream extends EventStream>(
+    Kind: new (response: ServerResponse, principal: Principal, clientAddress: string) => Stream,
     response: ServerResponse,
-    authenticate: () => Promise<Principal | null>,
-  ): Promise<EventStream | null> {
+    authenticate: Authenticate,
+  ): Promise<Stream | null> {
     const { connections, liveConnections, clientAddressOf } = this.options;
     const { req: request } = response;
     const principal = await authenticate().catch(asGraphQLError);
@@ -124,7 +178,7 @@ export class EventStreams {
       sendUnavailable(response);
       return null;
     }
-    const stream = new EventStream(response, principal, clientAddressOf(request));
+    const stream = new Kind(response, principal, clientAddressOf(request));
     connections.remove(request.socket);
     liveConnections.addAnonymous(stream, stream.clientAddress);
     stream.whenClosed(() => liveConnections.remove(stream));
@@ -143,6 +197,19 @@ export class EventStreams {
 /** Returns whether the client needs even the result of a query as a stream, as that of graphql-sse does. */
 export function acceptsOnlyEventStream({ headers }: IncomingMessage): boolean {
   return /^text\/event-stream\s*(;[^,]*)?$/i.test(headers.accept ?? "");
+}
+
+export function asksForSharedStream(request: IncomingMessage, body: unknown): boolean {
+  const hasList = typeof body === "object" && body !== null && "subscriptions" in body && !("query" in body);
+  return hasList && acceptsOnlyEventStream(request);
+}
+
+function badRequest({ issues: [issue] }: z.ZodError): RequestError {
+  return new RequestError("BAD_REQUEST", `${issue!.path.join(".") || "payload"}: ${issue!.message}.`);
+}
+
+function aboveLimit(message: string, limit: number): Refusal {
+  return { errors: [new RequestError("LIMIT_EXCEEDED", message, { limit })] };
 }
 
 function searchParameters({ url = "" }: IncomingMessage): unknown {

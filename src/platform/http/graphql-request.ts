@@ -10,7 +10,7 @@ import type { FairQueue } from "../kernel/fair-queue.js";
 import type { RequestRecord } from "../monitoring/request-record.js";
 import { endCompressed } from "./compression.js";
 import { EVENT_STREAM_HEADERS, lastEvents } from "./event-stream.js";
-import { acceptsOnlyEventStream, type EventStreams } from "./event-streams.js";
+import { acceptsOnlyEventStream, asksForSharedStream, type EventStreams } from "./event-streams.js";
 import type { HttpConnections } from "./http-connections.js";
 import type { LargeRequests } from "./large-requests.js";
 import { CONNECTION_LIMITS } from "./limits.js";
@@ -44,7 +44,9 @@ export async function handleGraphQL(
   if (body === rejected) return;
   // A subscription keeps its request in memory, so it must be small.
   const maySubscribe = size.bytes <= LIMITS.payloadBytes;
-  if (!maySubscribe && acceptsOnlyEventStream(request)) return sendTooLarge(response, LIMITS.payloadBytes);
+  const isShared = asksForSharedStream(request, body);
+  if (!maySubscribe && !isShared && body !== UNREAD && acceptsOnlyEventStream(request))
+    return sendTooLarge(response, LIMITS.payloadBytes);
   const { headers, socket } = request;
   const token = bearerToken(headers.authorization) ?? headers["x-expired-token"];
   const accountId = typeof token === "string" ? await options.accountOf(token) : null;
@@ -59,6 +61,7 @@ export async function handleGraphQL(
   await options.queue.run(line, socket, (hasWaited) => {
     // The session may have ended while the request waited.
     const authenticate = (): Promise<Principal | null> => (hasWaited ? principalOf(options, request) : principal);
+    if (isShared) return options.eventStreams.startShared(body, response, authenticate);
     const subscription = maySubscribe && options.eventStreams.subscriptionIn(request, body);
     return subscription
       ? options.eventStreams.start(subscription, response, authenticate)
@@ -122,6 +125,8 @@ async function principalOf(options: GraphQLRequestOptions, request: IncomingMess
 }
 
 const rejected = Symbol("rejected");
+/** Stands for a large body whose token has expired. Its request gets status 401. */
+const UNREAD = {};
 const DROPPED_BYTES = 8 * LIMITS.signedInPayloadBytes;
 
 /** What is known about the sender of a large body. "unchecked": the token could not be checked. */
@@ -151,7 +156,7 @@ async function readBody(
     }
     if (size.bytes <= maximum && (verdict === null || verdict === "admitted")) chunks.push(chunk);
   }
-  if (verdict === "expired") return {};
+  if (verdict === "expired") return UNREAD;
   if (verdict === "unchecked" || verdict === "busy" || size.bytes > maximum) {
     if (verdict === "unchecked") sendUnavailable(response);
     else if (size.bytes > maximum) sendTooLarge(response, maximum);

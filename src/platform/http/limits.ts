@@ -13,7 +13,7 @@ export const CONNECTION_LIMITS = {
   anonymousOperationsPerSocket: 2,
   /** When an account opens one more socket, its oldest socket is closed. */
   socketsPerIdentity: 5,
-  /** The same for streams of server-sent events, each of which carries one subscription. */
+  /** The same for streams of server-sent events. A shared one carries as many subscriptions as a socket. */
   streamsPerIdentity: 20,
   /**
    * HTTP connections of an account above this number are the first to give way when there are too many. Browsers open up

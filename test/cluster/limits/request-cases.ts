@@ -5,7 +5,7 @@ import { buildConference } from "../../support/conference.js";
 import { picture } from "../../support/emblems.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { SOME_UUID } from "../../support/published-schema.js";
-import { errorCodes, RawSocket } from "../../support/raw-requests.js";
+import { bearer, errorCodes, post, RawSocket } from "../../support/raw-requests.js";
 import { accents, ACCEPTED, type Case, mutate, refusalIn, type Scene, send, times } from "./scene.js";
 
 const QUERY = { query: "{ __typename }" };
@@ -81,17 +81,28 @@ export const REQUEST_CASES: Readonly<Record<string, Case>> = {
       return refusal;
     },
   },
+  "subscriptions on a shared stream of server-sent events": {
+    attempt: async ({ server, head }, size) => {
+      // All of them are refused, so the stream ends.
+      const payload = { query: 'subscription { ballotTally(ballotId: "unknown") { seq } }' };
+      const subscriptions = Array.from({ length: size }, (_, index) => ({ id: String(index), payload }));
+      const headers = { accept: "text/event-stream", ...bearer(head.token) };
+      const { text } = await post(server, JSON.stringify({ subscriptions }), headers);
+      return [...text.matchAll(/"code":"(\w+)"/g)][size - 1]![1]!.replace("NOT_FOUND", ACCEPTED);
+    },
+  },
   "streams of server-sent events of a person; the oldest ends": {
     attempt: async ({ head, roundTable }, size) => {
       const { data } = await head.send("query($id: ID!) { roundTable(id: $id) { liveCursor } }", { id: roundTable.id });
       const query = `subscription { roundTableEvents(roundTableId: "${roundTable.id}", after: "${data.roundTable.liveCursor}") { seq } }`;
-      const post = () => head.execute("PostComment", { recommendationId: roundTable.recommendationId, body: "Next." });
-      await post();
+      const comment = () =>
+        head.execute("PostComment", { recommendationId: roundTable.recommendationId, body: "Next." });
+      await comment();
       const streams = [head.stream(query)];
       await streams[0]!.until(1);
       times(size - 1, () => streams.push(head.stream(query)));
       await Promise.all(streams.map((stream) => stream.until(1)));
-      await post();
+      await comment();
       await streams[0]!.until(2);
       for (const stream of streams) stream.stop();
       return streams[0]!.messages[1].errors?.[0].extensions.code ?? ACCEPTED;
