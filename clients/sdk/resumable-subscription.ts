@@ -196,7 +196,7 @@ export class ResumableSubscription<Data, Query, Cursor extends After = string> i
   }
 }
 
-function reasonOf({ code }: Problem): EndReason {
+export function reasonOf({ code }: Problem): EndReason {
   if (code === "SIGNED_OUT") return "UNAUTHENTICATED";
   return code === "REVOKED" || code === "NOT_FOUND" || code === "UNAUTHENTICATED" ? code : "REFUSED";
 }
