@@ -31,6 +31,17 @@ const page = () => ({
   },
 });
 
+/** Replaces the function with which Vite wraps each `import()`. Its own has no time limit and repeats nothing. */
+const downloads = () => ({
+  name: "rotunda-downloads",
+  apply: "build",
+  enforce: "pre",
+  load: (id) =>
+    id === "\0vite/preload-helper.js"
+      ? `export { download as __vitePreload } from ${JSON.stringify(join(here, "src/api/downloads.ts"))};`
+      : null,
+});
+
 /** Names message files after their part and language, so that build.mjs can find the ones to preload. */
 function chunkFileNames({ facadeModuleId }) {
   const [, part, language] = /\/messages\/(\w+)\/(\w+)\.json$/.exec(facadeModuleId ?? "") ?? [];
@@ -48,11 +59,11 @@ const codeSplitting = {
       name: "signed-in",
       test: /\/(signed-in|lazy-notices|parts\/(names|action|use-query|use-now|use-text-link))\.tsx?$/,
     },
-    { name: "feed", test: /\/parts\/(use-round-table-\w+|countdown|ballot\/majority-label)\.tsx?$/ },
+    { name: "feed", test: /\/parts\/(use-round-table-\w+|use-store|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(problem|loading|use-draft|use-held|status-strip)\.tsx?$/ },
     {
       name: "matter",
-      test: /\/(tally-bars|turnout|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-(new-presentations|breakout-changes|straw-poll-id))\.tsx?$/,
+      test: /\/(tally-bars|turnout|pieces|voting-order|change-of|text\/(focus|paragraphs)|event-subjects|speaking-time|decision-sentences|separated-lines|paragraph-line|use-straw-poll-id)\.tsx?$/,
     },
     {
       name: "dialogs",
@@ -98,7 +109,7 @@ export default ({ command }) => ({
   base: command === "build" ? "/web/" : "/",
   configFile: false,
   appType: "spa",
-  plugins: [messages(), page()],
+  plugins: [messages(), page(), downloads()],
   resolve: { alias: PREACT },
   oxc: { jsx: { runtime: "automatic" } },
   json: { stringify: false },
@@ -106,10 +117,10 @@ export default ({ command }) => ({
   build: {
     outDir: join(here, "../../dist/web.vite"),
     emptyOutDir: true,
-    target: ["chrome109", "firefox115", "safari16.4"],
+    target: ["chrome109", "firefox121", "safari16.4"],
     sourcemap: false,
     assetsInlineLimit: 0,
-    modulePreload: { polyfill: false },
+    modulePreload: { polyfill: false, resolveDependencies: (file, all) => (all.length > 0 ? all : [file]) },
     reportCompressedSize: false,
     rolldownOptions: { output: { chunkFileNames, codeSplitting } },
   },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { draftingOf, type Text, withPosition } from "../../clients/web/src/features/drafting/drafting-state.js";
+import { draftingOf, type Text } from "../../clients/web/src/features/drafting/drafting-state.js";
 import { draftingStep } from "../../clients/web/src/features/drafting/drafting-step.js";
 import { leadInOf, outlineOf } from "../../clients/web/src/features/drafting/outline.js";
 
@@ -45,8 +45,9 @@ function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amen
     agreedParagraphIds: more.agreed ?? [],
     votingOrder: amendments.map((amendment) => ({ amendment })),
     negotiatingText: { title: line("title", { kind: "TITLE", anchorId: "1", ...title }), paragraphs: lines },
+    agendaItem: { roundTable: { focus: null } },
   };
-  return draftingOf(text as unknown as Text, more.focus === undefined ? "1" : more.focus);
+  return { ...draftingOf(text as unknown as Text), focusId: more.focus === undefined ? "1" : more.focus };
 }
 
 function stepOf(drafting: ReturnType<typeof draftingIn>): string {
@@ -125,13 +126,10 @@ describe("the next step while the room goes through a text", () => {
     expect(stepOf(draftingIn(situation))).toBe(expected);
   });
 
-  it("follows the positions, also if one arrives twice", () => {
-    const position = { amendmentIds: ["a"], delegationId: "Niger", stance: "OPPOSE" } as const;
-    const before = draftingIn({ lines: [line("1", brackets(["a"]))], amendments: [open("a")] });
-    const against = withPosition(withPosition(before, position), position);
-    expect([stepOf(against), against.amendments[0]!.opponentIds]).toEqual(["vote a", ["Niger"]]);
-    const inFavour = withPosition(against, { ...position, stance: "SUPPORT" });
-    expect([stepOf(inFavour), inFavour.amendments[0]!.supporterIds]).toEqual(["agree a", ["Niger"]]);
+  it("follows the positions", () => {
+    const stepWith = (opponentIds: string[]) =>
+      stepOf(draftingIn({ lines: [line("1", brackets(["a"]))], amendments: [{ ...open("a"), opponentIds }] }));
+    expect([stepWith(["Niger"]), stepWith([])]).toEqual(["vote a", "agree a"]);
   });
 });
 

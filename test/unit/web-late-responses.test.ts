@@ -11,7 +11,6 @@ import {
 import { createCache } from "../../clients/web/src/live/cache.js";
 import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
-import { responseOf } from "../../clients/web/src/live/late-responses.js";
 
 const SEAT = gql("query Seat { node(id: 1) { ... on Seat { id isPresent } } }");
 const SEAT_ELSEWHERE = gql("query Elsewhere { anyField { id isPresent } }");
@@ -123,7 +122,7 @@ describe("a late response", () => {
     const answer = await send(gql("query Main { main { id liveCursor } }"));
     await load(gql("query Other { other { id liveCursor } }"), { other: roundTable("101") });
     const result = await answer({ main: roundTable("100") });
-    expect([result.data.main.liveCursor, responseOf(result).main.liveCursor]).toEqual(["101", "100"]);
+    expect([result.data.main.liveCursor, result.extensions!["response"].main.liveCursor]).toEqual(["101", "100"]);
   });
 
   it("to a mutation does not overwrite an event, even if an event without values follows", async () => {

@@ -4,7 +4,7 @@ import type { Client } from "urql";
 import { ServerClock } from "../../clients/web/src/live/clock.js";
 import { type Phase, watchConnection } from "../../clients/web/src/live/connection.js";
 import { EventThrottle } from "../../clients/web/src/live/throttle.js";
-import { LONG_SPREAD, refetchDelay } from "../../clients/web/src/parts/use-round-table-query.js";
+import { noteOutdated } from "../../clients/web/src/live/outdated.js";
 import fc from "../support/fast-check.js";
 
 beforeEach(() => void jest.useFakeTimers());
@@ -166,6 +166,18 @@ describe("the state of the connection", () => {
     connection.setState("live");
     healthy(60);
     expect(phases()).toEqual(["live"]);
+  });
+
+  it("is not live while a part of the page is behind, and keeps the time since which", () => {
+    const { connection, changes, phases, healthy } = watchTestConnection();
+    connection.setState("live");
+    healthy(5);
+    const since = performance.now();
+    noteOutdated("text", true);
+    healthy(30);
+    noteOutdated("text", false);
+    healthy(1);
+    expect([phases(), changes[1]!.upToDateUntil]).toEqual([["live", "outdated", "live"], since]);
   });
 
   it("does not change when the connection is back within seconds", () => {
@@ -341,18 +353,4 @@ describe("the server's time", () => {
     await Promise.all([clock.measure(), clock.measure()]);
     expect(requestCount()).toBe(5);
   });
-});
-
-describe("the delay before a query is repeated after an event", () => {
-  it("spreads 200 phones evenly: no two adjacent tenths of the time have half of them", () => {
-    const waits = Array.from({ length: 200 }, () => refetchDelay(LONG_SPREAD));
-    const tenths = Array.from({ length: 10 }, (_, tenth) => {
-      const from = 300 + (LONG_SPREAD / 10) * tenth;
-      return waits.filter((wait) => wait >= from && wait < from + LONG_SPREAD / 10).length;
-    });
-    expect(tenths.reduce((sum, one) => sum + one, 0)).toBe(200);
-    for (let tenth = 1; tenth < 10; tenth += 1) expect(tenths[tenth - 1]! + tenths[tenth]!).toBeLessThan(100);
-  });
-
-  it("is short for pages that few people have open", () => expect(refetchDelay(0)).toBe(300));
 });

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from "@jest/globals";
-import { countsOf, StrawPollFeed } from "../../clients/web/src/features/straw-poll/straw-poll-feed.js";
+import { countsOf, StrawPollStore } from "../../clients/web/src/features/straw-poll/straw-poll-store.js";
 
 describe("a straw poll on a page", () => {
   beforeEach(() => void jest.useFakeTimers());
@@ -8,20 +8,22 @@ describe("a straw poll on a page", () => {
   function follow() {
     const responses: ((result: object) => void)[] = [];
     let emit: (event: object) => void = () => undefined;
-    const urql: any = { query: () => new Promise((resolve) => responses.push(resolve)) };
+    const urql: any = {
+      executeQuery: () => ({ subscribe: (next: any) => (responses.push(next), { unsubscribe() {} }) }),
+    };
     const roundTable: any = {
       onEvent: (listener: typeof emit) => (emit = listener),
       subscribe: () => undefined,
       getState: () => ({ loadCount: 1 }),
     };
-    const feed = new StrawPollFeed(urql, roundTable, { id: "poll", locale: "EN" });
+    const feed = new StrawPollStore(urql, roundTable, { id: "poll", locale: "EN" });
     const drawn = jest.fn();
     feed.subscribe(drawn);
     return {
       feed,
       drawn,
       responses,
-      counts: () => countsOf(feed.getState().poll!),
+      counts: () => countsOf(feed.getState().data!),
       answered: (id: string, option: number, strawPollId = "poll") =>
         emit({ __typename: "StrawPollAnsweredEvent", strawPollId, option, delegation: { id } }),
       respond: async (answers: object[] = []) => {
@@ -31,7 +33,7 @@ describe("a straw poll on a page", () => {
     };
   }
 
-  it("draws 190 answers of two seconds eight times, and asks once", async () => {
+  it("draws 190 answers of two seconds nine times, and asks once", async () => {
     const { respond, answered, drawn, counts, responses } = follow();
     await respond();
     drawn.mockClear();
@@ -41,7 +43,7 @@ describe("a straw poll on a page", () => {
     }
     answered("late", 2, "another poll");
     jest.advanceTimersByTime(250);
-    expect([counts(), drawn.mock.calls.length, responses.length]).toEqual([[190, 0], 8, 1]);
+    expect([counts(), drawn.mock.calls.length, responses.length]).toEqual([[190, 0], 9, 1]);
   });
 
   it("keeps an answer that overtakes the response to the query", async () => {

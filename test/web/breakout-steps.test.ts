@@ -37,12 +37,12 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     expect(environment.errors).toEqual([]);
   });
 
-  it("go on if the board cannot be downloaded, which appears at another try", async () => {
+  it("go on if the board cannot be downloaded, which appears by itself later", async () => {
     await table.nextItem();
     await table.demo.propose(table.itemId, "ke", "Connect the posts");
     const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
     const step = page.locator(".track [data-now]");
-    const failure = page.getByRole("alert").filter({ hasText: "The board could not be downloaded." });
+    const failure = page.getByRole("alert").filter({ hasText: "A part of this page could not be downloaded." });
     const script = "**/assets/board-*.js";
     await expectText(step, "Vote on the text");
     await page.route(script, (route) => route.abort());
@@ -56,14 +56,9 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     await page.getByRole("button", { name: "End the breakout …" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "End the breakout" }).click();
     await expectValue(async () => (await table.read("isOpen")).isOpen, false);
-    await failure.waitFor({ state: "detached" });
 
-    const refused = page.waitForEvent("requestfailed", (request) => request.url().includes("/assets/board-"));
     await table.openBreakout();
-    await refused;
-    await failure.waitFor();
     await page.unroute(script);
-    await failure.getByRole("button", { name: "Try again" }).click();
     await expectText(step, "Waiting for ideas");
     expect(await failure.count()).toBe(0);
   });

@@ -304,7 +304,7 @@ describeInBrowser("the drafting screens", () => {
     await expectText(nextStep(chair), "Vote on the text");
     await chair.route("**/assets/messages.drafting.*", (route) => route.abort());
     await room.focus(1);
-    await chair.getByText("The drafting screen could not be downloaded.").waitFor();
+    await chair.getByText("A part of this page could not be downloaded.").waitFor();
     await expectText(nextStep(chair), "Vote on the text");
   });
 });

@@ -128,7 +128,6 @@ describeInBrowser("the programme on the secretariat page", () => {
     const tryAgain = page.getByRole("button", { name: "Try again" });
     await tryAgain.waitFor();
     await page.unroute("**/graphql");
-    await tryAgain.click();
     await page.getByText("1 change is not saved.").waitFor();
     await save();
     await eventually("the change is saved", async () => (await roomOf("AFR")) === "Library");

@@ -109,7 +109,6 @@ describeInBrowser("the programme page", () => {
     const tryAgain = dialog.getByRole("button", { name: "Try again" });
     await tryAgain.waitFor();
     await page.unroute("**/graphql");
-    await tryAgain.click();
     await dialog.getByText("Everybody who has the address can read your programme.", { exact: false }).waitFor();
     await dialog.getByRole("button", { name: "Create the address" }).click();
     const link = await dialog.getByRole("link", { name: "Open in my calendar program" }).getAttribute("href");

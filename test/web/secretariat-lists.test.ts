@@ -210,7 +210,6 @@ describeInBrowser("the secretariat page: lists, badges and conference files", ()
     const retry = page.getByRole("button", { name: "Try again" });
     await retry.waitFor();
     await page.unroute("**/graphql", fail);
-    await retry.click();
     await page.getByRole("checkbox").nth(1).waitFor();
     await context.close();
   });

@@ -92,10 +92,8 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByRole("alert").filter({ hasText: /\S/ }).first().waitFor();
     await page.route("**/assets/signed-in-*.js", (route) => route.abort());
     await page.goto(`${environment.origin}/en#code=demo-delegate-zm`);
-    const again = page.getByRole("button", { name: "Show it again" });
-    await again.waitFor();
+    await page.getByText("A part of this page could not be downloaded.").waitFor();
     await page.unrouteAll();
-    await again.click();
     await page.getByText("Regional round table: Africa").waitFor();
     await context.close();
   });

@@ -1,12 +1,12 @@
-import { Suspense, useEffect, useState, useSyncExternalStore } from "react";
+import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { Redirect, Router, useLocation } from "wouter";
 import type { Session } from "./api/session.js";
 import { languageOfPath } from "./parts/routes.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
 import { isDemo, useVisit } from "./parts/demo-visit.js";
+import { DownloadNotice } from "./parts/download-notice.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
-import { lazy } from "./parts/lazy.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { StripMenu, VisitorStrip } from "./parts/strip.js";
 import { language, setLanguage, withMessages } from "./messages/messages.js";
@@ -47,6 +47,7 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
   if (path === "/") return <Redirect to={`/${chosen}`} replace />;
   return (
     <Router base={`/${loaded}`} key={loaded}>
+      <DownloadNotice />
       <ErrorBoundary>
         {invitation === null ? (
           <Content {...props} typed={typed} onType={setTyped} />
@@ -67,7 +68,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   const switchCount = useSyncExternalStore(subscribe, () => session.switchCount);
   const [path] = useLocation();
   // Loads the rest of the web app while the user signs in.
-  useEffect(() => void loadSignedIn().catch(() => undefined), []);
+  useEffect(() => void loadSignedIn(), []);
   const visit = useVisit(session);
   const form = { session, code, typed, onType };
   // A screen has no home of its own, so the logo and the browser's Back button lead its visitor to the start page.

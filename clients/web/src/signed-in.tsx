@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useMemo } from "react";
+import { lazy, Suspense, useEffect, useMemo } from "react";
 import { Provider } from "urql";
 import { Route, Switch } from "wouter";
 import { openApi } from "./live/client.js";
@@ -8,7 +8,6 @@ import { isDemo } from "./parts/demo-visit.js";
 import { AppProvider } from "./parts/app-context.js";
 import { keepFieldsInPlace } from "./parts/keep-fields-in-place.js";
 import { ErrorBoundary } from "./parts/error-boundary.js";
-import { lazy } from "./parts/lazy.js";
 import { LazyMissingPage } from "./features/frame/lazy-missing-page.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { withMessages } from "./messages/messages.js";

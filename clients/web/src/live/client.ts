@@ -1,6 +1,10 @@
+import type { DocumentNode } from "graphql";
 import { createClient } from "graphql-ws";
-import { Client, fetchExchange, subscriptionExchange } from "urql";
-import { createLiveClient } from "../../../sdk/graphql-ws.js";
+import { Client, fetchExchange, stringifyDocument, subscriptionExchange } from "urql";
+import { createLiveClient, overGraphqlWs } from "../../../sdk/graphql-ws.js";
+import type { Subscribe } from "../../../sdk/live.js";
+import { overUrql } from "../../../sdk/urql.js";
+import { repeatingQueries } from "./repeated-queries.js";
 import { forwardThrottled } from "./throttle.js";
 import { createCache } from "./cache.js";
 import { API, type Session } from "../api/session.js";
@@ -11,6 +15,10 @@ const PING = { every: 5_000, answerWithin: 5_000 };
 /** The connection of one signed-in user to the API: queries and mutations over HTTP, events over one WebSocket. */
 export interface Api {
   readonly urql: Client;
+  /** The transport for subscriptions whose events update the cache. */
+  readonly subscribe: Subscribe<DocumentNode>;
+  /** The same without the cache, for data that would slow it down. */
+  readonly uncached: Pick<Api, "urql" | "subscribe">;
   readonly sockets: ReturnType<typeof createClient>;
   dispose(): void;
 }
@@ -23,15 +31,18 @@ export function openApi(session: Session): Api {
   // of after the next ping.
   const reconnect = (): void => void (document.visibilityState === "visible" && sockets.terminate());
   const stopWakeUpTimer = onWakeUp(reconnect);
-  const urql = new Client({
-    url: API,
-    preferGetMethod: false,
-    fetch: session.fetch,
-    exchanges: [createCache(), fetchExchange, subscriptionExchange({ forwardSubscription: forwardThrottled(sockets) })],
-  });
+  const http = { url: API, preferGetMethod: false, fetch: session.fetch };
+  const events = subscriptionExchange({ forwardSubscription: forwardThrottled(sockets) });
+  const urql = new Client({ ...http, exchanges: [createCache(), repeatingQueries, fetchExchange, events] });
   addEventListener("online", reconnect);
   return {
     urql,
+    subscribe: overUrql(urql, sockets),
+    uncached: {
+      urql: new Client({ ...http, exchanges: [repeatingQueries, fetchExchange] }),
+      subscribe: (payload, sink) =>
+        overGraphqlWs(sockets)({ ...payload, query: stringifyDocument(payload.query) }, sink),
+    },
     sockets,
     dispose: () => {
       removeEventListener("online", reconnect);

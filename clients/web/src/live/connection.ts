@@ -1,11 +1,13 @@
 import type { Client } from "graphql-ws";
 import type { LiveState } from "../../../sdk/live.js";
+import { outdatedSince } from "./outdated.js";
 
 /**
  * Whether a page is up to date. `checking`: the server is late. `behind`: nothing has arrived for ten seconds, so the
- * data may be old. `back`: the page is up to date again; shown for a moment after `behind`.
+ * data may be old. `back`: the page is up to date again; shown for a moment after `behind`. `outdated`: the connection may
+ * work, but a part of the page is behind.
  */
-export type Phase = "starting" | "live" | "checking" | "behind" | "back";
+export type Phase = "starting" | "live" | "checking" | "behind" | "back" | "outdated";
 
 export interface Connection {
   /** Must be called with each new state of the subscription. */
@@ -48,14 +50,16 @@ export function watchConnection(
     if (next === "back" && phase !== "back") backAt = now();
     if (next === phase && phase !== "behind") return;
     phase = next;
-    onChange(phase, upToDateUntil);
+    onChange(phase, Math.min(upToDateUntil, outdatedSince()));
   };
   const update = (): void => {
     const silence = now() - receivedAt;
     const isBusy = state === "catching up" && (catchingUpSince === null || now() - catchingUpSince >= CATCH_UP);
     const isLive = (state === "live" || isBusy) && silence < LATE;
     if (isLive) upToDateUntil = receivedAt;
-    if (isLive && (phase === "behind" || phase === "back"))
+    const isRecent = isLive || (phase !== "starting" && now() - upToDateUntil < OLD);
+    if (isRecent && outdatedSince() < Infinity) set("outdated");
+    else if (isLive && (phase === "behind" || phase === "back"))
       set(phase === "back" && now() - backAt > BACK ? "live" : "back");
     else if (isLive) set("live");
     else if (phase === "starting" && now() - upToDateUntil < OLD) return;

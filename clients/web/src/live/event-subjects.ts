@@ -9,7 +9,13 @@ export function textIdOf(event: RoundTableEvent): string | undefined {
   return "ballot" in event && "recommendation" in event.ballot ? event.ballot.recommendation.id : undefined;
 }
 
-/** Returns a `changedBy` that accepts the events of one ballot whose type matches. */
+/** Returns a `changedBy` that accepts the events whose type matches. */
+export const ofType =
+  (types: RegExp) =>
+  (event: RoundTableEvent): boolean =>
+    types.test(event.__typename);
+
+/** The same for the events of one ballot. */
 export const ofBallot =
   (id: string | null, types: RegExp) =>
   (event: RoundTableEvent): boolean =>
@@ -22,4 +28,4 @@ export const ofText =
     textIdOf(event) === id && types.test(event.__typename);
 
 /** These events are rare, so the subscription does not ask which text they are about. */
-export const isOfDraftingGroup = ({ __typename }: RoundTableEvent): boolean => __typename.startsWith("DraftingGroup");
+export const isOfDraftingGroup = ofType(/^DraftingGroup/);

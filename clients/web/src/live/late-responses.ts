@@ -7,6 +7,7 @@ import {
   type Operation,
   type OperationResult,
 } from "urql";
+import { onTeardown } from "./teardown.js";
 
 /** A query or mutation that has no response yet. */
 interface RunningRequest {
@@ -31,20 +32,15 @@ export const writeNewerResults: UpdateResolver = (response, _arguments, cache) =
     cache.updateQuery({ query: operation.query, variables: operation.variables }, () => data as Data);
 };
 
-/** Returns the data as the server has sent it. Take cursors from here: the cache may have that of another query. */
-export function responseOf<Result>({ data, extensions }: OperationResult<Result>): Result {
-  return (extensions?.["response"] ?? data) as Result;
-}
-
 const collectNewerResults: Exchange = (input) => {
   const running = new Set<RunningRequest>();
   // Nobody knows whether such a query was read before or after the mutation, so the server has the last word.
   const askAgain = ({ query, variables }: Operation): void =>
     void setTimeout(() => void input.client.query(query, variables, { requestPolicy: "network-only" }).toPromise());
+  onTeardown(input, (key) => running.forEach((request) => request.key === key && running.delete(request)));
   return mapExchange({
     onOperation(operation) {
       const { kind, key, context } = operation;
-      if (kind === "teardown") for (const request of running) if (request.key === key) running.delete(request);
       if (kind !== "query" && kind !== "mutation") return operation;
       const isMutation = kind === "mutation";
       const overtaken = [...running].filter((one) => !isMutation && one.isMutation && one.newerResults.length > 0);

@@ -1,14 +1,14 @@
 import type { DocumentNode } from "graphql";
-import type { CombinedError, TypedDocumentNode } from "urql";
-import { type EndReason, type Live, resume } from "../../../sdk/live.js";
-import { overUrql } from "../../../sdk/urql.js";
+import type { AnyVariables, CombinedError, TypedDocumentNode } from "urql";
+import { problemOf } from "../../../sdk/error-handling.js";
+import type { Loaded, StoreState } from "../../../sdk/store.js";
 import type { Api } from "./client.js";
 import { RoundTableEventsDocument } from "../api/generated/events.js";
 import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from "../api/generated/types.js";
 import { locale } from "../messages/messages.js";
-import { type Connection, type Phase, watchConnection } from "./connection.js";
+import { type Phase, watchConnection } from "./connection.js";
 import type { RoundTableEvent } from "./event-subjects.js";
-import { responseOf } from "./late-responses.js";
+import { ask, errorOf, Store } from "./stores.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
 
 export type RoundTableVariables = { id: string; locale: Locale; texts?: RecommendationFilter };
@@ -26,18 +26,19 @@ export interface VoteDetails {
   readonly withVoters?: boolean;
 }
 
-export interface FeedState {
+/** The main query puts the round table into the cache. This is what else it tells. */
+interface MainQuery {
+  readonly cursor: string;
+  /** The variable `texts`. Set only if the round table has too many texts to load them all. */
+  readonly texts: RecommendationFilter | undefined;
+}
+
+export interface FeedState extends StoreState<MainQuery>, Partial<MainQuery> {
   /** Whether the round table has been loaded. Nothing can be shown before that. */
   readonly isLoaded: boolean;
   readonly phase: Phase;
   /** The monotonic time at which the page was last up to date, in milliseconds. */
   readonly upToDateUntil: number;
-  /** Why the subscription has ended; null while it is active. */
-  readonly ended: EndReason | null;
-  /** How often the round table has been loaded. When this changes, other queries must be repeated. */
-  readonly loadCount: number;
-  /** The variable `texts` of the main query. Set only if the round table has too many texts to load them all. */
-  readonly texts?: RecommendationFilter | undefined;
   /** Why the last attempt to load the round table has failed. */
   readonly error?: CombinedError | undefined;
 }
@@ -45,8 +46,12 @@ export interface FeedState {
 /** Events that change the round table but do not contain the new values. After them, the page loads it again. */
 const EVENTS_THAT_NEED_A_RELOAD = ["AgendaChangedEvent", "AgendaItemSuspendedEvent", "RoundTableOpeningUndoneEvent"];
 
-/** When a further subscription of a page is refused, for example by a node that is not upgraded yet, in milliseconds. */
-export const RETRY_AFTER_REFUSAL = 10_000;
+/**
+ * All phones in a hall receive an event at the same moment. These are the times, in milliseconds, over which they
+ * spread their requests: short for what everybody is looking at, long for the rest.
+ */
+export const SHORT_SPREAD = 1_000;
+export const LONG_SPREAD = 2_000;
 
 const PUT_TO_VOTE = ["UNDER_CONSIDERATION", "ADOPTED", "ENDORSED", "NOT_ADOPTED", "FORWARDED"] as const;
 
@@ -65,103 +70,85 @@ const TEXT_FILTERS: readonly (RecommendationFilter | undefined)[] = [
  * to date.
  */
 export class RoundTableFeed {
-  private state: FeedState = { isLoaded: false, phase: "starting", upToDateUntil: 0, ended: null, loadCount: 0 };
-  private readonly stateListeners = new Set<() => void>();
-  private readonly eventListeners = new Set<(event: RoundTableEvent) => void>();
-  private readonly connection: Connection;
-  private live: Live;
-  /** The cursor of the last main query. */
-  private loadedAt: string | null = null;
-  private reloadTimer: ReturnType<typeof setTimeout> | undefined;
+  private state: FeedState;
+  private readonly listeners = new Set<() => void>();
+  private readonly store: Store<MainQuery, RoundTableEventsSubscription>;
+  private readonly stops: (() => void)[];
 
   constructor(
     private readonly api: Api,
     private readonly document: RoundTableDocument,
     readonly roundTableId: string,
-    private readonly details: VoteDetails,
-    private readonly transport = overUrql(api.urql, api.sockets),
+    details: VoteDetails,
+    subscribe = api.subscribe,
   ) {
-    this.connection = watchConnection(api.sockets, (phase, upToDateUntil) => this.set({ phase, upToDateUntil }));
-    this.live = this.follow();
+    const variables = { roundTableId, withOutlook: false, ...details };
+    this.store = new Store({
+      load: (signal) => this.load(signal),
+      // Votes are delayed by the throttle. The page must not be called up to date before they are shown.
+      subscription: { subscribe, query: RoundTableEventsDocument, variables, quiet: UPDATE_INTERVAL + 150 },
+      needsLoad: ({ roundTableEvents }) => this.needsReload(roundTableEvents),
+      spread: SHORT_SPREAD,
+    });
+    this.state = { ...this.store.getState(), isLoaded: false, phase: "starting", upToDateUntil: 0 };
+    const connection = watchConnection(api.sockets, (phase, upToDateUntil) => this.set({ phase, upToDateUntil }));
+    const unwatch = this.store.watch((state) => {
+      this.set({ ...state, ...state.data, isLoaded: state.loadCount > 0, error: errorOf(state.problem) });
+      connection.setState(state.connection);
+    });
+    this.stops = [unwatch, () => connection.stop()];
   }
 
   /** For `useSyncExternalStore`. */
   readonly getState = (): FeedState => this.state;
   readonly subscribe = (listener: () => void): (() => void) => {
-    this.stateListeners.add(listener);
-    return () => this.stateListeners.delete(listener);
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
   };
 
   /** Calls the listener with each event, once and in order. Returns a function that removes it. */
   onEvent(listener: (event: RoundTableEvent) => void): () => void {
-    this.eventListeners.add(listener);
-    return () => this.eventListeners.delete(listener);
+    return this.store.onEvent(({ roundTableEvents }) => listener(roundTableEvents));
   }
 
-  /**
-   * Follows the round table again after the subscription has ended, for example because the viewer may be admitted
-   * again.
-   */
+  /** Loads the round table now, also after the subscription has ended: the viewer may be admitted again. */
   restart(): void {
-    clearTimeout(this.reloadTimer);
-    this.reloadTimer = undefined;
-    this.live.stop();
-    this.set({ ended: null });
-    this.live = this.follow();
+    this.store.reload();
+  }
+
+  /** Loads a part of the main query again after the events that change it, until the feed stops. */
+  queryAfter<Variables extends AnyVariables>(
+    changedBy: (event: RoundTableEvent) => boolean,
+    query: TypedDocumentNode<unknown, Variables>,
+    variables: Variables,
+  ): void {
+    const store = new Store<unknown>({
+      initial: null,
+      load: async (signal) => ({ data: await ask(this.api.urql, query, variables, signal) }),
+      spread: LONG_SPREAD,
+    });
+    this.onEvent((event) => changedBy(event) && store.invalidate());
+    this.stops.push(store.watch());
   }
 
   /**
-   * Keeps the cache up to date from a second subscription to this round table, from where the feed has started. Call it again
-   * when `loadCount` changes. Returns a function that stops it.
+   * Keeps the cache up to date from a second subscription to this round table, from the cursor of the main query. Call it
+   * again when `loadCount` changes. Returns a function that stops it.
    */
   followAlso(query: DocumentNode): () => void {
-    const { urql, sockets } = this.api;
-    const live = resume({
-      subscribe: overUrql(urql, sockets),
-      query,
-      variables: { roundTableId: this.roundTableId },
-      load: (why) => {
-        // After any other reason, events were missed, so all queries must be repeated.
-        if (why !== "START") this.restart();
-        return Promise.resolve(why === "START" ? this.loadedAt : null);
+    const store: Store<null, unknown> = new Store({
+      subscription: { subscribe: this.api.subscribe, query, variables: { roundTableId: this.roundTableId } },
+      load: async () => {
+        if (store.getState().loadCount === 0) return { data: null, cursor: this.state.cursor! };
+        this.store.invalidate();
+        throw new Error("Events were missed, so all queries must be repeated.");
       },
-      onEvent: () => undefined,
     });
-    void live.ended.then(({ reason }) => {
-      if (reason === "REFUSED") this.reloadTimer ??= setTimeout(() => this.restart(), RETRY_AFTER_REFUSAL);
-    });
-    return () => live.stop();
+    return store.watch();
   }
 
   stop(): void {
-    clearTimeout(this.reloadTimer);
-    this.connection.stop();
-    this.live.stop();
-    this.stateListeners.clear();
-    this.eventListeners.clear();
-  }
-
-  private follow(): Live {
-    const live = resume<RoundTableEventsSubscription, typeof RoundTableEventsDocument>({
-      subscribe: this.transport,
-      query: RoundTableEventsDocument,
-      variables: { roundTableId: this.roundTableId, withOutlook: false, ...this.details },
-      load: () => this.load(),
-      onEvent: ({ data }) => {
-        if (!data) return;
-        for (const listener of this.eventListeners) listener(data.roundTableEvents);
-        // Spread over one second, so that the devices in a hall do not all load the round table at once.
-        if (this.needsReload(data.roundTableEvents))
-          this.reloadTimer ??= setTimeout(() => this.restart(), Math.random() * 1_000);
-      },
-      onState: (state) => this.connection.setState(state),
-      // Votes are delayed by the throttle. The page must not be called up to date before they are shown.
-      quiet: UPDATE_INTERVAL + 150,
-    });
-    void live.ended.then(({ reason }) => {
-      if (live === this.live && reason !== "STOPPED") this.set({ ended: reason });
-    });
-    return live;
+    for (const stop of this.stops) stop();
   }
 
   /** Events do not update a filtered list of texts. */
@@ -171,24 +158,20 @@ export class RoundTableFeed {
   }
 
   /** Begins with the filter that has worked last, because a query that is too large costs the server the most. */
-  private async load(attempt = TEXT_FILTERS.indexOf(this.state.texts)): Promise<string | null> {
-    const texts = TEXT_FILTERS[attempt];
+  private async load(signal: AbortSignal, texts = this.state.texts): Promise<Loaded<MainQuery> | null> {
     const variables = { id: this.roundTableId, locale: locale(), ...(texts && { texts }) };
-    const result = await this.api.urql.query(this.document, variables, { requestPolicy: "network-only" }).toPromise();
-    const { data, error } = result;
-    const isTooLarge = error?.graphQLErrors.some(({ extensions }) => extensions["code"] === "LIMIT_EXCEEDED");
-    if (isTooLarge && attempt + 1 < TEXT_FILTERS.length) return this.load(attempt + 1);
-    if (!data || (error && !data.roundTable)) {
-      this.set({ error });
-      throw error ?? new Error("The round table could not be loaded.");
+    try {
+      const cursor = (await ask(this.api.urql, this.document, variables, signal)).roundTable?.liveCursor;
+      return cursor ? { data: { cursor, texts }, cursor } : null;
+    } catch (error) {
+      const fewer = TEXT_FILTERS[TEXT_FILTERS.indexOf(texts) + 1];
+      if (fewer && problemOf(error).code === "LIMIT_EXCEEDED") return this.load(signal, fewer);
+      throw error;
     }
-    this.loadedAt = responseOf(result).roundTable?.liveCursor ?? null;
-    if (data.roundTable) this.set({ isLoaded: true, loadCount: this.state.loadCount + 1, texts, error: undefined });
-    return this.loadedAt;
   }
 
   private set(part: Partial<FeedState>): void {
     this.state = { ...this.state, ...part };
-    for (const listener of this.stateListeners) listener();
+    for (const listener of this.listeners) listener();
   }
 }

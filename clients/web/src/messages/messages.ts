@@ -149,12 +149,7 @@ export async function withMessages<Page>(part: Part, page: Promise<Page>): Promi
 export async function loadMessages(part: Part): Promise<void> {
   // Added before the download, because the language can change meanwhile.
   usedParts.add(part);
-  try {
-    await load(part, current);
-  } catch (error) {
-    usedParts.delete(part);
-    throw error;
-  }
+  await load(part, current);
   i18n.activate(current, TAGS[current]);
 }
 
@@ -163,7 +158,7 @@ export async function loadMessages(part: Part): Promise<void> {
  * refused. Until they have arrived, the message of the general error code is shown.
  */
 export async function loadRefusals(): Promise<void> {
-  const loading = loadMessages("refusals").catch(() => undefined);
+  const loading = loadMessages("refusals");
   await Promise.race([loading, new Promise((resolve) => setTimeout(resolve, 1_000))]);
 }
 

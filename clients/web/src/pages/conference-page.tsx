@@ -1,5 +1,5 @@
+import { lazy } from "react";
 import { withMessages } from "../messages/messages.js";
-import { lazy } from "../parts/lazy.js";
 
 const Secretariat = lazy(() => withMessages("secretariat", import("./secretariat/secretariat.js")));
 const RecordPage = lazy(() => withMessages("files", import("./files/record-page.js")));

@@ -1,8 +1,7 @@
-import { useEffect, useState } from "react";
+import { lazy, useEffect, useState } from "react";
 import { MyAdmissionDocument } from "../api/generated/session.js";
 import { t, withMessages } from "../messages/messages.js";
 import { causeOf } from "../parts/failure.js";
-import { lazy } from "../parts/lazy.js";
 import { useQuery } from "../parts/use-query.js";
 import { LazyMissingPage } from "../features/frame/lazy-missing-page.js";
 import { LoadingPage } from "../parts/page-loading.js";

@@ -7,7 +7,7 @@ interface ErrorBoundaryProps {
   readonly onClose?: () => void;
 }
 
-/** An error boundary: if one part of the page fails, the others keep working, and the user can show the part again. */
+/** If one part of the page fails, the others keep working. It is tried again after a click, or after ten seconds. */
 export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false };
 
@@ -17,6 +17,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly hasF
 
   override componentDidCatch(error: unknown, { componentStack }: ErrorInfo): void {
     console.error("A part of the screen failed.", error, componentStack);
+    setTimeout(() => this.setState({ hasFailed: false }), 10_000);
   }
 
   override render(): ReactNode {

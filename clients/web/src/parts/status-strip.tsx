@@ -118,11 +118,7 @@ function Ended({
   return (
     <p className="connection" data-phase="ended" role="alert">
       {t(reason === "REVOKED" || reason === "NOT_FOUND" ? "connection.notAdmitted" : "connection.ended")}
-      <button
-        type="button"
-        className="button is-small"
-        onClick={reason === "REFUSED" ? () => location.reload() : restart}
-      >
+      <button type="button" className="button is-small" onClick={restart}>
         {t("page.tryAgain")}
       </button>
     </p>

@@ -1,27 +1,52 @@
 import type { DocumentNode } from "graphql";
-import { useEffect, useState } from "react";
+import { useEffect, useLayoutEffect, useState } from "react";
 import type { Subscribe } from "../../../sdk/live.js";
+import { TextTitlesDocument } from "../api/generated/events.js";
+import { AgendaBreakoutsDocument, AgendaPresentationsDocument, FocusedTextDocument } from "../api/generated/session.js";
+import { ofType, type RoundTableEvent } from "../live/event-subjects.js";
 import { type RoundTableDocument, RoundTableFeed, type VoteDetails } from "../live/round-table-feed.js";
+import { locale } from "../messages/messages.js";
 import { useApp } from "./app-context.js";
-import { reloadTitles } from "./reload-after-events.js";
+
+/** Events do not contain translated titles, because they are the same for all languages. */
+const changesTitles = ofType(/^(Recommendation(Revised|Received)|TranslationFiled)Event/);
+const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
+const changesFocus = ofType(/^(ParagraphFocused|FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
 
 /** Follows a round table while the component is mounted. Returns null on the first render. */
 export function useRoundTableFeed(
   document: RoundTableDocument,
-  roundTableId: string,
+  id: string,
   { withOutlook = false, withVoters = false }: VoteDetails = {},
   transport?: Subscribe<DocumentNode>,
 ): RoundTableFeed | null {
   const { api } = useApp();
   const [feed, setFeed] = useState<RoundTableFeed | null>(null);
   useEffect(() => {
-    const made = new RoundTableFeed(api, document, roundTableId, { withOutlook, withVoters }, transport);
+    const made = new RoundTableFeed(api, document, id, { withOutlook, withVoters }, transport);
+    made.queryAfter(changesTitles, TextTitlesDocument, { id, locale: locale() });
     setFeed(made);
-    const stopReloads = reloadTitles(api, made);
-    return () => {
-      stopReloads();
-      made.stop();
-    };
-  }, [api, document, roundTableId, withOutlook, withVoters, transport]);
+    return () => made.stop();
+  }, [api, document, id, withOutlook, withVoters, transport]);
+  return feed;
+}
+
+/** The same for the screens in the room, which also follow which breakout, text or presentation is shown. */
+export function useRoomFeed(document: RoundTableDocument, id: string, details?: VoteDetails): RoundTableFeed | null {
+  const { urql } = useApp().api;
+  const feed = useRoundTableFeed(document, id, details);
+  // An ordinary effect could run after the first event.
+  useLayoutEffect(() => {
+    if (!feed) return;
+    const variables = { id: feed.roundTableId };
+    const addsPresentation = (event: RoundTableEvent): boolean =>
+      "presentation" in event &&
+      !urql
+        .readQuery(AgendaPresentationsDocument, variables, { requestPolicy: "cache-only" })
+        ?.data?.roundTable?.agendaItems.some(({ presentation }) => presentation?.id === event.presentation.id);
+    feed.queryAfter(changesBreakouts, AgendaBreakoutsDocument, variables);
+    feed.queryAfter(changesFocus, FocusedTextDocument, variables);
+    feed.queryAfter(addsPresentation, AgendaPresentationsDocument, variables);
+  }, [urql, feed]);
   return feed;
 }

@@ -1,28 +1,10 @@
-import { useEffect, useRef } from "react";
-import { type AnyVariables, type CombinedError, createRequest, type TypedDocumentNode } from "urql";
-import { useFeed, useFeedState } from "./app-context.js";
-import { useQuery } from "./use-query.js";
+import { useLayoutEffect, useRef } from "react";
+import { type AnyVariables, createRequest, type TypedDocumentNode } from "urql";
 import type { RoundTableEvent } from "../live/event-subjects.js";
-
-/**
- * Minimum delay before a query is repeated after an event, in milliseconds. It combines several events into one
- * request.
- */
-const MIN_DELAY = 300;
-/**
- * All phones in a hall receive an event at the same moment. These are the times, in milliseconds, over which they
- * spread their requests: short for what everybody is looking at, long for the rest.
- */
-export const SHORT_SPREAD = 1_000;
-export const LONG_SPREAD = 2_000;
-
-/**
- * Returns the delay before a query is repeated, in milliseconds. It is random, so that the phones in a hall do not all
- * send their requests at once.
- */
-export function refetchDelay(spread: number, random: () => number = Math.random): number {
-  return MIN_DELAY + random() * spread;
-}
+import { ask, Store } from "../live/stores.js";
+import { useApp, useFeed } from "./app-context.js";
+import { useQuery } from "./use-query.js";
+import { type Followed, sharedStore, useStore } from "./use-store.js";
 
 export interface RoundTableQueryOptions {
   /** Returns true for events that change the result of the query but do not contain the new values. */
@@ -38,60 +20,33 @@ export interface RoundTableQueryOptions {
 /**
  * Queries data of a round table that the page's main query does not contain. Returns cached data at once and refreshes
  * it from the server. Repeats the query when the feed has reloaded the round table and after events that match
- * `changedBy`. If such an event arrives during a request, the response may be older than the event, so the query is
- * sent once more.
+ * `changedBy`, once for all components that use it.
  */
 export function useRoundTableQuery<Data, Variables extends AnyVariables>(
   query: TypedDocumentNode<Data, Variables>,
   variables: Variables,
   { changedBy, pause = false, spread = 0 }: RoundTableQueryOptions = {},
-): { readonly data: Data | undefined; readonly error: CombinedError | undefined; readonly refetch: () => void } {
+): Followed<Data> & { readonly refetch: () => void } {
+  const { urql } = useApp().api;
   const feed = useFeed();
-  const { loadCount } = useFeedState();
-  const [{ data, error, fetching, stale }, execute] = useQuery({
+  const load = (signal: AbortSignal) => ask(urql, query, variables, signal).then(() => ({ data: null }));
+  const { key } = createRequest(query, variables);
+  const store = pause ? null : sharedStore(feed, `query ${key}`, () => new Store({ load, parent: feed, spread }));
+  const latest = useRef(changedBy);
+  latest.current = changedBy;
+  useLayoutEffect(() => {
+    if (!store) return;
+    // Events that concern this component may have passed before it was mounted.
+    if (store.getState().loadCount > 0) store.invalidate(0);
+    return feed.onEvent((event) => latest.current?.(event) && store.invalidate());
+  }, [feed, store]);
+  const state = useStore(store);
+  // If an event adds an object with too few fields and no query is due, the cache asks for the rest.
+  const [{ data }] = useQuery({
     query,
     variables,
     pause,
-    requestPolicy: "cache-and-network",
+    requestPolicy: state.isCurrent ? "cache-first" : "cache-only",
   });
-  const refetch = (): void => execute({ requestPolicy: "network-only" });
-  // urql can leave a failed result marked as stale although it sends no further request.
-  const isLoading = fetching || (stale && !error);
-  const latest = useRef({ refetch, changedBy, isLoading });
-  latest.current = { refetch, changedBy, isLoading };
-  const { key } = createRequest(query, variables);
-  const lastLoad = useRef(loadCount);
-  useEffect(() => {
-    if (pause) return;
-    const user = { key, latest };
-    users.add(user);
-    const off = feed.onEvent((event) => {
-      if (latest.current.changedBy?.(event)) repeatAfter(refetchDelay(spread), key);
-    });
-    return () => {
-      users.delete(user);
-      off();
-    };
-  }, [feed, key, pause, spread]);
-  useEffect(() => {
-    if (loadCount !== lastLoad.current) repeatAfter(0, key);
-    lastLoad.current = loadCount;
-  }, [loadCount, key]);
-  return { data, error: isLoading ? undefined : error, refetch };
-}
-
-/** The mounted hooks. Several components can use the same query, which is repeated once for all of them. */
-const users = new Set<{ key: number; latest: { current: { isLoading: boolean; refetch: () => void } } }>();
-const plannedKeys = new Set<number>();
-
-function repeatAfter(delay: number, key: number): void {
-  if (plannedKeys.has(key)) return;
-  plannedKeys.add(key);
-  setTimeout(() => {
-    plannedKeys.delete(key);
-    const hooks = [...users].flatMap((user) => (user.key === key ? [user.latest.current] : []));
-    // urql ignores a query that is already running, so the repetition waits until the response has arrived.
-    if (hooks.some(({ isLoading }) => isLoading)) repeatAfter(MIN_DELAY, key);
-    else hooks[0]?.refetch();
-  }, delay);
+  return { ...state, data, refetch: () => store?.reload() };
 }

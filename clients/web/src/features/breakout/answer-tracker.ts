@@ -59,10 +59,10 @@ export class AnswerTracker {
   }
 
   /** Must be called when the tab becomes visible. With hidden names, no event tells of a colleague's answer. */
-  noteReturn(): void {
+  readonly noteReturn = (): void => {
     const breakout = this.source.breakout();
     if (breakout?.ranking?.isOpen && (breakout.hidesNames || this.isStale)) void this.refresh();
-  }
+  };
 
   /** Must be called when the whole breakout is loaded, because that skips events. */
   reset(): void {

@@ -1,11 +1,14 @@
-import { useSyncExternalStore } from "react";
-import type { Api } from "../../live/client.js";
+import type { CombinedError } from "urql";
 import { useApp, useFeed } from "../../parts/app-context.js";
+import { useReturn } from "../../parts/use-return.js";
+import { sharedStore, useStore } from "../../parts/use-store.js";
 import type { SendAnswer } from "./answer-tracker.js";
-import { BreakoutFeed, type BreakoutState } from "./breakout-feed.js";
-import type { Change } from "./breakout-state.js";
+import type { Breakout, Change } from "./breakout-state.js";
+import { BreakoutStore } from "./breakout-store.js";
 
-export interface LiveBreakout extends BreakoutState {
+export interface LiveBreakout {
+  readonly breakout: Breakout | undefined;
+  readonly error: CombinedError | undefined;
   readonly reload: () => void;
   /** Notes what the user has done and no event tells: the own idea or support. */
   readonly change: (change: Change) => void;
@@ -20,19 +23,13 @@ export interface BreakoutItem {
   readonly breakout: { readonly id: string } | null;
 }
 
-/** The feeds of each signed-in user. They outlive their screens, which a tab or a ballot can replace for a moment. */
-const feedsByUser = new WeakMap<Api, Map<string, BreakoutFeed>>();
-
 /** Returns the breakout of an agenda item that has one, and keeps it current. `delegationId`: that of the viewer. */
 export function useBreakout(item: Pick<BreakoutItem, "id" | "breakout">, delegationId: string | null): LiveBreakout {
-  const { api, session } = useApp();
+  const { api } = useApp();
   const { roundTableId } = useFeed();
-  const { id } = item.breakout!;
-  const feeds = feedsByUser.get(api) ?? new Map<string, BreakoutFeed>();
-  const key = `${id} ${delegationId}`;
-  const feed =
-    feeds.get(key) ?? new BreakoutFeed(api, session, { id, agendaItemId: item.id, roundTableId, delegationId });
-  feedsByUser.set(api, feeds.set(key, feed));
-  const state = useSyncExternalStore(feed.subscribe, feed.getState);
-  return { ...state, reload: feed.reload, change: feed.change, sendAnswer: feed.answer.send };
+  const subject = { id: item.breakout!.id, agendaItemId: item.id, roundTableId, delegationId };
+  const store = sharedStore(api, `breakout ${subject.id} ${delegationId}`, () => new BreakoutStore(api, subject));
+  useReturn(delegationId ? store.answer.noteReturn : null);
+  const { data, error } = useStore(store);
+  return { breakout: data, error, reload: store.reload, change: store.change, sendAnswer: store.answer.send };
 }

@@ -121,12 +121,16 @@ export function breakoutItem(roundTable: RoundTable): Item | undefined {
 export const isVoting = ({ agendaItems }: RoundTable): boolean =>
   agendaItems.flatMap(ballotsOn).some((one) => isTakingVotes(one) || one.state === "CLOSED");
 
+/** Returns the texts on which a ballot takes votes. */
+export const votedTexts = ({ agendaItems }: RoundTable): Item["recommendations"] =>
+  agendaItems.flatMap(({ recommendations }) => recommendations.filter(({ ballots }) => ballots.some(isTakingVotes)));
+
 const TEXT_ORDER = ["UNDER_CONSIDERATION", "PROPOSED", "ADOPTED", "DRAFT"];
 
 /** Returns the id of the text that is most relevant now. While an item is under discussion, it is one of its texts. */
 export function currentText(roundTable: RoundTable): string | undefined {
-  const focused = focusedText(roundTable);
-  if (focused) return focused.id;
+  const first = votedTexts(roundTable)[0] ?? focusedText(roundTable);
+  if (first) return first.id;
   const all = roundTable.agendaItems.flatMap(({ recommendations }) => recommendations);
   const texts = currentItem(roundTable)?.recommendations ?? all;
   const order = (state: string): number => (TEXT_ORDER.indexOf(state) + 100) % 100;

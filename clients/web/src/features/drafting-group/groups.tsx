@@ -9,7 +9,8 @@ import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
-import { SHORT_SPREAD, useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { SHORT_SPREAD } from "../../live/round-table-feed.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import ReturnDialog from "./return-dialog.js";
 
 interface GroupsProps {

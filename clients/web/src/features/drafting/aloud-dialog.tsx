@@ -19,7 +19,7 @@ type Kind = (typeof KINDS)[number];
 
 /** Enters an amendment that a delegation has proposed aloud. It stays with its paragraph if the chair goes on. */
 export function AloudDialog({ paragraphId, onClose }: Closable & { readonly paragraphId: string }) {
-  const { outline, feed } = useDesk();
+  const { outline } = useDesk();
   const { id: recommendationId, currentVersion: version } = outline.text;
   const current = outline.passages.find(({ id }) => id === paragraphId);
   const passage = useHeld(current, () => !current)!;
@@ -46,7 +46,6 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
     report(t("drafting.aloud.entered", { name: nameOf(delegation) }), () =>
       sendLater(DraftingWithdrawAmendmentDocument, entered),
     );
-    void feed.refresh();
     return outcome;
   };
   const changed = (): void => {

@@ -1,11 +1,11 @@
 import { createContext, use } from "react";
-import type { DraftingFeed } from "./drafting-feed.js";
+import type { TextStore } from "./use-drafting.js";
 import type { Outline } from "./outline.js";
 
 /** What the parts and the dialogs of the chair's drafting screen share. */
 export interface Desk {
   readonly outline: Outline;
-  readonly feed: DraftingFeed;
+  readonly store: TextStore;
 }
 
 export const DeskContext = createContext<Desk | null>(null);

@@ -32,8 +32,8 @@ const TABS = [
 export default function Chair({ id, page }: WithPageParts & { readonly id: string }) {
   const { roundTable } = useRoundTable();
   const { phase } = useFeedState();
-  const { outline, error, feed } = useDrafting(id);
-  const desk = useMemo(() => (outline ? { outline, feed } : null), [outline, feed]);
+  const { outline, error, store } = useDrafting(id);
+  const desk = useMemo(() => (outline ? { outline, store } : null), [outline, store]);
   const [part, show] = useState<Part>("topics");
   return (
     <DeskContext value={desk}>
@@ -45,7 +45,7 @@ export default function Chair({ id, page }: WithPageParts & { readonly id: strin
           {(part === "agenda" || part === "speakers") && <Panel page={page} part={part} show={show} />}
           <ErrorBoundary>{desk && <Paragraphs onChoose={() => show("topics")} />}</ErrorBoundary>
           <main className="board-main">
-            {(!desk || error) && <Loading error={error} retry={() => void feed.refresh()} />}
+            {(!desk || error) && <Loading error={error} retry={store.reload} />}
             <ErrorBoundary>{desk && <ChairText page={page} />}</ErrorBoundary>
           </main>
           <DraftingSteps id={id} desk={desk} page={page} />

@@ -5,24 +5,26 @@ import { t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
+import { useStore } from "../../parts/use-store.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
-import type { DraftingFeed } from "./drafting-feed.js";
+import { type TextStore, untilShown } from "./use-drafting.js";
 import { stanceOf } from "./drafting-state.js";
 import { headingOf } from "./labels.js";
 import type { Change } from "./outline.js";
 
 interface ChangeRowProps {
   readonly change: Change;
-  readonly feed: DraftingFeed;
+  readonly store: TextStore;
   readonly viewer: Viewer;
 }
 
-/** A change with its counts. A button is pressed only when the server has the position. */
-export function ChangeRow({ change, feed, viewer }: ChangeRowProps) {
+/** A change with its counts. A button is pressed only when the server has the position, and off while the words may be old. */
+export function ChangeRow({ change, store, viewer }: ChangeRowProps) {
   const { supporterIds, opponentIds } = change.amendment;
   const { words, note } = headingOf(change);
-  const { recorded, isSending, problem, tap } = usePosition(change, feed, viewer.delegation.id);
+  const { recorded, isSending, problem, tap } = usePosition(change, store, viewer.delegation.id);
+  const { isCurrent } = useStore(store);
   const heading = useId();
   const support = t("drafting.count.SUPPORT", { count: supporterIds.length });
   const opposition =
@@ -41,7 +43,13 @@ export function ChangeRow({ change, feed, viewer }: ChangeRowProps) {
         </div>
         {maySpeakForDelegation(viewer) &&
           (["SUPPORT", "OPPOSE"] as const).map((stance) => (
-            <button key={stance} type="button" aria-pressed={recorded === stance} onClick={() => void tap(stance)}>
+            <button
+              key={stance}
+              type="button"
+              aria-pressed={recorded === stance}
+              disabled={!isCurrent}
+              onClick={() => void tap(stance)}
+            >
               <Mark kind={stance === "SUPPORT" ? "FOR" : "AGAINST"} />
               {t(`drafting.stance.${stance}`)}
             </button>
@@ -56,7 +64,7 @@ export function ChangeRow({ change, feed, viewer }: ChangeRowProps) {
 }
 
 /** Sends one position at a time. A tap during a request counts from the position that is being sent. */
-function usePosition({ amendment, amendments }: Change, feed: DraftingFeed, delegationId: string) {
+function usePosition({ amendment }: Change, store: TextStore, delegationId: string) {
   const send = useSend();
   const recorded = stanceOf(amendment, delegationId);
   /** Undefined while nothing is being sent. */
@@ -71,14 +79,15 @@ function usePosition({ amendment, amendments }: Change, feed: DraftingFeed, dele
     setProblem(null);
     for (let stance: Stance | null | undefined; stance !== wanted.current;) {
       stance = wanted.current;
-      const confirm = feed.expect({ amendmentIds: amendments.map(({ id }) => id), delegationId, stance });
       const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance };
       const outcome = await send(DraftingTakePositionDocument, { input });
       if (outcome.kind !== "done") {
         setProblem(outcome.message);
         break;
       }
-      confirm();
+      await untilShown(store, ({ amendments }) =>
+        amendments.every((one) => one.id !== amendment.id || stanceOf(one, delegationId) === stance),
+      );
     }
     wanted.current = undefined;
     setSending(false);

@@ -11,7 +11,7 @@ import { useDraft } from "../../parts/use-draft.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { PassageState } from "./brackets.js";
 import { QuotedBrackets } from "./commented-text.js";
-import type { DraftingFeed } from "./drafting-feed.js";
+import type { TextStore } from "./use-drafting.js";
 import { stanceOf } from "./drafting-state.js";
 import { numberIn } from "./labels.js";
 import { LeadIn } from "./lead-in.js";
@@ -21,7 +21,7 @@ import { ChangeRow } from "./phone-change.js";
 interface PassageViewProps {
   readonly passage: Passage;
   readonly outline: Outline;
-  readonly feed: DraftingFeed;
+  readonly store: TextStore;
   readonly viewer: Viewer;
   readonly amend: (paragraphId: string) => void;
   /** The button that leads to the paragraph in focus, if this is another one. */
@@ -29,7 +29,7 @@ interface PassageViewProps {
 }
 
 /** One paragraph with its brackets, the position of the delegation on each change, and the comments. */
-export function PassageView({ passage, outline, feed, viewer, amend, back }: PassageViewProps) {
+export function PassageView({ passage, outline, store, viewer, amend, back }: PassageViewProps) {
   const { id, changes } = passage;
   const maySpeak = maySpeakForDelegation(viewer);
   const { form, button } = useComment(passage);
@@ -47,7 +47,7 @@ export function PassageView({ passage, outline, feed, viewer, amend, back }: Pas
       {passage.isAgreed && <PassageState passage={passage} />}
       <ul className="drafting-changes">
         {changes.map((change) => (
-          <ChangeRow key={change.amendment.id} change={change} feed={feed} viewer={viewer} />
+          <ChangeRow key={change.amendment.id} change={change} store={store} viewer={viewer} />
         ))}
       </ul>
       <Comments paragraphId={id} key={id} />

@@ -5,18 +5,16 @@ import { announce } from "../../parts/announcer.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
 import { Loading } from "../../parts/loading.js";
 import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
-import { SHORT_SPREAD } from "../../parts/use-round-table-query.js";
 import AmendmentForm from "../amendments/amendment-form.js";
-import { useCachedBallot } from "../delegation/ballot-query.js";
+import { useBallot } from "../delegation/ballot-query.js";
 import { useText } from "../delegation/text-query.js";
 import type { Viewer } from "../delegation/viewer.js";
 import { Brackets, PassageState, progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
-import type { DraftingFeed } from "./drafting-feed.js";
 import { numberIn } from "./labels.js";
 import { type Outline, wordingOf } from "./outline.js";
 import { PassageView } from "./phone-passage.js";
-import { useDrafting } from "./use-drafting.js";
+import { type TextStore, useDrafting } from "./use-drafting.js";
 
 interface PhoneProps {
   readonly id: string;
@@ -28,7 +26,7 @@ interface PhoneProps {
 
 /** The delegate page while the room goes through a text. The result of a ballot stays for a moment before it. */
 export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
-  const { outline, error, feed } = useDrafting(id, SHORT_SPREAD);
+  const { outline, error, store } = useDrafting(id);
   const [showsResult, leaveResult] = useFreshResult(ballotId);
   const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });
   useEffect(() => void (said && announce("say-politely", said)), [said]);
@@ -42,10 +40,10 @@ export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
   const user = { participationId: viewer.participationId, delegationId: viewer.delegation.id, isStaff: false };
   return (
     <>
-      {(!outline || error) && <Loading error={error} retry={() => void feed.refresh()} />}
+      {(!outline || error) && <Loading error={error} retry={store.reload} />}
       {outline && (
         <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
-          <Reading outline={outline} feed={feed} viewer={viewer} />
+          <Reading outline={outline} store={store} viewer={viewer} />
         </TextDiscussion>
       )}
     </>
@@ -56,7 +54,7 @@ export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
 function useFreshResult(ballotId: string | undefined): readonly [boolean, () => void] {
   const { clock } = useApp();
   const feed = useFeed();
-  const declaredAt = useCachedBallot(ballotId)?.declaredAt;
+  const declaredAt = useBallot(ballotId).ballot?.declaredAt;
   const [leftId, leave] = useState<string>();
   const remaining = ballotId && declaredAt ? Date.parse(declaredAt) + RESULT_WHILE_DRAFTING - clock.now() : 0;
   const isShown = remaining > 0 && leftId !== ballotId;
@@ -75,7 +73,7 @@ function useFreshResult(ballotId: string | undefined): readonly [boolean, () => 
 const WHOLE_TEXT = "whole text";
 
 /** Follows the chair, unless the user reads elsewhere or writes an amendment. */
-function Reading({ outline, feed, viewer }: { outline: Outline; feed: DraftingFeed; viewer: Viewer }) {
+function Reading({ outline, store, viewer }: { outline: Outline; store: TextStore; viewer: Viewer }) {
   const { text, passages, focus } = outline;
   /** The id of a paragraph, or `WHOLE_TEXT`. */
   const [chosen, choose] = useState<string | null>(null);
@@ -106,7 +104,7 @@ function Reading({ outline, feed, viewer }: { outline: Outline; feed: DraftingFe
         <span>{progressOf(outline)}</span>
       </p>
       {shown ? (
-        <PassageView passage={shown} outline={outline} feed={feed} viewer={viewer} amend={amend} back={back} />
+        <PassageView passage={shown} outline={outline} store={store} viewer={viewer} amend={amend} back={back} />
       ) : (
         <>
           <WholeText outline={outline} open={go} />

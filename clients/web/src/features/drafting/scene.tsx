@@ -44,7 +44,6 @@ export default function DraftingScene({
         </h2>
         <Progress outline={outline} />
       </div>
-      {error && <p className="hall-as-of">{causeOf(error)}</p>}
       {focus ? <InFocus passage={focus} outline={outline} key={focus.id} /> : <WholeText outline={outline} />}
     </HallLanguagesProvider>
   );

@@ -1,27 +1,53 @@
-import { useMemo, useSyncExternalStore } from "react";
+import { useMemo } from "react";
 import type { CombinedError } from "urql";
+import { LiveTextDocument } from "../../api/generated/drafting.js";
+import type { LiveTextSubscription } from "../../api/generated/types.js";
+import { Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
-import { useApp, useFeed } from "../../parts/app-context.js";
-import { DraftingFeed } from "./drafting-feed.js";
+import { useApp } from "../../parts/app-context.js";
+import { useStore } from "../../parts/use-store.js";
+import { type Drafting, draftingOf } from "./drafting-state.js";
 import { type Outline, outlineOf } from "./outline.js";
+
+export type TextStore = Store<LiveTextSubscription>;
 
 export interface LiveText {
   /** Undefined until the text has loaded. */
   readonly outline: Outline | undefined;
   readonly error: CombinedError | undefined;
-  readonly feed: DraftingFeed;
+  readonly store: TextStore;
 }
 
+/** How long after the response to a mutation its change may take to arrive, in milliseconds. */
+const PATIENCE = 3_000;
+
 /** Returns a text with its brackets and positions, and keeps it current. */
-export function useDrafting(id: string, spread = 0): LiveText {
-  const { api, session } = useApp();
-  const { roundTableId } = useFeed();
-  const language = locale();
-  const feed = useMemo(
-    () => new DraftingFeed(api, session, { id, roundTableId, locale: language, spread }),
-    [api, session, id, roundTableId, language, spread],
+export function useDrafting(id: string): LiveText {
+  const { subscribe } = useApp().api.uncached;
+  const store = useMemo(
+    (): TextStore =>
+      new Store({ subscription: { subscribe, query: LiveTextDocument, variables: { id, locale: locale() } } }),
+    [subscribe, id],
   );
-  const { drafting, error } = useSyncExternalStore(feed.subscribe, feed.getState);
-  const outline = useMemo(() => drafting && outlineOf(drafting), [drafting]);
-  return { outline, error, feed };
+  const { data, error } = useStore(store);
+  const outline = useMemo(() => data && outlineOf(draftingOf(data.liveRecommendation)), [data]);
+  return { outline, error, store };
+}
+
+/**
+ * Resolves when the page shows what the user has done, so that the next click acts on it. If that takes long, somebody else
+ * has changed it again or the connection is dead, and a new subscription finds out which.
+ */
+export function untilShown(store: TextStore, isShown: (drafting: Drafting) => boolean): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      unwatch();
+      resolve();
+    };
+    const check = (): void => void (isShown(draftingOf(store.getState().data!.liveRecommendation)) && end());
+    const timer = setTimeout(() => (end(), store.reload()), PATIENCE);
+    const unwatch = store.watch(() => queueMicrotask(check));
+    check();
+  });
 }

@@ -16,7 +16,7 @@ export interface HallLanguage {
 
 /**
  * Loads the language of the URL and the working languages of the conference, in this order. Returns null until their
- * messages have loaded. A failed download is repeated, because nobody sits at a hall screen.
+ * messages have loaded.
  */
 export function useLoadedLanguages(
   working: readonly string[] | undefined,
@@ -27,14 +27,8 @@ export function useLoadedLanguages(
   useEffect(() => {
     if (!working) return;
     let isWanted = true;
-    const load = (): void => {
-      if (!isWanted) return;
-      Promise.all((wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part))).then(
-        (loaded) => isWanted && setLanguages(loaded),
-        () => setTimeout(load, 5_000),
-      );
-    };
-    load();
+    const loading = (wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part));
+    void Promise.all(loading).then((loaded) => isWanted && setLanguages(loaded));
     return () => void (isWanted = false);
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `wanted` contains everything from `working`
   }, [wanted, part]);

@@ -64,10 +64,10 @@ function NoticesDialog({ conferenceId, onClose }: { readonly conferenceId: strin
           <Row key={notice.id} notice={notice} conferenceId={conferenceId} markRead={markRead} onLeave={onClose} />
         ))}
       </ul>
-      {(next === undefined || error) && <Loading error={error} retry={() => void feed.load(next)} />}
+      {(next === undefined || error) && <Loading error={error} retry={() => feed.load(next)} />}
       {next === null && rows.length === 0 && <Empty title={t("notices.none")}>{t("notices.noneWords")}</Empty>}
       {next && !error && (
-        <button type="button" className="button" onClick={() => void feed.load(next)}>
+        <button type="button" className="button" onClick={() => feed.load(next)}>
           {t("notices.older")}
         </button>
       )}

@@ -2,7 +2,6 @@ import { useEffect, useState } from "react";
 import { withMessages } from "../../messages/messages.js";
 import type { BellProps } from "./bell.js";
 import type * as Notices from "./notices.js";
-import { useApp } from "../../parts/app-context.js";
 
 /** Keeps the place of the button that opens the notices, so that nothing moves when it has loaded. */
 export function NoticesButton(props: BellProps) {
@@ -10,17 +9,9 @@ export function NoticesButton(props: BellProps) {
   return <div className="bell-place">{Notices && <Notices.Bell {...props} />}</div>;
 }
 
-/**
- * Returns the components that show what is new, once they have loaded. A page works without them, so a failed download
- * shows no error. It is repeated with the next connection.
- */
+/** Returns the components that show what is new, once they have loaded. A page works without them. */
 export function useNotices(): typeof Notices | undefined {
-  const { sockets } = useApp().api;
   const [loaded, setLoaded] = useState<typeof Notices>();
-  useEffect(() => {
-    const load = (): void => void withMessages("notices", import("./notices.js")).then(setLoaded, () => undefined);
-    load();
-    return sockets.on("connected", load);
-  }, [sockets]);
+  useEffect(() => void withMessages("notices", import("./notices.js")).then(setLoaded), []);
   return loaded;
 }

@@ -1,6 +1,6 @@
 import "./presentation.css";
 import { Loading } from "../../parts/loading.js";
-import { LONG_SPREAD } from "../../parts/use-round-table-query.js";
+import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { t } from "../../messages/messages.js";
 import { About } from "./about.js";
 import { PollCard } from "./poll-card.js";

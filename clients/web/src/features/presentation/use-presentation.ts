@@ -1,8 +1,18 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useMemo } from "react";
 import type { CombinedError } from "urql";
-import { useApp, useFeed, useFeedState } from "../../parts/app-context.js";
-import type { Change, Presentation } from "./presentation-changes.js";
-import { PresentationFeed, type PresentationState } from "./presentation-feed.js";
+import { PresentationDocument, PresentationEventsDocument } from "../../api/generated/presentations.js";
+import type { Api } from "../../live/client.js";
+import { ask, Store } from "../../live/stores.js";
+import { locale } from "../../messages/messages.js";
+import { useApp, useFeed } from "../../parts/app-context.js";
+import { useStore } from "../../parts/use-store.js";
+import {
+  type Change,
+  needsReload,
+  type Presentation,
+  type PresentationEvent,
+  withEvent,
+} from "./presentation-changes.js";
 
 export type { Poll, Presentation, Question } from "./presentation-changes.js";
 
@@ -20,22 +30,37 @@ export interface LivePresentation {
  */
 export function usePresentation(id: string, spread = 0): LivePresentation {
   const { api } = useApp();
-  const { roundTableId } = useFeed();
-  const { loadCount } = useFeedState();
-  const [state, setState] = useState<PresentationState>({});
-  const feed = useRef<PresentationFeed | null>(null);
-  // The round table is loaded again when its agenda has changed, and with it the title.
-  useEffect(() => {
-    const made = new PresentationFeed(api, { id, roundTableId, spread }, (part) =>
-      setState((earlier) => ({ ...earlier, ...part })),
-    );
-    feed.current = made;
-    return () => made.stop();
-  }, [api, id, roundTableId, spread, loadCount]);
-  return {
-    presentation: state.presentation?.id === id ? state.presentation : undefined,
-    error: state.error,
-    refetch: () => feed.current?.reload(),
-    change: (change) => feed.current?.change(change),
-  };
+  const feed = useFeed();
+  const store = useMemo(() => createStore(api, id, feed.roundTableId, spread), [api, id, feed, spread]);
+  // The title is that of the agenda item.
+  useEffect(
+    () => feed.onEvent((event) => event.__typename === "AgendaChangedEvent" && store.invalidate()),
+    [feed, store],
+  );
+  const { data, error } = useStore(store);
+  return { presentation: data, error, refetch: store.reload, change: store.change };
+}
+
+type Message = { readonly roundTableEvents: PresentationEvent };
+
+function createStore(
+  { urql, subscribe }: Api,
+  id: string,
+  roundTableId: string,
+  spread: number,
+): Store<Presentation, Message> {
+  return new Store<Presentation, Message>({
+    load: async (signal) => {
+      const { presentation } = await ask(urql, PresentationDocument, { id, locale: locale() }, signal);
+      return presentation && { data: presentation, cursor: presentation.agendaItem.roundTable.liveCursor };
+    },
+    subscription: { subscribe, query: PresentationEventsDocument, variables: { roundTableId } },
+    apply: (presentation, events) =>
+      events
+        .map((one) => one.roundTableEvents)
+        .filter((event) => event.presentation.id === id)
+        .reduce(withEvent, presentation),
+    needsLoad: ({ roundTableEvents: event }, known) => event.presentation.id === id && needsReload(known!, event),
+    spread,
+  });
 }

@@ -1,7 +1,6 @@
-import { type ComponentProps, Suspense } from "react";
+import { type ComponentProps, lazy, Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 
 const ShownTable = lazy(() => withMessages("priorities", import("./shown-table.js")));
 

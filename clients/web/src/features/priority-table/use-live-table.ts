@@ -1,12 +1,10 @@
-import { useEffect, useState } from "react";
+import { useMemo } from "react";
 import type { CombinedError, TypedDocumentNode } from "urql";
-import { resume } from "../../../../sdk/live.js";
-import { overUrql } from "../../../../sdk/urql.js";
 import type { Locale } from "../../api/generated/types.js";
-import { responseOf } from "../../live/late-responses.js";
-import { RETRY_AFTER_REFUSAL } from "../../live/round-table-feed.js";
+import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
+import { useStore } from "../../parts/use-store.js";
 
 type Variables = { id: string; locale: Locale };
 type Events<Plenary> = {
@@ -26,37 +24,18 @@ export function useLiveTable<Plenary>(
   query: TypedDocumentNode<{ readonly roundTable: (NoInfer<Plenary> & { liveCursor: string }) | null }, Variables>,
   subscription: TypedDocumentNode<Events<Plenary>, Variables>,
 ): LiveTable<Plenary> {
-  const { urql, sockets } = useApp().api;
-  const [state, setState] = useState<Omit<LiveTable<Plenary>, "reload">>({});
-  const [attempt, setAttempt] = useState(0);
-  const language = locale();
-  useEffect(() => {
-    const variables = { id, locale: language };
-    let retryTimer: ReturnType<typeof setTimeout> | undefined;
-    const live = resume<Events<Plenary>, typeof subscription>({
-      subscribe: overUrql(urql, sockets),
-      query: subscription,
-      variables,
-      load: async (): Promise<string | null> => {
-        const result = await urql.query(query, variables, { requestPolicy: "network-only" }).toPromise();
-        const { data, error } = result;
-        if (live.state === "ended") return null;
-        setState((last) => ({ plenary: data?.roundTable ?? last.plenary, error }));
-        if (!data || error) throw error ?? new Error("The table could not be loaded.");
-        return responseOf(result).roundTable?.liveCursor ?? null;
+  const { urql, subscribe } = useApp().api;
+  const store = useMemo(() => {
+    const variables = { id, locale: locale() };
+    return new Store<Plenary, Events<Plenary>>({
+      load: async (signal) => {
+        const { roundTable } = await ask(urql, query, variables, signal);
+        return roundTable && { data: roundTable, cursor: roundTable.liveCursor };
       },
-      onEvent: ({ data }) => {
-        const plenary = data?.roundTableEvents.roundTable;
-        if (plenary) setState({ plenary });
-      },
+      subscription: { subscribe, query: subscription, variables },
+      apply: (plenary, events) => events.reduce((last, event) => event.roundTableEvents.roundTable ?? last, plenary),
     });
-    void live.ended.then(({ reason }) => {
-      if (reason === "REFUSED") retryTimer = setTimeout(() => setAttempt(attempt + 1), RETRY_AFTER_REFUSAL);
-    });
-    return () => {
-      clearTimeout(retryTimer);
-      live.stop();
-    };
-  }, [urql, sockets, query, subscription, id, language, attempt]);
-  return { ...state, reload: () => setAttempt(attempt + 1) };
+  }, [urql, subscribe, query, subscription, id]);
+  const { data, error } = useStore(store);
+  return { plenary: data, error, reload: store.reload };
 }

@@ -1,5 +1,5 @@
 import "./programme.css";
-import { type ReactNode, Suspense, useState } from "react";
+import { lazy, type ReactNode, Suspense, useState } from "react";
 import { Link } from "wouter";
 import type { ProgrammeQuery } from "../../api/generated/types.js";
 import { list, weekday } from "../../messages/formats.js";
@@ -7,7 +7,6 @@ import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { findNextSitting, phaseOf } from "../../parts/next-sitting.js";
 import { useNow } from "../../parts/use-now.js";
 import { Empty } from "../../parts/empty.js";

@@ -1,10 +1,9 @@
 import { useEffect, useRef, useState } from "react";
 import { resumeConference } from "../../../../sdk/live.js";
-import { overUrql } from "../../../../sdk/urql.js";
 import { ConferenceChangesDocument, ConferenceCursorsDocument } from "../../api/generated/programme.js";
 import type { ConferenceChangesSubscription, RoundTableEventKind } from "../../api/generated/types.js";
 import { useApp } from "../../parts/app-context.js";
-import { LONG_SPREAD, refetchDelay } from "../../parts/use-round-table-query.js";
+import { LONG_SPREAD } from "../../live/round-table-feed.js";
 
 /** How often a page is loaded again while it cannot follow events, in milliseconds. */
 const WITHOUT_EVENTS = 60_000;
@@ -33,7 +32,7 @@ export interface ReloadOptions {
 
 /** Loads a page again after events of a conference. A person whom no round table admits gets none, and needs a timer. */
 export function useReloadAfterChanges({ conference, kinds, reload, isLoading, interval }: ReloadOptions): void {
-  const { urql, sockets } = useApp().api;
+  const { urql, subscribe } = useApp().api;
   const [isDue, setDue] = useState(false);
   const [hasEnded, setEnded] = useState(false);
   const latest = useRef({ conference, reload });
@@ -44,7 +43,7 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
     if (admissions === 0) return;
     setEnded(false);
     const live = resumeConference<ConferenceChangesSubscription, typeof ConferenceChangesDocument>({
-      subscribe: overUrql(urql, sockets),
+      subscribe,
       query: ConferenceChangesDocument,
       variables: { conferenceId, kinds },
       after: latest.current.conference!.liveCursors,
@@ -64,14 +63,17 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
       setDue(true);
     });
     return () => live.stop();
-  }, [urql, sockets, conferenceId, kinds, admissions]);
+  }, [urql, subscribe, conferenceId, kinds, admissions]);
   // urql ignores a query that is already running, and its response may be older than the event.
   useEffect(() => {
     if (!isDue || isLoading) return;
-    const timer = setTimeout(() => {
-      setDue(false);
-      latest.current.reload();
-    }, refetchDelay(LONG_SPREAD));
+    const timer = setTimeout(
+      () => {
+        setDue(false);
+        latest.current.reload();
+      },
+      300 + Math.random() * LONG_SPREAD,
+    );
     return () => clearTimeout(timer);
   }, [isDue, isLoading]);
   const every = conferenceId && (hasEnded || admissions === 0 ? WITHOUT_EVENTS : interval);

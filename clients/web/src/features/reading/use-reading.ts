@@ -1,8 +1,6 @@
-import { useEffect, useMemo, useRef, useState } from "react";
-import { Client, fetchExchange } from "urql";
+import { useEffect, useRef, useState } from "react";
 import { ReadTextDocument } from "../../api/generated/reading.js";
 import type { Locale, ReadTextQuery } from "../../api/generated/types.js";
-import { API } from "../../api/session.js";
 import { loadRefusals } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { causeOf } from "../../parts/failure.js";
@@ -33,12 +31,8 @@ const PAUSE = 250;
 /** Asks the server how it reads a text, whenever the user pauses. */
 export function useReading(source: Source): State & { retry: () => void } {
   const { text, corrections, locale, recommendationId, privateDraftId } = source;
-  const { session } = useApp();
   // Without the cache, which would keep every state of the text.
-  const client = useMemo(
-    () => new Client({ url: API, preferGetMethod: false, fetch: session.fetch, exchanges: [fetchExchange] }),
-    [session],
-  );
+  const client = useApp().api.uncached.urql;
   const [state, setState] = useState<State>({ reading: null, text: "", failure: null });
   const [attempt, setAttempt] = useState(0);
   const sentText = useRef<string | null>(null);

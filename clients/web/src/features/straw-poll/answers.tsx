@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import type { Seat } from "../chair/round-table-context.js";
 import { askedAmong, Bar, turnoutOf } from "./parts.js";
-import { countsOf, type StrawPoll } from "./straw-poll-feed.js";
+import { countsOf, type StrawPoll } from "./straw-poll-store.js";
 
 /** The bars of a straw poll for the staff, with the delegations behind each, and those that have not answered. */
 export function Answers({ poll, seats }: { readonly poll: StrawPoll; readonly seats: readonly Seat[] }) {

@@ -1,6 +1,6 @@
+import { lazy } from "react";
 import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { lazy } from "../../parts/lazy.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 
 const AskDialog = lazy(() => withMessages("strawPoll", import("./ask-dialog.js")));

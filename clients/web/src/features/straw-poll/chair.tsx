@@ -53,7 +53,7 @@ export default function Chair() {
 
 function Panel({ id, hide }: { readonly id: string; readonly hide: () => void }) {
   const { roundTable, mayPreside } = useRoundTable();
-  const { poll, error, feed } = useStrawPoll(id);
+  const { poll, error, store } = useStrawPoll(id);
   const close = useAction(FacilitatorCloseStrawPollDocument);
   const heading = useId();
   const panel = useRef<HTMLElement>(null);
@@ -63,7 +63,7 @@ function Panel({ id, hide }: { readonly id: string; readonly hide: () => void })
     if (mayPreside && !document.activeElement?.matches("input, textarea"))
       panel.current?.scrollIntoView({ block: "nearest" });
   }, [isLoaded, mayPreside]);
-  if (!poll) return <Loading error={error} retry={() => void feed.load()} />;
+  if (!poll) return <Loading error={error} retry={store.reload} />;
   return (
     <section className="straw-poll straw-panel" aria-labelledby={heading} ref={panel}>
       <Question poll={poll} headingId={heading} />

@@ -61,9 +61,9 @@ export function EarlierDialog({
 
 function Earlier({ id }: { readonly id: string }) {
   const { seats } = useRoundTable().roundTable;
-  const { poll, error, feed } = useStrawPoll(id);
+  const { poll, error, store } = useStrawPoll(id);
   const heading = useId();
-  if (!poll) return <Loading error={error} retry={() => void feed.load()} />;
+  if (!poll) return <Loading error={error} retry={store.reload} />;
   return (
     <div className="straw-poll">
       <Question poll={poll} headingId={heading} />

@@ -3,7 +3,7 @@ import "./straw-poll.css";
 import type { ReactNode } from "react";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
-import type { StrawPoll } from "./straw-poll-feed.js";
+import type { StrawPoll } from "./straw-poll-store.js";
 
 interface Seat {
   readonly isPresent: boolean;

@@ -7,7 +7,7 @@ import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
 import type { Viewer } from "../delegation/viewer.js";
 import { askedAmong, Bar, Question, turnoutOf } from "./parts.js";
-import { countsOf, type StrawPoll, type StrawPollFeed } from "./straw-poll-feed.js";
+import { countsOf, type StrawPoll, type StrawPollStore } from "./straw-poll-store.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
 interface PhoneProps {
@@ -20,16 +20,16 @@ interface PhoneProps {
 
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
 export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
-  const { poll, error, feed } = useStrawPoll(id);
+  const { poll, error, store } = useStrawPoll(id);
   const asked = poll?.isOpen ? poll.question : null;
   useEffect(() => {
     if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
   }, [asked]);
   if (!show)
     return poll ? (
-      <Card poll={poll} feed={feed} viewer={viewer} maySpeak={maySpeak} />
+      <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} />
     ) : (
-      <Loading error={error} retry={() => void feed.load()} />
+      <Loading error={error} retry={store.reload} />
     );
   if (!poll?.isOpen) return null;
   const isDue = maySpeak && !poll.answers.has(viewer.delegation.id);
@@ -43,10 +43,10 @@ export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
 
 interface CardProps extends Pick<PhoneProps, "viewer" | "maySpeak"> {
   readonly poll: StrawPoll;
-  readonly feed: StrawPollFeed;
+  readonly store: StrawPollStore;
 }
 
-function Card({ poll, feed, viewer: { delegation, roundTable, seat }, maySpeak }: CardProps) {
+function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak }: CardProps) {
   const answer = useAction(DelegateAnswerStrawPollDocument);
   const heading = useId();
   const mayAnswer = maySpeak && seat !== undefined;
@@ -54,7 +54,7 @@ function Card({ poll, feed, viewer: { delegation, roundTable, seat }, maySpeak }
   const counts = countsOf(poll);
   const total = poll.isOpen ? askedAmong(roundTable.seats, poll).length : poll.answers.size;
   const send = (option: number): void =>
-    void feed.answer(delegation.id, option, async () => {
+    void store.answer(delegation.id, option, async () => {
       const outcome = await answer.run({ input: { strawPollId: poll.id, option } });
       return outcome?.kind === "done";
     });

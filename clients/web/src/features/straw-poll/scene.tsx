@@ -3,7 +3,7 @@ import { t } from "../../messages/messages.js";
 import { Multilingual } from "../hall/hall-languages.js";
 import type { HallRoundTable } from "../hall/types.js";
 import { askedAmong, Bar, languageOf, turnoutOf } from "./parts.js";
-import { countsOf } from "./straw-poll-feed.js";
+import { countsOf } from "./straw-poll-store.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
 interface HallProps {

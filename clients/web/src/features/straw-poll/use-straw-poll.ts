@@ -1,20 +1,20 @@
-import { useSyncExternalStore } from "react";
-import type { RoundTableFeed } from "../../live/round-table-feed.js";
+import type { CombinedError } from "urql";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
-import { StrawPollFeed, type StrawPollState } from "./straw-poll-feed.js";
+import { sharedStore, useStore } from "../../parts/use-store.js";
+import { type StrawPoll, StrawPollStore } from "./straw-poll-store.js";
 
-/** They end with the feed of their round table, so a screen that returns to a straw poll does not load it again. */
-const followed = new WeakMap<RoundTableFeed, Map<string, StrawPollFeed>>();
+interface LivePoll {
+  readonly poll: StrawPoll | undefined;
+  readonly error: CombinedError | undefined;
+  readonly store: StrawPollStore;
+}
 
 /** Returns a straw poll, and keeps it current. */
-export function useStrawPoll(id: string): StrawPollState & { readonly feed: StrawPollFeed } {
+export function useStrawPoll(id: string): LivePoll {
   const { urql } = useApp().api;
-  const roundTableFeed = useFeed();
-  const feeds = followed.get(roundTableFeed) ?? new Map<string, StrawPollFeed>();
-  followed.set(roundTableFeed, feeds);
-  const key = `${id} ${locale()}`;
-  const feed = feeds.get(key) ?? new StrawPollFeed(urql, roundTableFeed, { id, locale: locale() });
-  feeds.set(key, feed);
-  return { ...useSyncExternalStore(feed.subscribe, feed.getState), feed };
+  const feed = useFeed();
+  const store = sharedStore(feed, `straw poll ${id}`, () => new StrawPollStore(urql, feed, { id, locale: locale() }));
+  const { data, error } = useStore(store);
+  return { poll: data, error, store };
 }

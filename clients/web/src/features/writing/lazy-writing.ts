@@ -1,6 +1,6 @@
 /** Loaded only when somebody writes a text, or reads one that staff have entered. */
+import { lazy } from "react";
 import { withMessages } from "../../messages/messages.js";
-import { lazy } from "../../parts/lazy.js";
 
 const load = () => withMessages("writing", import("./text-form.js"));
 

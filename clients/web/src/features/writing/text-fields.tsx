@@ -1,9 +1,8 @@
 import "./writing.css";
-import { Suspense, useId } from "react";
+import { lazy, Suspense, useId } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";

@@ -1,11 +1,10 @@
-import { Suspense, useRef, useState } from "react";
+import { lazy, Suspense, useRef, useState } from "react";
 import type { AgendaItemKind } from "../../api/generated/types.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { enumLabel, idempotencyKey } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { ItemOrigin } from "../../parts/item-origin.js";
-import { lazy } from "../../parts/lazy.js";
 import { move, MoveButtons } from "../../parts/move-buttons.js";
 import type { ItemValues, RoundTable } from "./agenda-changes.js";
 import { SourcesDialog } from "./sources-dialog.js";

@@ -1,9 +1,8 @@
 import "../../features/consultation/consultation.css";
-import { useEffect } from "react";
+import { lazy, useEffect } from "react";
 import { ConsultationPageDocument } from "../../api/generated/consultation.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
-import { lazy } from "../../parts/lazy.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";

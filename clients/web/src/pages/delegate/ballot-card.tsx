@@ -20,11 +20,13 @@ import { separatedLines } from "../../parts/ballot/separated-lines.js";
 interface CardProps {
   readonly id: string;
   readonly viewer: Viewer;
+  /** The text next to the card. Nobody can vote while it is not that of the ballot. */
+  readonly besideId: string | undefined;
   readonly read: (textId: string) => void;
 }
 
 /** One ballot: the question, the rules and the form to vote; afterwards the result. */
-export function BallotCard({ id, viewer, read }: CardProps) {
+export function BallotCard({ id, viewer, besideId, read }: CardProps) {
   const { session } = useApp();
   const { ballot, error, refetch } = useBallot(id);
   useOwnSecretVote(id, ballot);
@@ -71,7 +73,13 @@ export function BallotCard({ id, viewer, read }: CardProps) {
           <button type="button" className="button is-small" onClick={() => read(ballot.recommendation.id)}>
             {t("delegate.ballot.read")}
           </button>
-          <BallotContent ballot={ballot} viewer={viewer} />
+          {isOver || !besideId || besideId === ballot.recommendation.id ? (
+            <BallotContent ballot={ballot} viewer={viewer} />
+          ) : (
+            <button type="button" className="button is-main is-wide" onClick={() => read(ballot.recommendation.id)}>
+              {t("delegate.text.openToVote")}
+            </button>
+          )}
         </>
       )}
     </section>

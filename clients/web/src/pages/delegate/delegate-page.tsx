@@ -1,13 +1,10 @@
 import type { Tab } from "./types.js";
-import { Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { lazy, Suspense, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
 import { commentDraft } from "../../features/comments/comment-draft.js";
-import { lazy } from "../../parts/lazy.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
-import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useNotices } from "../../features/notices/lazy-notices.js";
 import { t, withMessages } from "../../messages/messages.js";
@@ -69,9 +66,6 @@ export function DelegatePage({
   const { opened, newest } = useNotifications(viewer);
   const canVote = opened !== null && !(newest && whyNotVotingNow(viewer, newest));
   useOwnEvents();
-  useNewPresentations();
-  useBreakoutChanges();
-  useFocusChanges();
   useFocusOnOpening(now, opened, showsNow);
   const vote = (): void => {
     go("now");
@@ -103,7 +97,13 @@ export function DelegatePage({
           <section className="room-now" ref={now}>
             <StrawPoll id={strawPollId} viewer={viewer} />
             <ErrorBoundary>
-              <NowPanel viewer={viewer} ballots={shownBallots} read={read} go={go} />
+              <NowPanel
+                viewer={viewer}
+                ballots={shownBallots}
+                besideId={tab === "text" ? textId : undefined}
+                read={read}
+                go={go}
+              />
             </ErrorBoundary>
           </section>
         )}
@@ -138,7 +138,7 @@ export function DelegatePage({
 
 /** A phone shows no text at first, so its code is loaded a moment after the page. Returns a function that cancels this. */
 function preloadText(): () => void {
-  const timer = setTimeout(() => void loadText().catch(() => undefined), 3_000);
+  const timer = setTimeout(() => void loadText(), 3_000);
   return () => clearTimeout(timer);
 }
 

@@ -1,6 +1,6 @@
 import "./delegate.css";
 import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
-import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { NoticesButton } from "../../features/notices/lazy-notices.js";
@@ -16,7 +16,7 @@ import { DelegatePage } from "./delegate-page.js";
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
  */
 export default function Delegate({ id, textId }: { readonly id: string; readonly textId?: string }) {
-  const feed = useRoundTableFeed(DelegateRoundTableDocument, id);
+  const feed = useRoomFeed(DelegateRoundTableDocument, id);
   return (
     feed && (
       <FeedProvider value={feed}>

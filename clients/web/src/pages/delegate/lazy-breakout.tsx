@@ -1,7 +1,6 @@
-import { type ComponentProps, Suspense } from "react";
+import { type ComponentProps, lazy, Suspense } from "react";
 import { t, withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { isOver, maySpeakForDelegation } from "../../features/delegation/viewer.js";
 
 const Phone = lazy(() => withMessages("breakout", import("../../features/breakout/phone.js")));

@@ -1,7 +1,6 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { isVoting, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
 const Phone = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/phone.js")));

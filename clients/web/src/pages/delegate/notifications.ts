@@ -5,7 +5,7 @@ import { useApp, useTimes } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
 import { t } from "../../messages/messages.js";
-import { useCachedBallot } from "../../features/delegation/ballot-query.js";
+import { useBallot } from "../../features/delegation/ballot-query.js";
 import { type Ballot, currentBallots, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
 import { submissionMessage } from "./submission-message.js";
 import { voteSenderOf } from "./vote-sender.js";
@@ -21,7 +21,7 @@ export function useNotifications({ roundTable }: Viewer): {
   readonly opened: string | null;
   readonly newest: Ballot | undefined;
 } {
-  const newest = useCachedBallot(currentBallots(roundTable)[0]);
+  const newest = useBallot(currentBallots(roundTable)[0]).ballot;
   const ballots = roundTable.agendaItems.flatMap(({ recommendations }) =>
     recommendations.flatMap((one) => one.ballots),
   );

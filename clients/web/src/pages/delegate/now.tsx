@@ -1,10 +1,9 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import { useLocation } from "wouter";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
-import { lazy } from "../../parts/lazy.js";
 import { useNotices } from "../../features/notices/lazy-notices.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { t, withMessages } from "../../messages/messages.js";
@@ -34,6 +33,8 @@ const Drafting = lazy(() =>
 interface NowProps {
   readonly viewer: Viewer;
   readonly ballots: readonly string[];
+  /** The text that a wide screen shows next to this panel. */
+  readonly besideId: string | undefined;
   readonly read: (textId: string) => void;
   readonly go: (tab: Tab) => void;
 }
@@ -42,7 +43,7 @@ interface NowProps {
  * What is asked of the delegation, on top: to check in, to vote, or to follow the discussion. Below it, who has the floor
  * and whether the delegation is present.
  */
-export function NowPanel({ viewer, ballots, read, go }: NowProps) {
+export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
   const { roundTable, seat } = viewer;
   const { clock } = useApp();
   const times = useTimes();
@@ -59,7 +60,7 @@ export function NowPanel({ viewer, ballots, read, go }: NowProps) {
   const mayAsk = item?.speakersList.isOpen && isPresent && !isOnList(viewer);
   const cardOf = (id: string) => (
     <ErrorBoundary key={id}>
-      <BallotCard id={id} viewer={viewer} read={read} />
+      <BallotCard id={id} viewer={viewer} besideId={besideId} read={read} />
     </ErrorBoundary>
   );
   return (

@@ -1,12 +1,12 @@
-import { Fragment, Suspense, useState } from "react";
+import { Fragment, lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
+import { useBallot } from "../../features/delegation/ballot-query.js";
 import { useText } from "../../features/delegation/text-query.js";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
 import { TextComments } from "../../features/comments/text-comments.js";
 import { CopyButton } from "../../parts/copy-button.js";
-import { lazy } from "../../parts/lazy.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../features/comments/news.js";
@@ -20,7 +20,7 @@ import { Changes } from "./changes.js";
 import { EnteredText, RevisedText } from "../../features/writing/lazy-writing.js";
 import { TextActions } from "./text-actions.js";
 import type { Text } from "../../features/delegation/text-query.js";
-import { isTakingVotes, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
+import { isTakingVotes, maySpeakForDelegation, type Viewer, votedTexts } from "../../features/delegation/viewer.js";
 
 /** Loaded only when somebody writes an amendment. */
 const AmendmentForm = lazy(() => import("../../features/amendments/amendment-form.js"));
@@ -39,8 +39,9 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   const [amended, setAmended] = useState<string | null>(null);
   const [isRevising, setRevising] = useState(false);
   const [proposed, setProposed] = useState<string | null>(null);
-  const { data, error, refetch } = useText(id);
+  const { data, error, refetch, isCurrent } = useText(id);
   const text = data?.recommendation;
+  const isOld = useDiffersFromVote(text, viewer) && !isCurrent;
   if (!text)
     return (
       <div className="panel">
@@ -88,8 +89,13 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   };
   return (
     <Discussion textId={id} version={text.currentVersion} roundTable={viewer.roundTable} user={user}>
+      {isOld && (
+        <p className="panel" role="status">
+          {t("delegate.text.awaited")}
+        </p>
+      )}
       <News amendments={text.amendments} delegationId={viewer.delegation.id} />
-      <article className="panel stack" aria-labelledby="text-title">
+      <article className="panel stack" aria-labelledby="text-title" hidden={isOld}>
         <h2 id="text-title" dir="auto">
           {text.title}
         </h2>
@@ -115,10 +121,22 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
           <CopyButton text={linkToText(viewer.roundTable.id, text.id)} label={t("page.copyLink")} />
         </p>
       </article>
-      <Changes text={text} />
-      <Amendments text={text} viewer={viewer} proposedId={proposed} />
+      {!isOld && <Changes text={text} />}
+      {!isOld && <Amendments text={text} viewer={viewer} proposedId={proposed} />}
       <TextComments className="panel" />
     </Discussion>
+  );
+}
+
+/** Returns whether an open ballot is on another version of the text, or on other words of an amendment, than the page has. */
+function useDiffersFromVote(text: Text | null | undefined, { roundTable }: Viewer): boolean {
+  const voted = votedTexts(roundTable).find(({ id }) => id === text?.id);
+  const { ballot } = useBallot(voted?.ballots.findLast(isTakingVotes)?.id);
+  if (!ballot || !text) return false;
+  const shown = text.amendments.find(({ id }) => id === ballot.amendment?.id);
+  return (
+    ballot.version !== text.currentVersion.number ||
+    JSON.stringify(shown?.pieces) !== JSON.stringify(ballot.amendment?.pieces)
   );
 }
 

@@ -1,9 +1,9 @@
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import type { Tab } from "./types.js";
-import { breakoutItem, currentItem, type RoundTable } from "../../features/delegation/viewer.js";
+import { breakoutItem, currentItem, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
 
 interface Reading {
   readonly tab: Tab;
@@ -18,7 +18,7 @@ const readings = new Map<string, Reading>();
 
 /**
  * Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. The choice of a
- * text ends when the chair takes up another item, unless the user is writing about that text.
+ * text ends when the chair takes up another item or opens a vote, unless the user is writing about that text.
  */
 export function useReading(roundTable: RoundTable, linkedText: string | undefined) {
   const item = currentItem(roundTable);
@@ -44,11 +44,15 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     keep({ tab, text, itemId });
     scrollTo(0, 0);
   };
+  const votedId = votedTexts(roundTable)[0]?.id;
+  const lastVotedId = useRef(votedId);
   useEffect(() => {
     const { tab, text } = reading;
-    if (!item || !text || reading.itemId === itemId) return;
-    const isOfItem = item.recommendations.some(({ id }) => id === text);
-    const stays = isOfItem || text === editedText || isWriting(commentDraft(text));
+    const hasOpened = votedId !== undefined && votedId !== lastVotedId.current;
+    lastVotedId.current = votedId;
+    if (!item || !text || (reading.itemId === itemId && !hasOpened)) return;
+    const isDiscussed = hasOpened ? text === votedId : item.recommendations.some(({ id }) => id === text);
+    const stays = isDiscussed || text === editedText || isWriting(commentDraft(text));
     keep({ tab, text: stays ? text : null, itemId });
   });
   useTextLink(linkedText, (id) => {

@@ -4,14 +4,14 @@ import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { t } from "../../messages/messages.js";
 import { FeedProvider, useApp } from "../../parts/app-context.js";
 import { VisitorStrip } from "../../parts/strip.js";
-import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { HallScreen } from "../hall/hall-screen.js";
 import { Contributions } from "./contributions.js";
 
 /** The hall screen of the live meeting, beside what the delegations write. The tab is signed in as that screen. */
 export default function WatchPage({ id }: { readonly id: string }) {
   const { session } = useApp();
-  const feed = useRoundTableFeed(HallRoundTableDocument, id, { withVoters: true });
+  const feed = useRoomFeed(HallRoundTableDocument, id, { withVoters: true });
   return (
     <div className="watch">
       <VisitorStrip />

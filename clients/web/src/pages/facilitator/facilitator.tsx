@@ -1,15 +1,13 @@
 import "./facilitator.css";
-import { Suspense, useEffect, useState } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
-import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs, useDialogs } from "../../parts/dialog.js";
+import { useDownloadProblem } from "../../parts/download-notice.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
-import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
-import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { LoadingPage } from "../../parts/page-loading.js";
@@ -55,10 +53,10 @@ const TextPanel = ({ id }: { readonly id: string }) => (
 
 /** The facilitator page: the agenda, what is decided now, the speakers or the voters, and the one next step. */
 export default function Facilitator({ id, textId }: { readonly id: string; readonly textId?: string }) {
-  const feed = useRoundTableFeed(FacilitatorRoundTableDocument, id, { withOutlook: true, withVoters: true });
+  const feed = useRoomFeed(FacilitatorRoundTableDocument, id, { withOutlook: true, withVoters: true });
   useEffect(preloadDialogs, []);
   // The code of the text arrives while the round table loads.
-  useEffect(() => void loadText().catch(() => undefined), []);
+  useEffect(() => void loadText(), []);
   if (!feed) return <LoadingPage />;
   return (
     <FeedProvider value={feed}>
@@ -71,11 +69,8 @@ export default function Facilitator({ id, textId }: { readonly id: string; reado
 
 function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
   const { boardItem, draftedId } = useRoundTable();
-  const [board, retryBoard] = useDownload(loadBoard, boardItem !== undefined);
-  const [drafting, retryDrafting] = useDownload(loadDrafting, draftedId !== undefined);
-  useNewPresentations();
-  useBreakoutChanges();
-  useFocusChanges();
+  const board = useDownload(loadBoard, boardItem !== undefined);
+  const drafting = useDownload(loadDrafting, draftedId !== undefined);
   return (
     <UndoProvider>
       <Announcements />
@@ -91,20 +86,19 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
             )}
           </ErrorBoundary>
         ) : (
-          <Sitting roundTable={roundTable} retry={boardItem ? retryBoard : draftedId ? retryDrafting : undefined} />
+          <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
         )}
       </Dialogs>
     </UndoProvider>
   );
 }
 
-/** Downloads a screen when it is needed. It is null after a failure: the ordinary page then stays, also during the next try. */
-function useDownload<Screen>(download: () => Promise<Screen>, isNeeded: boolean) {
-  const [screen, setScreen] = useState<Screen | null>();
-  const [load] = useState(() => (): void => void download().then(setScreen, () => setScreen(null)));
-  const isMissing = isNeeded && !screen;
-  useEffect(() => void (isMissing && load()), [isMissing, load]);
-  return [screen, load] as const;
+/** Downloads a screen when it is needed. It is null after a failure: the ordinary page then stays until it arrives. */
+function useDownload<Screen>(download: () => Promise<Screen>, isNeeded: boolean): Screen | null | undefined {
+  const [screen, setScreen] = useState<Screen>();
+  const problem = useDownloadProblem();
+  useEffect(() => void (isNeeded && download().then(setScreen)), [isNeeded, download]);
+  return screen ?? (problem ? null : undefined);
 }
 
 /** On narrow screens, one part is shown at a time. The next step is always there. */
@@ -117,15 +111,15 @@ const TABS: Readonly<Record<"now" | "agenda" | "speakers" | "delegations", IconN
 
 interface SittingProps {
   readonly roundTable: RoundTable;
-  /** Given if this page stands in for a board or a drafting screen that could not be downloaded. */
-  readonly retry: (() => void) | undefined;
+  /** Whether this page stands in for a board or a drafting screen that could not be downloaded. */
+  readonly lacksBoard: boolean;
 }
 
-function Sitting({ roundTable, retry }: SittingProps) {
+function Sitting({ roundTable, lacksBoard }: SittingProps) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
-  const { liveBallotId, draftedId } = useRoundTable();
+  const { liveBallotId } = useRoundTable();
   const [tab, setTab] = useState<keyof typeof TABS>("now");
   const hasSpeakers = roundTable.state === "OPEN" && !liveBallotId;
   const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((one) => one !== "speakers" || hasSpeakers);
@@ -139,14 +133,6 @@ function Sitting({ roundTable, retry }: SittingProps) {
         <Agenda roundTable={roundTable} onChoose={showNow} />
       </ErrorBoundary>
       <main className="facilitator-main" data-part="now">
-        {retry && (
-          <p className="notice is-wrong no-board" role="alert">
-            {t(draftedId ? "facilitator.noDrafting" : "facilitator.noBoard")}{" "}
-            <button type="button" className="button is-small" onClick={retry}>
-              {t("page.tryAgain")}
-            </button>
-          </p>
-        )}
         {texts && <p className="notice is-warning">{t("page.textsLeftOut")}</p>}
         {roundTable.resumesAt && (
           <p className="notice">{t("page.resumesAt", { at: times.start(roundTable.resumesAt, clock.now()) })}</p>
@@ -162,7 +148,7 @@ function Sitting({ roundTable, retry }: SittingProps) {
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
       </aside>
-      <Steps roundTable={roundTable} lacksBoard={!!retry} />
+      <Steps roundTable={roundTable} lacksBoard={lacksBoard} />
       <nav className="tabs" aria-label={t("facilitator.tabs")}>
         {tabs.map((one) => (
           <button key={one} type="button" aria-pressed={shown === one} onClick={() => setTab(one)}>

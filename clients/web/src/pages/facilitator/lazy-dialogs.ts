@@ -1,6 +1,6 @@
 /** Dialogs that are loaded a moment after the page, so that the page appears sooner. */
+import { lazy } from "react";
 import { withMessages } from "../../messages/messages.js";
-import { lazy } from "../../parts/lazy.js";
 import { loadBallotDialog, loadDecideDialog } from "./lazy-vote-dialogs.js";
 
 const loadChooseDialogs = () => import("./choose-dialogs.js");
@@ -38,7 +38,7 @@ export function preloadDialogs(): () => void {
         loadSittingDialogs(),
         loadHallDialog(),
         loadPresenceDialog(),
-      ]).catch(() => undefined),
+      ]),
     3_000,
   );
   return () => clearTimeout(timer);

@@ -1,7 +1,6 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import type { ReferencesProps } from "./references.js";
 
 const Loaded = lazy(() => withMessages("references", import("./references.js")));

@@ -1,7 +1,6 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 
 const Chair = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/chair.js")));
 

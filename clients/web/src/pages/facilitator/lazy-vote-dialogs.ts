@@ -1,5 +1,5 @@
 /** Apart from lazy-dialogs.ts, because dialogs of that file lead to these. */
-import { lazy } from "../../parts/lazy.js";
+import { lazy } from "react";
 
 export const loadBallotDialog = () => import("./open-ballot-dialog.js");
 export const loadDecideDialog = () => import("./decide-dialog.js");

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense } from "react";
+import { lazy, type ReactNode, Suspense } from "react";
 import { Link } from "wouter";
 import {
   FacilitatorConfirmAnnulmentDocument,
@@ -9,7 +9,6 @@ import { decisionSentence, quorumSentence, ruleSentence } from "../../parts/ball
 import { useTimes } from "../../parts/app-context.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { useAction } from "../../parts/action.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { t } from "../../messages/messages.js";

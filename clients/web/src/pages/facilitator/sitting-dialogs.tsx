@@ -1,4 +1,4 @@
-import { type FormEvent, Suspense, useState } from "react";
+import { type FormEvent, lazy, Suspense, useState } from "react";
 import {
   FacilitatorCancelBallotDocument,
   FacilitatorCloseRoundTableDocument,
@@ -10,7 +10,6 @@ import { useAction } from "../../parts/action.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { withOffset } from "../../parts/dates.js";
 import { Dialog } from "../../parts/dialog.js";
-import { lazy } from "../../parts/lazy.js";
 import { Problem } from "../../parts/problem.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
 import type { RoundTable } from "../../features/chair/round-table-context.js";

@@ -1,7 +1,7 @@
+import { lazy } from "react";
 import type { ComponentType } from "react";
 import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
-import { lazy } from "../../parts/lazy.js";
 import { nextItem } from "../../features/chair/next-step.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import type { OtherStep, TextDetails } from "../../features/chair/types.js";

@@ -1,7 +1,7 @@
+import { lazy } from "react";
 import { FollowUpPageDocument } from "../../api/generated/follow-up.js";
 import { locale, withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
-import { lazy } from "../../parts/lazy.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";

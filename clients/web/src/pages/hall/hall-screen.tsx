@@ -6,8 +6,6 @@ import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-co
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
-import { useBreakoutChanges, useFocusChanges } from "../../parts/use-breakout-changes.js";
-import { useNewPresentations } from "../../parts/use-new-presentations.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { Header } from "./header.js";
 import { useProjector } from "./projector.js";
@@ -23,9 +21,6 @@ const CHANGES_BALLOT = /^(Admitted|DelegationsPassedOver|ConsensusObjected|Decis
 export function HallScreen({ leave }: { readonly leave: () => void }) {
   useProjector();
   const roundTable = useRoundTable(leave);
-  useNewPresentations();
-  useBreakoutChanges();
-  useFocusChanges();
   const languages = useLoadedLanguages(roundTable?.conference.workingLanguages);
   const { content, contentError } = useHallContent(roundTable);
   const { ended, error = contentError } = useFeedState();
@@ -90,7 +85,7 @@ function useHallContent(roundTable: HallRoundTable | null): {
     },
   );
   const ballot = ballotQuery.data?.ballot;
-  showsTurnout.current = ballot?.tallyVisibility === "TURNOUT";
+  showsTurnout.current = !ballot || ballot.tallyVisibility === "TURNOUT";
   const textQuery = useRoundTableQuery(
     HallTextDocument,
     { id: textId ?? "", locale: locale() },

@@ -1,9 +1,8 @@
 import "./hall.css";
-import { useEffect } from "react";
 import { Link } from "wouter";
 import { HallRoundTableDocument } from "../../api/generated/hall.js";
 import { MyAdmissionDocument } from "../../api/generated/session.js";
-import { useRoundTableFeed } from "../../parts/use-round-table-feed.js";
+import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp } from "../../parts/app-context.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
@@ -21,11 +20,6 @@ export default function Hall({ id }: { readonly id: string }) {
     requestPolicy: "network-only",
   });
   const standing = data?.roundTable?.myAdmission.standing;
-  useEffect(() => {
-    if (!error || fetching) return;
-    const timer = setTimeout(() => refetch({ requestPolicy: "network-only" }), 5_000);
-    return () => clearTimeout(timer);
-  }, [error, fetching, refetch]);
   if (standing === "OBSERVER") return <FollowedHall id={id} leave={() => refetch({ requestPolicy: "network-only" })} />;
   if (standing) return <ObserverRequired id={id} />;
   return (
@@ -36,7 +30,7 @@ export default function Hall({ id }: { readonly id: string }) {
 }
 
 function FollowedHall({ id, leave }: { readonly id: string; readonly leave: () => void }) {
-  const feed = useRoundTableFeed(HallRoundTableDocument, id, { withVoters: true });
+  const feed = useRoomFeed(HallRoundTableDocument, id, { withVoters: true });
   if (!feed) return null;
   return (
     <FeedProvider value={feed}>

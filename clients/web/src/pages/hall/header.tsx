@@ -74,7 +74,7 @@ function LastUpdate({ isVoting }: { readonly isVoting: boolean }) {
   const { phase, upToDateUntil, ended } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
-  const isBehind = phase === "behind" || ended !== null;
+  const isBehind = phase === "behind" || phase === "outdated" || ended !== null;
   const [, redraw] = useState(0);
   useEffect(() => {
     if (!isBehind) return;

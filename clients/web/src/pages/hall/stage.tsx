@@ -1,9 +1,8 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { number } from "../../messages/formats.js";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
 import { BreakScene } from "./break-scene.js";

@@ -1,12 +1,11 @@
 import "./lobby.css";
-import { Suspense, useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
 import { days } from "../../messages/formats.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { PageStrip } from "../../features/frame/page-strip.js";

@@ -1,8 +1,7 @@
-import { Suspense } from "react";
+import { lazy, Suspense } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { Programme } from "../../features/programme/programme.js";

@@ -1,10 +1,9 @@
 import "./secretariat.css";
-import { type ReactNode, Suspense, useEffect } from "react";
+import { lazy, type ReactNode, Suspense, useEffect } from "react";
 import { SecretariatConferenceDocument, SecretariatViewerDocument } from "../../api/generated/secretariat.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { lazy } from "../../parts/lazy.js";
 import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { PageStrip } from "../../features/frame/page-strip.js";

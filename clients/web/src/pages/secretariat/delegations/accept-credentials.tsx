@@ -1,6 +1,6 @@
+import { lazy } from "react";
 import { t, withMessages } from "../../../messages/messages.js";
 import { useDialogs } from "../../../parts/dialog.js";
-import { lazy } from "../../../parts/lazy.js";
 import type { Conference } from "../parts/types.js";
 
 const AcceptCredentialsDialog = lazy(() => withMessages("conference", import("./accept-credentials-dialog.js")));

@@ -1,11 +1,8 @@
-import { useMemo } from "react";
-import { Client, fetchExchange } from "urql";
 import {
   SecretariatEnrolDelegatesDocument,
   SecretariatReadDelegateListDocument,
 } from "../../../api/generated/secretariat.js";
 import type { DelegateRowInput } from "../../../api/generated/types.js";
-import { API } from "../../../api/session.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
 import { errorMessage } from "../../../parts/action.js";
@@ -29,12 +26,8 @@ export type Enrol = (lines: readonly Line[], dryRun: boolean) => Promise<readonl
 
 /** Returns functions that read and enrol a list of delegates. Both return an error message if this is not possible. */
 export function useDelegateList(id: string) {
-  const { session } = useApp();
   // Without the cache, which would put the whole file into the key of each line and need minutes for a long list.
-  const client = useMemo(
-    () => new Client({ url: API, preferGetMethod: false, fetch: session.fetch, exchanges: [fetchExchange] }),
-    [session],
-  );
+  const client = useApp().api.uncached.urql;
   const times = useTimes();
 
   const enrol: Enrol = async (lines, dryRun) => {

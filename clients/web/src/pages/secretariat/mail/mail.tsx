@@ -1,5 +1,5 @@
 import "./mail.css";
-import { useState } from "react";
+import { lazy, useState } from "react";
 import { Link } from "wouter";
 import {
   SecretariatMailDocument,
@@ -11,7 +11,6 @@ import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { Confirmation } from "../../../parts/confirmation.js";
-import { lazy } from "../../../parts/lazy.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { Problem } from "../../../parts/problem.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";

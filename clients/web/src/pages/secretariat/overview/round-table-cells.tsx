@@ -76,7 +76,7 @@ function Item({ roundTable: { agendaItems, state, startsAt }, isPlanned }: CellP
 }
 
 function Now({ roundTable, isPlanned }: CellProps) {
-  const { phase, upToDateUntil, ended } = useFeedState();
+  const { phase, upToDateUntil, ended, isBehind } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
   const { agendaItems, state, quorum, resumesAt } = roundTable;
@@ -84,6 +84,7 @@ function Now({ roundTable, isPlanned }: CellProps) {
     const at = times.clock(clock.now() - (performance.now() - upToDateUntil));
     return <span role="status">{t("connection.behind", { at })}</span>;
   }
+  if (isBehind) return <span role="status">{t("connection.outdated")}</span>;
   const ballots = agendaItems.flatMap(({ recommendations }) => recommendations.flatMap((text) => text.ballots));
   const ballot = ballots.find((one) => one.state === "OPEN" || one.state === "LOCKING");
   if (ballot) return <OpenBallot id={ballot.id} />;

@@ -1,6 +1,5 @@
 import type { DocumentNode } from "graphql";
 import type { Message, Payload, Sink, Subscribe } from "../../../../../sdk/live.js";
-import { overUrql } from "../../../../../sdk/urql.js";
 import type { Api } from "../../../live/client.js";
 import { SecretariatEventsDocument } from "../../../api/generated/secretariat.js";
 import type { SecretariatEventsSubscription } from "../../../api/generated/types.js";
@@ -12,8 +11,8 @@ const GATHER = 100;
 type Feeds = Map<Sink, Payload<DocumentNode>["variables"]>;
 
 /**
- * Returns a transport for the feeds of all round tables of a conference, which serves them with one `conferenceEvents`. Over
- * server-sent events each subscription takes a connection, and with HTTP/1.1 a browser has only six. Each feed still checks and
+ * Returns a transport for the feeds of all round tables of a conference, which serves them with one `conferenceEvents`. A
+ * conference can have more round tables than a connection may have subscriptions. Each feed still checks and
  * keeps its own cursor. `onNewRoundTable` is called when a chair forms a drafting group.
  */
 export function shareSubscription(
@@ -43,10 +42,10 @@ export function shareSubscription(
 }
 
 /** Subscribes for these feeds. Returns a function that unsubscribes. A feed that has ended ignores what it is sent. */
-function serve({ urql, sockets }: Api, conferenceId: string, feeds: Feeds, onNewRoundTable: () => void): () => void {
+function serve({ subscribe }: Api, conferenceId: string, feeds: Feeds, onNewRoundTable: () => void): () => void {
   const forAll = (call: (sink: Sink) => void): void => [...feeds.keys()].forEach(call);
   const after = [...feeds.values()].map((variables) => variables["after"]);
-  const unsubscribe = overUrql(urql, sockets)(
+  const unsubscribe = subscribe(
     { query: SecretariatEventsDocument, variables: { conferenceId, after } },
     {
       next: (message) => {

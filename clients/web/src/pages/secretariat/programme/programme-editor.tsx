@@ -1,12 +1,11 @@
 import "../../../features/planning/planning.css";
-import { Suspense, useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { ChangeProgrammeDocument, ProgrammePlanDocument } from "../../../api/generated/planning.js";
 import { locale, t } from "../../../messages/messages.js";
 import { idempotencyKey, useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
 import { ErrorBoundary } from "../../../parts/error-boundary.js";
-import { lazy } from "../../../parts/lazy.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import { useDraft } from "../../../parts/use-draft.js";
 import { useQuery } from "../../../parts/use-query.js";
