@@ -54,7 +54,7 @@ export async function buildWebApp(target = join(here, "../../dist/clients/web"))
 function headOf(language, files, early) {
   const catalogue = files.find(({ file }) => file.startsWith(`assets/messages.shell.${language}-`))?.file;
   if (!catalogue) throw new Error(`web app: no messages were built for "${language}"`);
-  return `<script src="/web/${early}"></script><link rel="modulepreload" href="/web/${catalogue}" crossorigin>`;
+  return `<script src="/web/${early}"></script><link rel="preload" as="fetch" href="/web/${catalogue}" crossorigin>`;
 }
 
 async function write(directory, name, content) {

@@ -1,3 +1,5 @@
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { compileMessageOrThrow } from "@lingui/message-utils/compileMessage";
@@ -9,17 +11,29 @@ const here = dirname(fileURLToPath(import.meta.url));
  * Compiles the ICU messages of clients/web/messages/ at build time, so that the web app does not need a message
  * parser.
  */
-const messages = () => ({
-  name: "rotunda-messages",
-  enforce: "pre",
-  transform(text, id) {
-    if (!/\/web\/messages\/\w+\/\w+\.json$/.test(id)) return null;
-    const compiled = Object.fromEntries(
-      Object.entries(JSON.parse(text)).map(([key, icu]) => [key, compileMessageOrThrow(icu)]),
-    );
-    return { code: `export default ${JSON.stringify(compiled)};`, map: null, moduleType: "js" };
-  },
-});
+function messages() {
+  const compile = (part, language) => {
+    const icu = Object.entries(JSON.parse(readFileSync(join(here, "messages", part, `${language}.json`), "utf8")));
+    return JSON.stringify(Object.fromEntries(icu.map(([key, text]) => [key, compileMessageOrThrow(text)])));
+  };
+  const parts = readdirSync(join(here, "messages"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const files = parts.flatMap(({ name }) => LANGUAGES.map((one) => [`${name}.${one}`, compile(name, one)]));
+  const hash = createHash("sha256").update(files.join()).digest("base64url").slice(0, 8);
+  return {
+    name: "rotunda-messages",
+    config: () => ({ define: { MESSAGES_HASH: JSON.stringify(hash) } }),
+    generateBundle() {
+      for (const [name, source] of files)
+        this.emitFile({ type: "asset", fileName: `assets/messages.${name}-${hash}.json`, source });
+    },
+    configureServer({ middlewares }) {
+      middlewares.use(({ url }, response, next) => {
+        const [, part, language] = /^\/web\/assets\/messages\.(\w+)\.(\w+)-/.exec(url) ?? [];
+        return part ? response.end(compile(part, language)) : next();
+      });
+    },
+  };
+}
 
 /** Fills in the page for the development server. The build makes one page per language instead. */
 const page = () => ({
@@ -41,12 +55,6 @@ const downloads = () => ({
       ? `export { download as __vitePreload } from ${JSON.stringify(join(here, "src/api/downloads.ts"))};`
       : null,
 });
-
-/** Names message files after their part and language, so that build.mjs can find the ones to preload. */
-function chunkFileNames({ facadeModuleId }) {
-  const [, part, language] = /\/messages\/(\w+)\/(\w+)\.json$/.exec(facadeModuleId ?? "") ?? [];
-  return part ? `assets/messages.${part}.${language}-[hash].js` : "assets/[name]-[hash].js";
-}
 
 /**
  * What the sign-in page imports is needed on every page, and what signed-in.tsx imports on every other one. In one file each,
@@ -112,7 +120,6 @@ export default ({ command }) => ({
   plugins: [messages(), page(), downloads()],
   resolve: { alias: PREACT },
   oxc: { jsx: { runtime: "automatic" } },
-  json: { stringify: false },
   server,
   build: {
     outDir: join(here, "../../dist/web.vite"),
@@ -122,6 +129,6 @@ export default ({ command }) => ({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false, resolveDependencies: (file, all) => (all.length > 0 ? all : [file]) },
     reportCompressedSize: false,
-    rolldownOptions: { output: { chunkFileNames, codeSplitting } },
+    rolldownOptions: { output: { codeSplitting } },
   },
 });

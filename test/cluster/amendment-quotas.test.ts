@@ -119,5 +119,7 @@ it("a session goes on after 700 agreements, and the text loads when its quotas a
 it("the drafting screen loads with the most open changes", async () => {
   for (const client of [kenya, nigeria, ghana]) await multiply(await amend(client, replacing(10, 1)), 100);
   expect((await tryToAmend(table.heads.get("head-zm")!, adding())).message).toContain("300 amendments that are open");
-  await expectLoads("DraftingText");
+  const watch = table.chair.subscribe(webOperations.get("LiveText")!, { id: text.id, locale: "EN" });
+  await watch.until(1);
+  expect(watch.messages[0]!.data.liveRecommendation.votingOrder).toHaveLength(300);
 }, 120_000);

@@ -22,11 +22,4 @@ export const compiled = (messages: Messages): Record<string, CompiledMessage> =>
   Object.fromEntries(Object.entries(messages).map(([key, icu]) => [key, compileMessageOrThrow(icu)]));
 
 /** Replaces clients/web/src/messages/catalogues.ts, which needs Vite. It returns the same compiled messages. */
-export const CATALOGUES = Object.fromEntries(
-  PARTS.flatMap((part) =>
-    ["ar", "en", "fr", "es"].map((language) => [
-      `../../messages/${part}/${language}.json`,
-      () => Promise.resolve({ default: compiled(messagesOf(part, language)) }),
-    ]),
-  ),
-);
+export const loadCatalogue = (part: string, language: string) => Promise.resolve(compiled(messagesOf(part, language)));

@@ -45,6 +45,7 @@ function draftingIn({ lines = ["1", "2", "3"].map((id) => line(id)), title, amen
     agreedParagraphIds: more.agreed ?? [],
     votingOrder: amendments.map((amendment) => ({ amendment })),
     negotiatingText: { title: line("title", { kind: "TITLE", anchorId: "1", ...title }), paragraphs: lines },
+    id: "text",
     agendaItem: { roundTable: { focus: null } },
   };
   return { ...draftingOf(text as unknown as Text), focusId: more.focus === undefined ? "1" : more.focus };

@@ -151,7 +151,7 @@ describeInBrowser("drafting on the screen", () => {
       const { paragraphId } = await room.paragraph(6);
       const comment = { paragraphId, quote: "busiest border posts", body: "Each country should name its own posts." };
       await table.asDelegate("mw", "postComment", { recommendationId: room.textId, ...comment });
-      const loads = () => zambia.queries.filter((name) => name === "DraftingText").length;
+      const loads = () => zambia.queries.filter((name) => /^(Drafting|Delegate)Text$/.test(name)).length;
       const before = loads();
       await room.takePositions(invites, "SUPPORT", PRESENT.slice(0, 19));
       await room.takePositions(months, "OPPOSE", ["ml", "ne", "bf", "bj", "cm"]);

@@ -29,9 +29,9 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   hall: ["observer-plenary", table, "HallRoundTable"],
   "delegate's text": ["head-zm", text, "DelegateText"],
   "chair's text": ["facilitator-plenary", text, "FacilitatorAmendmentEffects"],
-  "chair's drafting": ["facilitator-plenary", table, "DraftingText"],
-  "delegate's drafting": ["head-zm", table, "DraftingText"],
-  "hall's drafting": ["observer-plenary", table, "DraftingText"],
+  "chair's drafting": ["facilitator-plenary", table, "LiveText"],
+  "delegate's drafting": ["head-zm", table, "LiveText"],
+  "hall's drafting": ["observer-plenary", table, "LiveText"],
   board: ["facilitator-plenary", table, "BreakoutIdeas"],
   ideas: ["head-zm", table, "BreakoutIdeas"],
   overview: ["secretariat", ofConference(""), "SecretariatRoundTable"],
@@ -48,6 +48,9 @@ const PAGES: Readonly<Record<string, readonly [ref: string, path: (scene: Scene)
   tokens: ["secretariat", ofConference("/api-tokens"), "SecretariatApiTokens"],
   webhooks: ["secretariat", ofConference("/webhooks"), "SecretariatWebhooks"],
 };
+
+/** What the three drafting screens show once their subscription has answered. */
+const LIVE_TEXT = ".drafting-phone, .drafting-head, .drafting-lead";
 
 describeInBrowser("the pages of a conference with full quotas", () => {
   let environment: TestEnvironment;
@@ -77,8 +80,10 @@ describeInBrowser("the pages of a conference with full quotas", () => {
       running -= 1;
     };
     const { page } = await environment.visit(scene.conference.codes.get(ref)!, path(scene), { onRequest });
+    const hasAnswer = async () =>
+      query === "LiveText" ? (await page.locator(LIVE_TEXT).count()) > 0 : answered.has(query);
     const isShown = async () =>
-      answered.has(query) && running === 0 && (await page.getByText(/^Loading .*…/).count()) === 0;
+      (await hasAnswer()) && running === 0 && (await page.getByText(/^Loading .*…/).count()) === 0;
     await eventually(`${name} with ${query}`, async () => failures.length > 0 || (await isShown()), 90_000);
     expect([name, failures]).toEqual([name, []]);
     expect(await page.locator("body").innerText()).not.toMatch(/could not be|too many texts/);

@@ -31,7 +31,7 @@ export class RequestLog {
     const operation = operationOf(request);
     if (operation) this.names.push(operation.name);
     // A script that is still on its way may send a query.
-    if (operation || request.resourceType() === "script") this.responses.push(request.response().catch(() => null));
+    if (operation || request.url().includes("/assets/")) this.responses.push(request.response().catch(() => null));
   };
 
   /**

@@ -7,9 +7,9 @@ const DIST = join(packageRoot(), "dist/clients/web");
 const files = readdirSync(join(DIST, "assets")).map((name) => `assets/${name}`);
 const gzippedBytes = (name: string): number => statSync(join(DIST, `${name}.gz`)).size;
 
-/** Returns the built script whose name starts with `start`. */
+/** Returns the built script or file of messages whose name starts with `start`. */
 function findScript(start: string): string {
-  const found = files.filter((name) => name.startsWith(`assets/${start}-`) && name.endsWith(".js"));
+  const found = files.filter((name) => name.startsWith(`assets/${start}-`) && /\.js(on)?$/.test(name));
   // The entry point is called "index", like the entries of some packages. It is the largest of them.
   return found.sort((a, b) => gzippedBytes(b) - gzippedBytes(a))[0]!;
 }

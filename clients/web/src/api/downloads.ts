@@ -13,8 +13,7 @@ const started = new Map<string, Promise<unknown>>();
  */
 export async function download<Module>(load: () => Promise<Module>, files: readonly string[] = []): Promise<Module> {
   const missing = files.map((file) => `/web/${file}`).filter((url) => started.has(url) || !isInPage(url));
-  for (const url of missing) if (!started.has(url)) started.set(url, fetchFile(url));
-  await Promise.all(missing.map((url) => started.get(url)!));
+  await Promise.all(missing.map(fetchFile));
   // In the order of the list, on which their rules depend.
   const styles = missing.filter((url) => url.endsWith(".css")).map((url) => repeat(() => addStyleSheet(url)));
   await Promise.all(styles);
@@ -30,17 +29,20 @@ export function watchDownloads(listener: () => void): () => void {
 
 const isInPage = (url: string): boolean => document.querySelector(`[href="${url}"], [src="${url}"]`) !== null;
 
-function fetchFile(url: string): Promise<unknown> {
+/** Fetches a built file once, and returns its content if it is JSON. */
+export function fetchFile(url: string): Promise<unknown> {
   let isGone = false;
   // The cache tells requests apart by this header, so it is the one that the browser will send.
-  const headers = { accept: url.endsWith(".css") ? "text/css,*/*;q=0.1" : "*/*" };
+  const headers = url.endsWith(".css") ? { accept: "text/css,*/*;q=0.1" } : {};
   const attempt = async (signal: AbortSignal): Promise<unknown> => {
     const response = await fetch(url, { headers, signal });
     isGone = response.status === 404;
     if (!response.ok) throw new Error(`${url} has status ${response.status}.`);
-    return response.arrayBuffer();
+    return url.endsWith(".json") ? response.json() : void (await response.arrayBuffer());
   };
-  return repeat(attempt, () => isGone);
+  const file = started.get(url) ?? repeat(attempt, () => isGone);
+  started.set(url, file);
+  return file;
 }
 
 function addStyleSheet(href: string): Promise<unknown> {

@@ -31,7 +31,7 @@ import type strawPoll from "../../messages/strawPoll/en.json";
 import type texts from "../../messages/texts/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
 import type writing from "../../messages/writing/en.json";
-import { CATALOGUES } from "./catalogues.js";
+import { loadCatalogue } from "./catalogues.js";
 
 /**
  * Messages are loaded in parts: one for each page, which is loaded with the page, "shell", which is always loaded, and
@@ -163,8 +163,7 @@ export async function loadRefusals(): Promise<void> {
 }
 
 async function load(part: Part, chosen: Language): Promise<void> {
-  const catalogue = await CATALOGUES[`../../messages/${part}/${chosen}.json`]!();
-  i18n.load(chosen, catalogue.default);
+  i18n.load(chosen, await loadCatalogue(part, chosen));
 }
 
 /**

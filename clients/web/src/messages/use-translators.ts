@@ -1,6 +1,6 @@
 import { setupI18n } from "@lingui/core";
 import { useEffect, useState } from "react";
-import { CATALOGUES } from "./catalogues.js";
+import { loadCatalogue } from "./catalogues.js";
 import { type Key, type Language, language, type Part, t, TAGS } from "./messages.js";
 
 /** Says messages without arguments in one language, which need not be that of the page. */
@@ -15,9 +15,8 @@ export function useTranslators(languages: readonly Language[], parts: readonly P
   const wanted = languages.join();
   useEffect(() => {
     let isHere = true;
-    Promise.all((wanted.split(",") as Language[]).map((one) => loadTranslator(one, parts))).then(
+    void Promise.all((wanted.split(",") as Language[]).map((one) => loadTranslator(one, parts))).then(
       (translators) => isHere && setLoaded(translators),
-      () => undefined,
     );
     return () => {
       isHere = false;
@@ -28,10 +27,8 @@ export function useTranslators(languages: readonly Language[], parts: readonly P
 
 async function loadTranslator(chosen: Language, parts: readonly Part[]): Promise<Translator> {
   const i18n = setupI18n();
-  for (const catalogue of await Promise.all(
-    parts.map((part) => CATALOGUES[`../../messages/${part}/${chosen}.json`]!()),
-  ))
-    i18n.load(chosen, catalogue.default);
+  for (const catalogue of await Promise.all(parts.map((part) => loadCatalogue(part, chosen))))
+    i18n.load(chosen, catalogue);
   i18n.activate(chosen, TAGS[chosen]);
   return { language: chosen, say: (key) => i18n._(key) };
 }

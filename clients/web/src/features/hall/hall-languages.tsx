@@ -1,7 +1,7 @@
 import { type I18n, setupI18n } from "@lingui/core";
 import { createContext, type CSSProperties, use, useEffect, useState } from "react";
 import type { Key } from "../../parts/action.js";
-import { CATALOGUES } from "../../messages/catalogues.js";
+import { loadCatalogue } from "../../messages/catalogues.js";
 import { nameOf } from "../../parts/names.js";
 import { isRightToLeft, type Language, language, type Part, TAGS, type Values } from "../../messages/messages.js";
 import type { HallRoundTable } from "./types.js";
@@ -36,8 +36,8 @@ export function useLoadedLanguages(
 }
 
 async function loadLanguage(of: Language, part: Part): Promise<HallLanguage> {
-  const parts = await Promise.all(["shell", part].map((one) => CATALOGUES[`../../messages/${one}/${of}.json`]!()));
-  const messages = Object.assign({}, ...parts.map((one) => one.default)) as Record<string, string>;
+  const parts = await Promise.all(["shell", part].map((one) => loadCatalogue(one, of)));
+  const messages = Object.assign({}, ...parts) as Record<string, string>;
   const i18n: I18n = setupI18n({ locale: of, locales: TAGS[of], messages: { [of]: messages } });
   const t = (key: Key, values: Values = {}): string => i18n._(key, isolated(values));
   return {

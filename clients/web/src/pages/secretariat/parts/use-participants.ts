@@ -1,12 +1,14 @@
-import { useCallback, useEffect, useState } from "react";
-import { CombinedError, type OperationResult } from "urql";
+import { useMemo } from "react";
+import { CombinedError } from "urql";
 import { SecretariatParticipantsDocument } from "../../../api/generated/secretariat.js";
 import type {
   SecretariatParticipantsQuery,
   SecretariatParticipantsQueryVariables,
 } from "../../../api/generated/types.js";
+import { ask, Store } from "../../../live/stores.js";
 import { t } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
+import { useStore } from "../../../parts/use-store.js";
 
 type Page = NonNullable<NonNullable<SecretariatParticipantsQuery["conference"]>["participants"]>;
 export type Participant = Page["edges"][number]["node"];
@@ -21,29 +23,23 @@ interface Participants {
 
 /** Loads all participants of the conference, page by page. */
 export function useParticipants(conferenceId: string): Participants {
-  const { api } = useApp();
-  const [participants, setParticipants] = useState<readonly Participant[] | null>(null);
-  const [error, setError] = useState<CombinedError>();
-  const [count, setCount] = useState(0);
-  useEffect(() => {
-    let isWanted = true;
-    setError(undefined);
-    void (async () => {
+  const { urql } = useApp().api;
+  const store = useMemo(() => {
+    const load = async (signal: AbortSignal, extend: () => void): Promise<{ data: Participant[] }> => {
       const found: Participant[] = [];
       let after: string | null = null;
       do {
+        extend();
         const variables: SecretariatParticipantsQueryVariables = { id: conferenceId, first: 100, after };
-        const request = api.urql.query(SecretariatParticipantsDocument, variables, { requestPolicy: "network-only" });
-        const result: OperationResult<SecretariatParticipantsQuery> = await request.toPromise();
-        const page = result.data?.conference?.participants;
-        if (!isWanted) return;
-        if (!page) return setError(result.error ?? new CombinedError({ graphQLErrors: [t("refusal.NOT_FOUND")] }));
+        const page = (await ask(urql, SecretariatParticipantsDocument, variables, signal)).conference?.participants;
+        if (!page) throw new CombinedError({ graphQLErrors: [t("refusal.NOT_FOUND")] });
         found.push(...page.edges.map(({ node }) => node));
         after = page.pageInfo.hasNextPage ? page.pageInfo.endCursor : null;
       } while (after !== null);
-      setParticipants(found);
-    })();
-    return () => void (isWanted = false);
-  }, [api, conferenceId, count]);
-  return { participants, error, reload: useCallback(() => setCount((earlier) => earlier + 1), []) };
+      return { data: found };
+    };
+    return new Store({ load });
+  }, [urql, conferenceId]);
+  const { data = null, error } = useStore(store);
+  return { participants: data, error, reload: store.reload };
 }
