@@ -96,7 +96,8 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/sdk/": "sdk- released-sdk example-app blocked-websockets",
   "clients/web/": "web/size web-app-serving frame",
   "clients/web/src/api/": "sign-in lost-refresh restricted-browsers blocked-websockets",
-  "clients/web/src/live/": "watching all-pages delegate-connection hall-connection lost-refresh blocked-websockets",
+  "clients/web/src/live/":
+    "watching all-pages delegate-connection hall-connection outdated-pages lost-refresh blocked-websockets",
   "clients/web/src/parts/": "all-pages typing comments large-text",
   "clients/web/src/parts/demo-visit.ts": "demo-start",
   "clients/web/src/style/": "all-pages secretariat-access axe",

@@ -46,7 +46,7 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
   }, [chosen, loaded]);
   if (path === "/") return <Redirect to={`/${chosen}`} replace />;
   return (
-    <Router base={`/${loaded}`} key={loaded}>
+    <Router base={`/${chosen}`} key={loaded}>
       <DownloadNotice />
       <ErrorBoundary>
         {invitation === null ? (

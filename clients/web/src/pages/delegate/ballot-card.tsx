@@ -70,16 +70,7 @@ export function BallotCard({ id, viewer, besideId, read }: CardProps) {
             )}
           </p>
           {ballot.motion && <p>{ballot.meaningOfYes}</p>}
-          <button type="button" className="button is-small" onClick={() => read(ballot.recommendation.id)}>
-            {t("delegate.ballot.read")}
-          </button>
-          {isOver || !besideId || besideId === ballot.recommendation.id ? (
-            <BallotContent ballot={ballot} viewer={viewer} />
-          ) : (
-            <button type="button" className="button is-main is-wide" onClick={() => read(ballot.recommendation.id)}>
-              {t("delegate.text.openToVote")}
-            </button>
-          )}
+          <ReadAndVote ballot={ballot} viewer={viewer} besideId={besideId} read={read} />
         </>
       )}
     </section>
@@ -96,6 +87,20 @@ export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: V
     name: author ? nameOf(author) : "?",
   });
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
+}
+
+function ReadAndVote({ ballot, viewer, besideId, read }: Omit<CardProps, "id"> & { readonly ballot: Ballot }) {
+  const { id } = ballot.recommendation;
+  const isBesideOther = isTakingVotes(ballot) && (besideId ?? id) !== id;
+  const isDue = isBesideOther && !ballot.myVote && !ballot.hasVoted;
+  return (
+    <>
+      <button type="button" className={isDue ? "button is-main is-wide" : "button is-small"} onClick={() => read(id)}>
+        {t(isDue ? "delegate.text.openToVote" : "delegate.ballot.read")}
+      </button>
+      {isBesideOther ? <RecordedVote ballot={ballot} /> : <BallotContent ballot={ballot} viewer={viewer} />}
+    </>
+  );
 }
 
 function BallotContent({ ballot, viewer }: { readonly ballot: Ballot; readonly viewer: Viewer }) {
