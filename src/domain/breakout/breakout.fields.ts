@@ -1,11 +1,14 @@
-import { Args, Ctx, Field, FieldResolver, Int, ObjectType, Resolver, Root } from "type-graphql";
+import { Arg, Args, Ctx, Field, FieldResolver, ID, Int, ObjectType, Query, Resolver, Root } from "type-graphql";
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
+import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
+import { shareableFor } from "../../platform/graphql/read-plan.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { isUuid } from "../../platform/kernel/ids.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Breakout } from "./breakout.entity.js";
@@ -33,6 +36,23 @@ export class AgendaItemBreakoutResolver {
 
 @Resolver(() => Breakout)
 export class BreakoutResolver {
+  @guard(signedIn)
+  @shareableFor(async (context, id) => {
+    const found = await context.load(load.breakoutById, id);
+    return found && attributesAt(context, found.roundTableId);
+  })
+  @Query(() => Breakout, {
+    nullable: true,
+    description: "A breakout; null if it does not exist or the viewer is not admitted to its round table.",
+  })
+  async breakout(
+    @Arg("id", () => ID, { description: "Identifier." }) id: string,
+    @Ctx() context: Context,
+  ): Promise<Breakout | null> {
+    const found = isUuid(id) ? await context.load(load.breakoutById, id.toLowerCase()) : null;
+    return found && (await viewerRoleIn(context, found.roundTableId)) ? found : null;
+  }
+
   @shareable
   @FieldResolver(() => AgendaItem, { description: "The agenda item." })
   async agendaItem(@Root() breakout: Breakout, @Ctx() context: Context): Promise<AgendaItem> {

@@ -1,14 +1,16 @@
-import { Arg, Ctx, Field, FieldResolver, Int, ObjectType, Resolver, Root } from "type-graphql";
+import { Arg, Ctx, Field, FieldResolver, ID, Int, ObjectType, Query, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
-import { guard, inherited } from "../../platform/graphql/policy.js";
+import { guard, inherited, signedIn } from "../../platform/graphql/policy.js";
+import { shareableFor } from "../../platform/graphql/read-plan.js";
 import { smallRows } from "../../platform/graphql/row-budget.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { isUuid } from "../../platform/kernel/ids.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { ParagraphKind } from "../recommendation/paragraph.enums.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { admissionOf } from "../round-table/admission.policy.js";
+import { admissionOf, attributesAt, viewerRoleIn } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
@@ -55,6 +57,23 @@ export class AgendaItemStrawPollsResolver {
 
 @Resolver(() => StrawPoll)
 export class StrawPollResolver {
+  @guard(signedIn)
+  @shareableFor(async (context, id) => {
+    const found = await context.load(load.strawPollById, id);
+    return found && attributesAt(context, found.roundTableId);
+  })
+  @Query(() => StrawPoll, {
+    nullable: true,
+    description: "A straw poll; null if it does not exist or the viewer is not admitted to its round table.",
+  })
+  async strawPoll(
+    @Arg("id", () => ID, { description: "Identifier." }) id: string,
+    @Ctx() context: Context,
+  ): Promise<StrawPoll | null> {
+    const found = isUuid(id) ? await context.load(load.strawPollById, id.toLowerCase()) : null;
+    return found && (await viewerRoleIn(context, found.roundTableId)) ? found : null;
+  }
+
   @shareable
   @FieldResolver(() => AgendaItem, { description: "The agenda item." })
   async agendaItem(@Root() poll: StrawPoll, @Ctx() context: Context): Promise<AgendaItem> {
