@@ -13,6 +13,7 @@ import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
 import { secret } from "./scenarios/secret.js";
+import { drafting } from "./scenarios/sitting-drafting.js";
 import { breakouts, comments, plenaryVote } from "./scenarios/sitting.js";
 import { stalled } from "./scenarios/stalled.js";
 import { texts } from "./scenarios/texts.js";
@@ -31,6 +32,7 @@ const SCENARIOS: readonly Scenario[] = [
   texts,
   hostile,
   arrivals,
+  drafting,
   plenaryVote,
   comments,
   plenaryLoad,
