@@ -20,35 +20,38 @@ const LIVE_TEXT = print(
 );
 const FRESH_TEXT = LIVE_TEXT.replace("subscription", "query").replace("liveRecommendation", "$&: recommendation");
 
-/** Queries that pages send some time after events, once for several events. */
+const RETRY_MS = 3_000;
+const MAX_REFUSALS = 5_000;
+
+/** Queries that pages send some time after events: once for several events, and one at a time. */
 export class LateQueries {
+  /** How many an overloaded server has refused. They are sent again. */
+  refusals = 0;
   private readonly running: Promise<unknown>[] = [];
   private failure: Error | undefined;
 
   /** Returns the function that plans the query. The times are in milliseconds. */
   after(delay: number, spread: number, send: () => Promise<unknown>): () => void {
     let isPlanned = false;
-    return () => {
+    let last: Promise<unknown> = Promise.resolve();
+    const plan = (pause: number): void => {
       if (isPlanned) return;
       isPlanned = true;
-      const sent = sleep(delay + Math.random() * spread).then(() => ((isPlanned = false), repeatWhileBusy(send)));
-      this.running.push(sent.catch((error: Error) => (this.failure = error)));
+      last = Promise.all([sleep(pause), last]).then(async () => {
+        isPlanned = false;
+        await send().catch((error: Error) => {
+          if (error.message.includes("UNAVAILABLE") && (this.refusals += 1) <= MAX_REFUSALS) plan(RETRY_MS);
+          else this.failure = error;
+        });
+      });
+      this.running.push(last);
     };
+    return () => plan(delay + Math.random() * spread);
   }
 
   async finish(): Promise<void> {
     while (this.running.length > 0) await this.running.pop();
     if (this.failure) throw this.failure;
-  }
-}
-
-async function repeatWhileBusy(send: () => Promise<unknown>, attempts = 10): Promise<unknown> {
-  try {
-    return await send();
-  } catch (error) {
-    if (attempts === 1 || !String(error).includes("UNAVAILABLE")) throw error;
-    await sleep(3_000);
-    return repeatWhileBusy(send, attempts - 1);
   }
 }
 

@@ -34,6 +34,7 @@ interface Cost extends Cpu {
   /** What all phones have received during the minute, and when they opened the text before it. */
   readonly megabytes: number;
   readonly openingMegabytes: number;
+  readonly refusals: number;
 }
 
 export const drafting: Scenario = {
@@ -56,7 +57,6 @@ async function run(settings: Settings): Promise<Outcome> {
         try {
           const today = await measure("today", room, plan, environment);
           samples.push({ today, baseline: await measure("baseline", room, plan, environment) });
-          logProgress(`${job}, CPU in ms: ${JSON.stringify(samples.at(-1))}`);
         } finally {
           room.close();
         }
@@ -71,6 +71,7 @@ async function run(settings: Settings): Promise<Outcome> {
       baselinePostgres: baseline.postgres,
       baselineMegabytes: baseline.megabytes,
       baselineOpeningMegabytes: baseline.openingMegabytes,
+      baselineRefusals: baseline.refusals,
       ratio: ratio(today.server + today.postgres, baseline.server + baseline.postgres),
       ratioOfBytes: ratio(today.megabytes, baseline.megabytes),
     }),
@@ -103,6 +104,7 @@ async function measure(side: Side, room: Room, plan: Plan, { server, postgres }:
     const cpu = await cpuOf(server, postgres, "rotunda", () => text.negotiate().then(() => queries.finish()));
     const cost = {
       ...cpu,
+      refusals: queries.refusals,
       megabytes: roundTo(megabytes() - opened, 2),
       openingMegabytes: roundTo(opened - unopened, 2),
     };
@@ -110,6 +112,7 @@ async function measure(side: Side, room: Room, plan: Plan, { server, postgres }:
     if (side === "today") await requireCurrent(screens, text.id);
     const failure = room.devices.find((device) => device.failure)?.failure;
     if (failure) throw new Error(failure);
+    logProgress(`${side}, CPU in ms: ${JSON.stringify(cost)}`);
     return cost;
   } finally {
     await Promise.all(screens.map((screen) => screen.close()));
