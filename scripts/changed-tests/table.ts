@@ -39,7 +39,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/main.ts": "process draining",
   "src/embedded-postgres/": "embedded-server process",
   "src/event-log/":
-    "transports cluster/chaos admission failover nodes redis- restored-redis slow-readers stalled-readers retention",
+    "transports cluster/chaos admission failover nodes redis- restored-redis slow-readers stalled-readers retention live-text",
   "src/former-names/": "released-programs released-databases",
   "src/server/": "process draining nodes revocation demo-meeting web-app-serving",
   "src/verification/": "verification/ released-databases released-files",
@@ -67,7 +67,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/consultation/": "consultation",
   "src/domain/documents/": "file fonts negotiating-text record/",
   "src/domain/drafting/": "drafting simulated-drafting negotiating-text",
-  "src/domain/feed/": "admission event-streams private-round-table watching",
+  "src/domain/feed/": "live-text admission event-streams private-round-table watching",
   "src/domain/follow-up/": "follow-up",
   "src/domain/forwarding/": "secretariat-texts random-conferences",
   "src/domain/identity/": "released-retries refresh-tokens revocation failed-attempts token-command api-tokens sign-in",

@@ -4,6 +4,7 @@ import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
 import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
 import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
+import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../../src/platform/http/limits.js";
 import { useServer } from "../support/server.js";
@@ -37,6 +38,9 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "rows that it loads": LIMITS.rows,
   "ids in each list of a filter of events": MAX_FILTER_IDS,
   "cursors of `conferenceEvents`": MAX_CURSORS,
+  "different live texts of a person": LIVE_QUERY_LIMITS.differentPerAccount,
+  "different live texts of a round table": LIVE_QUERY_LIMITS.differentPerTopic,
+  "size of a live text's result": LIVE_QUERY_LIMITS.resultBytes,
 };
 
 /** Nothing listens there. The server asks the provider only after it has read the request. */

@@ -87,6 +87,7 @@ describe("invalid input", () => {
       amendment: amendment.id,
       ballot: ballotId,
       conference: conference.id,
+      liveRecommendation: roundTable.recommendationId,
       recommendation: roundTable.recommendationId,
       roundTable: roundTable.id,
     };

@@ -92,6 +92,7 @@ const PROGRAM_IDS = ["webhookId", "deliveryId", "apiTokenId"];
 const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   amendment: "amendmentId",
   ballot: "ballotId",
+  breakout: "breakoutId",
   conference: "conferenceId",
   presentation: "presentationId",
   privateDraft: "draftId",
@@ -100,6 +101,7 @@ const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
   recount: "conferenceId",
   roundTable: "roundTableId",
   search: "conferenceId",
+  strawPoll: "strawPollId",
 };
 
 const MOTION_EVENTS = publishedSchema.getPossibleTypes(publishedSchema.getType("MotionEvent") as GraphQLInterfaceType);
@@ -367,6 +369,7 @@ describe("a round table that does not admit the viewer", () => {
     expect(subscriptions.flatMap((root) => Object.keys(minimalOperation(root).variables))).toEqual([
       "ballotId",
       "conferenceId",
+      "id",
       "roundTableId",
       "presentationId",
       "presentationId",
@@ -390,6 +393,8 @@ describe("a round table that does not admit the viewer", () => {
     async function queryEverything(person: Person): Promise<string[]> {
       const known: Partial<Record<RoundTableId | "conferenceId", readonly string[]>> = {
         amendmentId: [ids.amendmentId],
+        breakoutId: [ids.breakoutId],
+        strawPollId: [ids.strawPollId],
         draftId: [ids.draftId],
         ballotId: [ids.ballotId, decidedBallotId],
         presentationId: [ids.presentationId],
@@ -429,7 +434,7 @@ describe("a round table that does not admit the viewer", () => {
         );
       const answer = await queryWith((id) => ids[id]);
       expect(answer).toContain(
-        '{"data":{"amendment":null,"ballot":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null}}',
+        '{"data":{"amendment":null,"ballot":null,"breakout":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null,"strawPoll":null}}',
       );
       expect(await queryWith((id) => ids[id].toUpperCase())).toBe(answer);
       for (const unknown of [randomUUID(), SOME_UUID, "not-a-uuid"])
