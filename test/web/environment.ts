@@ -47,6 +47,8 @@ export interface Visit {
   readonly height?: number;
   readonly reducedMotion?: "reduce" | "no-preference";
   readonly forcedColors?: "active" | "none";
+  /** Another way to the server than that of the other pages. */
+  readonly origin?: string;
   /** Gets every request of the page, from the first one on. */
   readonly onRequest?: (request: Request) => unknown;
   /** Other options for the browser context. */
@@ -92,7 +94,7 @@ export async function openBrowsers(origin: string): Promise<Browsers> {
   const errors: string[] = [];
   return {
     errors,
-    visit: (code, path, visit = {}) => open(browser, origin, errors, code, path, visit),
+    visit: (code, path, visit = {}) => open(browser, visit.origin ?? origin, errors, code, path, visit),
     close: async () => {
       const found = [...errors];
       if (found.length > 0) await keepTraces(browser);

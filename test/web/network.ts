@@ -19,6 +19,10 @@ export interface Network {
   blockWebSockets(how: "refuse" | "strip" | "hang"): void;
   /** Delays everything that the server sends on new streams of server-sent events, like a proxy that buffers. */
   holdStreams(): void;
+  /** Delays each piece of data by as many milliseconds as the function returns, in place of `NETWORK_DELAY`. */
+  setDelay(next: () => number): void;
+  /** Shows the function what clients send. If it returns true, that connection stays open and never answers again. */
+  loseAnswers(isLost: (sent: string) => boolean): void;
   restore(): void;
   close(): Promise<void>;
 }
@@ -33,6 +37,8 @@ export async function openNetwork(serverPort: number): Promise<Network> {
   let isStalled = false;
   let blocking: string | null = null;
   let holdsStreams = false;
+  let nextDelay = (): number => (MAX_DELAY > 0 && random.maybe(0.05) ? random.next() * MAX_DELAY : 0);
+  let isLost = (_sent: string): boolean => false;
   const pairs = new Set<readonly [Socket, Socket]>();
   const server = createServer((near) => {
     if (isPulled) {
@@ -46,22 +52,24 @@ export async function openNetwork(serverPort: number): Promise<Network> {
       pairs.delete(pair);
       for (const socket of pair) socket.destroy();
     };
-    const [toFar, toNear] = [withDelays(), withDelays()];
+    const [toFar, toNear] = [withDelays(() => nextDelay()), withDelays(() => nextDelay())];
+    let isMute = false;
     for (const socket of pair) socket.setNoDelay(true).on("error", end);
     near.on("close", () => toFar(end));
-    far.on("close", () => toNear(end));
+    far.on("close", () => isMute || toNear(end));
     near.on("data", (chunk) => {
+      isMute ||= isLost(chunk.toString());
       if (holdsStreams && chunk.includes("subscription")) far.pause();
       if (!blocking || !UPGRADE.test(chunk.toString())) toFar(() => far.write(chunk));
       else if (blocking === "strip") far.write(chunk.toString().replace(UPGRADE, ""));
       else if (blocking === "refuse") end();
     });
-    far.on("data", (chunk) => toNear(() => near.write(chunk)));
+    far.on("data", (chunk) => isMute || toNear(() => near.write(chunk)));
     if (isStalled) for (const socket of pair) socket.pause();
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const all = (): Socket[] => [...pairs].flat();
-  const cut = (): void => all().forEach((socket) => socket.resetAndDestroy());
+  const cut = (): void => all().forEach((socket) => socket.destroyed || socket.resetAndDestroy());
   return {
     origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     setTarget: (next) => void (port = next),
@@ -76,6 +84,8 @@ export async function openNetwork(serverPort: number): Promise<Network> {
     },
     blockWebSockets: (how) => void (blocking = how),
     holdStreams: () => void (holdsStreams = true),
+    setDelay: (next) => void (nextDelay = next),
+    loseAnswers: (next) => void (isLost = next),
     restore: () => {
       blocking = null;
       isPulled = isStalled = holdsStreams = false;
@@ -88,12 +98,12 @@ export async function openNetwork(serverPort: number): Promise<Network> {
   };
 }
 
-/** Returns a function that runs steps in their order, and with `NETWORK_DELAY` one in twenty late. */
-function withDelays(): (step: () => unknown) => void {
-  let last: Promise<unknown> = Promise.resolve();
+/** Returns a function that runs steps in their order, each after its delay. */
+function withDelays(nextDelay: () => number): (step: () => unknown) => void {
+  let last: Promise<unknown> | undefined;
   return (step) => {
-    if (MAX_DELAY === 0) return void step();
-    const delay = random.maybe(0.05) ? sleep(random.next() * MAX_DELAY) : undefined;
-    last = Promise.all([last, delay]).then(step);
+    const delay = nextDelay();
+    if (delay === 0 && !last) return void step();
+    last = Promise.all([last, delay > 0 && sleep(delay)]).then(step);
   };
 }

@@ -1,0 +1,63 @@
+import { spawnSync } from "node:child_process";
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { useServer } from "../support/server.js";
+import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
+import { demoRoundTableId } from "./environment.js";
+import { openNetwork } from "./network.js";
+import { WebDriver } from "./webdriver.js";
+
+const BROWSERS = [
+  {
+    name: "Firefox",
+    programs: ["firefox-esr", "geckodriver"],
+    command: ["geckodriver", "--websocket-port=0"],
+    // Without DNS, Firefox does not reach the services of Mozilla.
+    capabilities: { "moz:firefoxOptions": { args: ["-headless"], prefs: { "network.dns.disabled": true } } },
+  },
+  {
+    name: "WebKit",
+    programs: ["WebKitWebDriver", "xvfb-run"],
+    command: ["xvfb-run", "--auto-servernum", "WebKitWebDriver"],
+    capabilities: {},
+  },
+];
+
+const server = useServer({ DEMO: "on" });
+let roundTable: DelegateRoundTable;
+beforeAll(async () => {
+  roundTable = await openDelegateRoundTable({
+    client: (code) => server.signIn(code),
+    roundTableId: async (code) => demoRoundTableId(await server.signIn("demo-secretariat"), code),
+  });
+});
+
+for (const { name, programs, command, capabilities } of BROWSERS) {
+  const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0).join(" and ");
+  const hint = `${name} is not tested without ${missing}. Run: bash .ci/install-tools all`;
+  if (missing && process.env["REQUIRE_SERVICES"] === "1") throw new Error(hint);
+  if (missing) console.warn(`SKIPPED: ${hint}`);
+
+  (missing ? describe.skip : describe)(`the delegate page in ${name}`, () => {
+    let browser: WebDriver;
+    beforeAll(() => (browser = new WebDriver()).start(command, capabilities));
+    afterAll(() => browser.close());
+
+    it.each(["with", "without"])("shows a ballot when it opens, and votes, %s WebSockets", async (how) => {
+      const network = await openNetwork(Number(new URL(server.url).port));
+      if (how === "without") network.blockWebSockets("strip");
+      let ballotId: string | undefined;
+      try {
+        await browser.visit(`${network.origin}/en${roundTable.path}#code=demo-delegate-zm`);
+        await browser.find(".connection[data-phase=live]");
+        ballotId = await roundTable.openBallot();
+        await browser.click(".choice[data-mark=AGAINST]:has(input:enabled)");
+        await browser.click(".slip-send button[type=submit]:enabled");
+        await browser.find(".recorded[data-mark=AGAINST]");
+        expect(await voteOf(roundTable, ballotId)).toBe("AGAINST");
+      } finally {
+        await network.close();
+        if (ballotId) await roundTable.cancelBallot(ballotId);
+      }
+    });
+  });
+}
