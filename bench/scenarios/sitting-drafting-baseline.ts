@@ -85,3 +85,8 @@ export const DRAFTING_EVENTS = `subscription DraftingEvents($roundTableId: ID!, 
     ... on ParagraphFocusedEvent { paragraphId }
   }
 }`;
+
+/** Stands for the positions in the main subscription of 0.3.0, which today's leaves out. */
+export const POSITIONS = `subscription ($roundTableId: ID!) {
+  roundTableEvents(roundTableId: $roundTableId, filterBy: { kinds: [POSITION_TAKEN] }) { __typename }
+}`;

@@ -10,7 +10,7 @@ import { WebSocket } from "ws";
 import { overGraphqlWs } from "../../clients/sdk/graphql-ws.js";
 import { followState, type Live, resume } from "../../clients/sdk/live.js";
 import { webRequest } from "../operations.js";
-import { DRAFTING_EVENTS, DRAFTING_TEXT } from "./sitting-drafting-baseline.js";
+import { DRAFTING_EVENTS, DRAFTING_TEXT, POSITIONS } from "./sitting-drafting-baseline.js";
 
 /** The text does not pass through the web app's cache, so the page selects no `__typename`. */
 const LIVE_TEXT = print(
@@ -70,10 +70,11 @@ export class DraftingScreen {
     readonly locale: string,
   ) {
     const { connections } = this;
+    let lastId = 0;
     this.sockets = createClient({
       url: `ws://127.0.0.1:${port}/graphql`,
       connectionParams: { authorization: `Bearer ${token}` },
-      generateID: () => "4",
+      generateID: () => String((lastId += 1)),
       webSocketImpl: class extends WebSocket {
         constructor(url: string, protocol: string) {
           super(url, protocol);
@@ -100,6 +101,11 @@ export class DraftingScreen {
   followWithQueries(id: string, roundTableId: string, queries: LateQueries): void {
     const load = (): Promise<{ roundTable: { liveCursor: string } }> => this.query(DRAFTING_TEXT, { id, roundTableId });
     const loadSoon = queries.after(100, 1_000, load);
+    const stop = (): void => this.live?.stop();
+    this.sockets.subscribe(
+      { query: POSITIONS, variables: { roundTableId } },
+      { next: () => undefined, error: stop, complete: stop },
+    );
     this.live = resume<{ roundTableEvents: { __typename: string } }>({
       subscribe: overGraphqlWs(this.sockets),
       query: DRAFTING_EVENTS,

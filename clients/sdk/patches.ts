@@ -25,7 +25,7 @@ export function withWholeResults(sink: Sink): Pick<Sink, "error" | "complete"> &
         return sink.error({ code: "GAP", message: "A patch did not fit the result before it." });
       }
       last = revision;
-      sink.next(patch ? { ...message, data } : message);
+      sink.next(patch ? { data, extensions: { live: { cursor: String(revision), revision } } } : message);
     },
     error: (error) => sink.error(error),
     complete: () => sink.complete(),

@@ -58,6 +58,12 @@ describe("a filter of events", () => {
       () => ({ kinds: ["VOTE_CAST", "COMMENT_POSTED"] }),
       ["private", "public", "other", "VoteCastEvent"],
     ],
+    [
+      "kinds to leave out",
+      "head-ke",
+      () => ({ exceptKinds: ["ANY_COMMENT", "RECOMMENDATION_PROPOSED"] }),
+      [...ON_THE_ITEM, ...BALLOT],
+    ],
     ["an interface", "head-ke", () => ({ kinds: ["ANY_BALLOT"] }), BALLOT],
     ["a text", "head-ke", () => ({ recommendationIds: [ids.text!.toUpperCase()] }), ["private", "public", ...BALLOT]],
     ["a text and a kind", "head-ke", () => ({ recommendationIds: [ids.other], kinds: ["ANY_COMMENT"] }), ["other"]],

@@ -81,7 +81,7 @@ describe("patches", () => {
     const live = followState({ subscribe, query: "", onEvent: ({ data }) => results.push(data) });
     await eventually(() => results.length === 1);
     const patch: PatchOperation[] = [{ op: "replace", path, value: 9 }];
-    sinks[0]!.next({ extensions: { live: { cursor: "c", revision, patch } } });
+    sinks[0]!.next({ extensions: { live: { revision, patch } } });
     await eventually(() => results.length === 2);
     live.stop();
     expect(results).toEqual([{ count: 1 }, { count: 2 }]);

@@ -30,7 +30,6 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   OwnNotices: "One person opens the notices.",
   WritingDraft: "One person opens a draft.",
   ReadText: "One person types a text.",
-  DraftingText: "LiveText replaces it.",
   Breakout: "Only the two marks of the viewer's delegation on each idea are repeated.",
   BreakoutIdeas: "As for Breakout.",
 };

@@ -589,9 +589,10 @@ describe("a round table that does not admit the viewer", () => {
         const withCursor = query.replace("(roundTableId:", `(after: "${cursor}", roundTableId:`);
         for (const document of new Set([query, withCursor])) {
           const answers = await Promise.all(
-            [ids, ...[randomUUID(), SOME_UUID, "not-a-uuid"].map((id) => ({ roundTableId: id, ballotId: id }))].map(
-              (given) => answer(document, minimalOperation(root, given).variables),
-            ),
+            [
+              { ...ids, id: ids.recommendationId },
+              ...[randomUUID(), SOME_UUID, "not-a-uuid"].map((id) => ({ id, roundTableId: id, ballotId: id })),
+            ].map((given) => answer(document, minimalOperation(root, given).variables)),
           );
           expect(answers[0]).toContain('"code":"NOT_FOUND"');
           expect(new Set(answers).size).toBe(1);

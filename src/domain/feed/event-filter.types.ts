@@ -25,6 +25,12 @@ export class RoundTableEventFilter {
   @Field(() => [RoundTableEventKind], { nullable: true, description: "Only events of these types." })
   kinds?: string[] | null;
 
+  @Field(() => [RoundTableEventKind], {
+    nullable: true,
+    description: "Unlike the other lists, it names what to leave out: no events of these types are sent.",
+  })
+  exceptKinds?: string[] | null;
+
   @Field(() => [ID], {
     nullable: true,
     description: `Only events about these recommendations, or about their amendments, comments, motions and ballots. At most ${MAX_FILTER_IDS}.`,

@@ -35,9 +35,9 @@ const aboutRecommendations = (ids: string): string => `
   e.body->>'recommendationId' IN (SELECT id::text FROM (${ids}) r) OR e.body ? 'sourceIds'
   OR e.body->>'ballotId' IN (SELECT id::text FROM ballot WHERE round_table_id = $1 AND recommendation_id IN (${ids}))`;
 
-// $5, $6 and $7 are the lists of the filter; null if one is not given.
+// $5 to $8 are the lists of the filter; null if one is not given.
 const CONDITION = `
-  ($5::text[] IS NULL OR e.kind = ANY($5))
+  ($5::text[] IS NULL OR e.kind = ANY($5)) AND ($8::text[] IS NULL OR e.kind <> ALL($8))
   AND ($6::uuid[] IS NULL OR ${aboutRecommendations("SELECT unnest($6) AS id")})
   AND ($7::uuid[] IS NULL OR e.body->>'agendaItemId' = ANY($7::text[])
        OR e.body->>'presentationId' IN (SELECT id::text FROM presentation WHERE agenda_item_id = ANY($7))
@@ -64,10 +64,11 @@ export class EventFilters {
   /** Returns undefined if the argument selects all events. Ids that do not exist match nothing, so they reveal nothing. */
   filterFor(filterBy: RoundTableEventFilter | null | undefined): EventFilter | undefined {
     const kinds = filterBy?.kinds ? storedKindsOf(filterBy.kinds) : null;
+    const exceptKinds = filterBy?.exceptKinds ? storedKindsOf(filterBy.exceptKinds) : null;
     const recommendationIds = readIds("recommendationIds", filterBy?.recommendationIds);
     const agendaItemIds = readIds("agendaItemIds", filterBy?.agendaItemIds);
-    if (!kinds && !recommendationIds && !agendaItemIds) return undefined;
-    const values = [kinds, recommendationIds, agendaItemIds].map((set) => set && [...set].sort());
+    if (!kinds && !exceptKinds && !recommendationIds && !agendaItemIds) return undefined;
+    const values = [kinds, recommendationIds, agendaItemIds, exceptKinds].map((set) => set && [...set].sort());
     const hasSubject = async (event: LiveEvent, attributes: Attributes): Promise<boolean> => {
       const subjects = await this.subjectsOf(event.payload, attributes["viewerRole"] as ViewerRole);
       return hasAny(recommendationIds, subjects.recommendations) && hasAny(agendaItemIds, subjects.agendaItems);
@@ -76,7 +77,7 @@ export class EventFilters {
       key: JSON.stringify(values),
       condition: { sql: CONDITION, values },
       select: async (events, attributes) => {
-        const ofKind = events.filter(({ kind }) => !kinds || kinds.has(kind));
+        const ofKind = events.filter(({ kind }) => (!kinds || kinds.has(kind)) && !exceptKinds?.has(kind));
         if (!recommendationIds && !agendaItemIds) return ofKind;
         const matches = await Promise.all(ofKind.map((event) => hasSubject(event, attributes)));
         return ofKind.filter((_event, index) => matches[index]);

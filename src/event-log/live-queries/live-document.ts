@@ -4,7 +4,6 @@ import { isTemporary } from "../../platform/database/errors.js";
 import type { Loaders } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { LiveCounters } from "../counters.js";
-import { encodeCursor } from "../cursor.js";
 import { readEventsAfter, readHeads } from "../journal.js";
 import { follows, type LiveEvent, type TopicHead } from "../live-event.js";
 import { admissionEnded } from "../subscriber.js";
@@ -155,7 +154,7 @@ export class LiveDocument {
       this.options.counters.liveQueryExecutions += 1;
       const context = options.context.forCohort(attributes!, loaders, snapshot);
       try {
-        await result.update(parts, context, encodeCursor({ ...head, seq: head.head }));
+        await result.update(parts, context);
       } catch (error) {
         if (isTemporary(error)) throw error;
         for (const follower of cohort) follower.fail(error as Error);

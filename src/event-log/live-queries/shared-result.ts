@@ -24,18 +24,18 @@ export class SharedResult {
   patch: readonly Buffer[] = [];
   private encoded: readonly Buffer[] | null = null;
   private fields: Fields = {};
-  private cursor = "";
 
   constructor(readonly query: LiveQuery) {}
 
   get whole(): readonly Buffer[] {
-    const { cursor, revision, fields, query } = this;
+    const { revision, fields, query } = this;
     const data = { [query.selection.rootKey]: fields };
-    return (this.encoded ??= encode({ data, extensions: { live: { cursor, revision } } }));
+    // `followState` needs a cursor in each result. Nothing can resume from it.
+    return (this.encoded ??= encode({ data, extensions: { live: { cursor: String(revision), revision } } }));
   }
 
   /** Executes the parts again and keeps the others. Throws if a field fails, so no result is ever incomplete. */
-  async update(parts: readonly Part[], contextValue: Context, cursor: string): Promise<void> {
+  async update(parts: readonly Part[], contextValue: Context): Promise<void> {
     const { schema, variableValues, selection } = this.query;
     const document = selection.documentFor(parts);
     const { data, errors } = await execute({ schema, document, variableValues, contextValue });
@@ -47,9 +47,8 @@ export class SharedResult {
     if (patch?.length === 0) return;
     this.revision += 1;
     this.fields = fields;
-    this.cursor = cursor;
     this.encoded = null;
-    if (patch) this.patch = encode({ extensions: { live: { cursor, revision: this.revision, patch } } });
+    if (patch) this.patch = encode({ extensions: { live: { revision: this.revision, patch } } });
   }
 }
 

@@ -134,18 +134,26 @@ export async function possibleAlternativesOf(context: Context, amendment: Amendm
   );
 }
 
+/** By the loaded amendments of a text, so that the languages and roles that share a read compare the words once. */
+const votingOrders = new WeakMap<readonly Amendment[], { readonly version: number; readonly places: VotingPlace[] }>();
+
 /** Returns the recommended voting order of the amendments that are not settled. */
 export async function votingOrderOf(context: Context, recommendation: Recommendation): Promise<VotingPlace[]> {
-  const unsettled = (await context.load(amendmentsOf, recommendation.id)).filter(({ state }) => isUnsettled(state));
+  const all = await context.load(amendmentsOf, recommendation.id);
+  const last = votingOrders.get(all);
+  if (last?.version === recommendation.currentVersion) return last.places;
+  const unsettled = all.filter(({ state }) => isUnsettled(state));
   if (unsettled.length === 0) return [];
   const { paragraphs } = await textOf(context, recommendation.id, recommendation.currentVersion);
   const byNumber = new Map(unsettled.map((one) => [one.number, one]));
-  return votingOrder(paragraphs, unsettled.flatMap(changesOf)).map(({ number, rank, distance, reason }) => ({
+  const places = votingOrder(paragraphs, unsettled.flatMap(changesOf)).map(({ number, rank, distance, reason }) => ({
     amendment: byNumber.get(number)!,
     rank,
     distance,
     reason,
   }));
+  votingOrders.set(all, { version: recommendation.currentVersion, places });
+  return places;
 }
 
 /** Returns the changes to the text. For an amendment to an amendment, those of the other one with the new words. */
