@@ -43,6 +43,12 @@ export const TOOK_PART = `(coalesce(e.has_voted, false)
   OR EXISTS (SELECT FROM vote v WHERE v.ballot_id = e.ballot_id AND v.delegation_id = e.delegation_id)
   OR EXISTS (SELECT FROM consensus_objection o WHERE o.ballot_id = e.ballot_id AND o.delegation_id = e.delegation_id))`;
 
+/** SQL for the tally of the ballot `b`, unless it is secret. */
+export const TALLY = `
+  SELECT count(*) FILTER (WHERE choice = 'FOR')::int AS for, count(*) FILTER (WHERE choice = 'AGAINST')::int AS against,
+         count(*) FILTER (WHERE choice = 'ABSTAIN')::int AS abstain
+  FROM vote WHERE ballot_id = b.id`;
+
 // Every number is counted from the rows. There are no stored counters that could become wrong. Arrays take the place of
 // joins. With a join and no statistics, as after an import, PostgreSQL reads all seats for each delegation.
 const COUNTS = `
@@ -55,11 +61,7 @@ const COUNTS = `
            (SELECT count(*)::int FROM delegation d WHERE d.id = ANY(${presentDelegationIds("b.round_table_id")}) AND ${OF_QUORUM_BASE})
          ELSE coalesce((SELECT present_at_close FROM decision WHERE ballot_id = b.id), b.present_at_open) END AS present
   FROM ballot b JOIN rule_set r ON r.id = b.rule_set_id
-  CROSS JOIN LATERAL (
-    SELECT count(*) FILTER (WHERE choice = 'FOR')::int AS for, count(*) FILTER (WHERE choice = 'AGAINST')::int AS against,
-           count(*) FILTER (WHERE choice = 'ABSTAIN')::int AS abstain
-    FROM vote WHERE ballot_id = b.id
-  ) v
+  CROSS JOIN LATERAL (${TALLY}) v
   WHERE b.id = ${anyOf("$1")}`;
 
 /** Counts the votes, objections and delegations of ballots, in the order of the ids. Returns null for an unknown id. */

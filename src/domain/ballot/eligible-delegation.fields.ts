@@ -3,12 +3,10 @@ import type { Context } from "../../platform/graphql/context.js";
 import { guard } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { canonicalJson } from "../../platform/kernel/json.js";
-import { ruleSetById } from "../conference/conference.loaders.js";
-import { majorityNamed } from "../conference/rule-set.rules.js";
+import { majorityNamed, readRules } from "../conference/rule-set.rules.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Ballot } from "./ballot.entity.js";
 import { nameOf } from "./ballot-terms.js";
-import { countsIn } from "./ballot.loaders.js";
 import { areVotesChangeable, maySeeProof, maySeeTally, visibleTo } from "./ballot.policy.js";
 import { BallotMode, Outlook } from "./ballot.enums.js";
 import { Decision } from "./decision.entity.js";
@@ -27,15 +25,15 @@ export class EligibleDelegationsResolver {
   async outlook(@Root() ballot: Ballot, @Ctx() context: Context): Promise<Outlook | null> {
     if (ballot.closedAt) return null;
     if (ballot.mode === BallotMode.CONSENSUS) return Outlook.OPEN;
-    const { rules } = (await context.load(ruleSetById, ballot.ruleSetId))!;
-    const { tally, turnout } = await countsIn(context, ballot);
+    const { stored, eligible, ...tally } = (await context.load(load.outlookBasisOf, ballot.id))!;
+    const rules = readRules(stored);
     const mayKnow = maySeeTally(await viewerRoleIn(context, ballot.roundTableId), ballot);
     return outlookOf({
       majority: majorityNamed(rules, nameOf(ballot)),
       members: ballot.members,
       tally: mayKnow ? tally : null,
-      eligible: turnout.eligible,
-      admissible: rules.lateAdmission ? Math.max(0, ballot.members - turnout.eligible) : 0,
+      eligible,
+      admissible: rules.lateAdmission ? Math.max(0, ballot.members - eligible) : 0,
       changeable: ballot.mode !== BallotMode.SECRET && areVotesChangeable(ballot, rules),
     });
   }

@@ -1,10 +1,13 @@
 import type { Reader } from "../../platform/database/database.js";
+import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, joinKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
-import { TOOK_PART } from "./ballot-counts.js";
+import type { StoredRules } from "../conference/rule-set.rules.js";
+import { TALLY, TOOK_PART } from "./ballot-counts.js";
 import type { Ballot } from "./ballot.entity.js";
+import type { Tally } from "./majority.rules.js";
 import { rollsOf } from "./proof.js";
 import type { RollLine } from "./proof.rules.js";
 import { BallotEligibility } from "./vote.entity.js";
@@ -16,6 +19,25 @@ export const eligibleDelegationsOf = rowsBy(BallotEligibility, "ballotId", {
 
 /** Single delegations in the list of a ballot; null if a delegation is not on the list. */
 export const eligibilityOf = rowBy(BallotEligibility, ["ballotId", "delegationId"]);
+
+interface OutlookBasis extends Tally {
+  readonly id: string;
+  readonly stored: StoredRules;
+  readonly eligible: number;
+}
+
+const OUTLOOK_BASIS = forEachKey(
+  ["id"],
+  `SELECT b.id, v.for, v.against, v.abstain, (SELECT rules FROM rule_set WHERE id = b.rule_set_id) AS stored,
+          (SELECT count(*)::int FROM ballot_eligibility WHERE ballot_id = b.id) AS eligible
+   FROM ballot b CROSS JOIN LATERAL (${TALLY}) v WHERE b.id = k.id`,
+);
+
+/** What the outlook of each ballot depends on. It is read after every vote, so it does without the costly count of presence. */
+export async function outlookBasisOf(reader: Reader, ballotIds: readonly string[]): Promise<(OutlookBasis | null)[]> {
+  const rows = await reader.read((tx) => queryPrepared<OutlookBasis>(tx, "outlook_basis", OUTLOOK_BASIS, [ballotIds]));
+  return orderByKey(ballotIds, rows, (row) => row.id);
+}
 
 /** The lists whose hash is the `rollHash` of the decisions. */
 export async function provenRoll(reader: Reader, ballotIds: readonly string[]): Promise<RollLine[][]> {

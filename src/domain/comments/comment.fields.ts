@@ -2,9 +2,8 @@ import { Args, Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql"
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
-import { participationById } from "../conference/conference.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
-import { delegationById } from "../conference/delegations/delegation.loaders.js";
+import { delegationById, participationWithDelegation } from "../conference/delegations/delegation.loaders.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
@@ -78,8 +77,8 @@ export class CommentResolver {
 
   @shareable
   @FieldResolver(() => Participation, { description: "The person who posted the comment." })
-  async author(@Root() comment: Comment, @Ctx() context: Context): Promise<Participation> {
-    return (await context.load(participationById, comment.authorId))!;
+  author(@Root() comment: Comment, @Ctx() context: Context): Promise<Participation> {
+    return participationWithDelegation(context, comment.authorId);
   }
 
   @shareable

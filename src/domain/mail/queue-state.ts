@@ -1,4 +1,5 @@
 import type { EntityManager } from "typeorm";
+import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { isFreeSql } from "../../platform/database/retries.js";
 import type { MailPauseReason } from "./mail.enums.js";
 
@@ -55,10 +56,13 @@ export async function readQueue(
 }
 
 export async function readQueueMetrics(tx: EntityManager): Promise<QueueMetrics> {
-  const [metrics]: QueueMetrics[] = await tx.query(
+  const [metrics] = await queryPrepared<QueueMetrics>(
+    tx,
+    "mail_metrics",
     `SELECT count AS "waitingCount",
        CASE WHEN count > 0 THEN greatest(ceil(extract(epoch FROM now() - paused_at)), 0)::int ELSE 0 END AS "pauseSeconds"
      FROM mail_queue, (SELECT count(*)::int FROM mail WHERE next_attempt_at IS NOT NULL) waiting`,
+    [],
   );
   return metrics!;
 }

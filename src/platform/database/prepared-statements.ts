@@ -6,18 +6,19 @@ import type { ColumnMetadata } from "typeorm/metadata/ColumnMetadata.js";
 /**
  * Returns the columns of an entity as an SQL list, without those that are loaded only on request. Prepared statements must
  * not use `*`: they would fail on existing connections after another node has added a column with a migration.
+ * A prefix keeps the columns of two entities in one row apart.
  */
-export function columnsOf(tx: EntityManager, type: new () => object, table: string): string {
+export function columnsOf(tx: EntityManager, type: new () => object, table: string, prefix = ""): string {
   return selectedColumns(tx, type)
-    .map(({ databaseName }) => `${table}.${databaseName}`)
+    .map(({ databaseName }) => `${table}.${databaseName}${prefix && ` AS ${prefix}${databaseName}`}`)
     .join(", ");
 }
 
 /** Creates an entity from a row that was selected with `columnsOf`. */
-export function toEntity<One extends object>(tx: EntityManager, type: new () => One, row: object): One {
+export function toEntity<One extends object>(tx: EntityManager, type: new () => One, row: object, prefix = ""): One {
   const entity = new type() as Record<string, unknown>;
   for (const column of selectedColumns(tx, type)) {
-    const value = (row as Record<string, unknown>)[column.databaseName];
+    const value = (row as Record<string, unknown>)[prefix ? prefix + column.databaseName : column.databaseName];
     entity[column.propertyName] = tx.connection.driver.prepareHydratedValue(value, column);
   }
   return entity as One;

@@ -124,13 +124,22 @@ export class Context {
    * rows, so for data that depends on the viewer, the key must contain the viewer's account (see `joinKey`).
    */
   load<K, V>(batch: Batch<K, V>, key: K): Promise<V> {
+    return loadOnce(this.loaderOf(batch), key);
+  }
+
+  /** Saves `load` a read, if another statement has returned the row as well. */
+  prime<K, V>(batch: Batch<K, V>, key: K, value: V): void {
+    this.loaderOf(batch).prime(key, value);
+  }
+
+  private loaderOf<K, V>(batch: Batch<K, V>): DataLoader<K, V> {
     this.loaders ??= new Map();
     let loader = this.loaders.get(batch) as DataLoader<K, V> | undefined;
     if (!loader) {
       loader = new DataLoader<K, V>((keys) => batch(this.reader, keys), { maxBatchSize: 1000 });
       this.loaders.set(batch, loader as DataLoader<never, unknown>);
     }
-    return loadOnce(loader, key);
+    return loader;
   }
 }
 

@@ -1,7 +1,8 @@
 import type { Reader } from "../../../platform/database/database.js";
 import { columnsOf, forEachKey, queryPrepared, toEntity } from "../../../platform/database/prepared-statements.js";
-import { orderByKey } from "../../../platform/graphql/context.js";
+import { type Context, orderByKey } from "../../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../../platform/graphql/row-loaders.js";
+import { Participation } from "../participation.entity.js";
 import { CredentialDecision } from "./credential-decision.entity.js";
 import { Delegate } from "./delegate.entity.js";
 import { CHAIR_POSITION, Delegation } from "./delegation.entity.js";
@@ -28,7 +29,7 @@ export const delegationsOfConference = rowsBy(Delegation, "conferenceId", {
   orderBy: "position",
 });
 
-/** The delegation of each participant; null if the person belongs to none. Each comment shows that of its author. */
+/** The delegation of each participant; null if the person belongs to none. */
 export async function delegationByParticipation(
   reader: Reader,
   ids: readonly string[],
@@ -43,6 +44,33 @@ export async function delegationByParticipation(
       [ids],
     );
     return orderByKey(ids, rows, (row) => row.participation_id).map((row) => row && toEntity(tx, Delegation, row));
+  });
+}
+
+/** Loads a participant who is usually shown with the delegation, such as the author of a comment, with one statement for both. */
+export async function participationWithDelegation(context: Context, id: string): Promise<Participation> {
+  const [participation, delegation] = (await context.load(participationsWithDelegations, id))!;
+  context.prime(delegationByParticipation, id, delegation);
+  return participation;
+}
+
+async function participationsWithDelegations(
+  reader: Reader,
+  ids: readonly string[],
+): Promise<([Participation, Delegation | null] | null)[]> {
+  return reader.read(async (tx) => {
+    const select = `SELECT ${columnsOf(tx, Participation, "p")}, ${columnsOf(tx, Delegation, "n", "n_")} FROM participation p
+      LEFT JOIN delegation n ON n.id = (SELECT delegation_id FROM delegate WHERE participation_id = k.id AND withdrawn_at IS NULL)
+      WHERE p.id = k.id`;
+    const rows = await queryPrepared<{ id: string; n_id: string | null }>(
+      tx,
+      "people_with_delegations",
+      forEachKey(["id"], select),
+      [ids],
+    );
+    return orderByKey(ids, rows, (row) => row.id).map(
+      (row) => row && [toEntity(tx, Participation, row), row.n_id ? toEntity(tx, Delegation, row, "n_") : null],
+    );
   });
 }
 
