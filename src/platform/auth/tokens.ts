@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { errors, jwtVerify, SignJWT } from "jose";
 import { isUuid } from "../kernel/ids.js";
 import type { Keys } from "./keys.js";
@@ -56,7 +56,7 @@ export class AccessTokens {
    */
   async verifyIssuer(token: string): Promise<TokenClaims | null> {
     if (token.length > 2_000) return null;
-    const digest = createHash("sha256").update(token).digest("base64");
+    const digest = hash("sha256", token, "base64");
     const known = this.verified.get(digest);
     if (known) return known;
     const claims = await this.verifySignature(token);

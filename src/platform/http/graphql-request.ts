@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { finished } from "node:stream";
 import { type ApolloServer, HeaderMap } from "@apollo/server";
@@ -127,6 +128,7 @@ async function principalOf(options: GraphQLRequestOptions, request: IncomingMess
 const rejected = Symbol("rejected");
 /** Stands for a large body whose token has expired. Its request gets status 401. */
 const UNREAD = {};
+const UTF8 = new TextDecoder("utf-8", { fatal: true });
 const DROPPED_BYTES = 8 * LIMITS.signedInPayloadBytes;
 
 /** What is known about the sender of a large body. "unchecked": the token could not be checked. */
@@ -141,6 +143,14 @@ async function readBody(
 ): Promise<unknown> {
   if (request.method !== "POST") return undefined;
   const chunks: Buffer[] = [];
+  // Node reads no more than the stated length, so a small body needs no checks between its chunks.
+  const statedBytes = Number(request.headers["content-length"]);
+  if (statedBytes <= LIMITS.payloadBytes) {
+    size.bytes = statedBytes;
+    request.on("data", (chunk: Buffer) => chunks.push(chunk));
+    await once(request, "end");
+    return parseBody(request, response, chunks);
+  }
   let maximum: number = LIMITS.payloadBytes;
   let verdict: Verdict | null = null;
   for await (const chunk of request as AsyncIterable<Buffer>) {
@@ -163,10 +173,14 @@ async function readBody(
     else sendTooMany(response);
     return rejected;
   }
+  return parseBody(request, response, chunks);
+}
+
+function parseBody(request: IncomingMessage, response: ServerResponse, chunks: readonly Buffer[]): unknown {
   // Apollo rejects requests with other content types.
   if (!/^application\/(json|graphql-response\+json)\b/i.test(request.headers["content-type"] ?? "")) return {};
   try {
-    return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(Buffer.concat(chunks)));
+    return JSON.parse(UTF8.decode(Buffer.concat(chunks)));
   } catch {
     sendJson(response, 400, {
       errors: [{ message: "The request body is not JSON in UTF-8.", extensions: { code: "BAD_REQUEST" } }],

@@ -64,8 +64,8 @@ interface SharedPart {
 /** An earlier statement of the snapshot has failed. Only separate executions can show whose fault it was. */
 const TRANSACTION_ABORTED = "25P02";
 const MAX_REQUESTS = 1_000;
-/** After this many responses, the event loop handles other requests, such as votes. */
-const GROUP_SIZE = 16;
+/** After this many responses, the event loop handles other requests, such as votes. Each group loads its personal rows. */
+const GROUP_SIZE = 48;
 
 /**
  * Answers queries that arrive together from one snapshot of the database. Requests with the same document and variables

@@ -15,6 +15,11 @@ const MAXIMUM_REASON_BYTES = 123;
 /** A ping is sent at every fourth heartbeat. */
 const HEARTBEATS_PER_PING = 4;
 
+/** Clients ping every few seconds, so in a quiet room these are most messages. They are answered without parsing. */
+const PING = Buffer.from('{"type":"ping"}');
+const PONG = Buffer.from('{"type":"pong"}');
+const PONG_FRAME = Buffer.concat([Buffer.from([0x81, PONG.length]), PONG]);
+
 const NO_CALLBACKS: (() => void)[] = [];
 
 /**
@@ -133,11 +138,17 @@ export class Socket implements LiveConnection {
     });
   }
 
+  private sendPong(): void {
+    this.connection.write(PONG_FRAME);
+    this.window.recordSent(PONG.length);
+  }
+
   private listen(listener: (data: string) => Promise<void>): void {
     this.ws.on("message", (data, isBinary) => {
       if (this.ws.readyState !== WebSocket.OPEN) return;
       if (isBinary) return this.close(...CLOSE.badRequest);
       if (!this.takeToken()) return this.close(...CLOSE.tooManyMessages);
+      if (this.canWriteFrames && PING.equals(data as Buffer)) return this.sendPong();
       const large = (data as Buffer).length > LIMITS.payloadBytes ? 1 : 0;
       if (this.largeMessages + large > CONNECTION_LIMITS.largeMessagesPerSocket)
         return this.close(...CLOSE.tooManyLargeMessages);
