@@ -19,6 +19,7 @@ import { stalled } from "./scenarios/stalled.js";
 import { texts } from "./scenarios/texts.js";
 import { trail } from "./scenarios/trail.js";
 import { votes } from "./scenarios/votes.js";
+import { wifi } from "./scenarios/wifi.js";
 import type { Settings } from "./settings.js";
 
 /** All scenarios, in the order in which they run. */
@@ -36,6 +37,7 @@ const SCENARIOS: readonly Scenario[] = [
   plenaryVote,
   comments,
   plenaryLoad,
+  wifi,
   breakouts,
   votes,
   secret,
