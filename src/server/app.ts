@@ -18,7 +18,6 @@ import { packageRoot, packageVersion } from "../platform/package-root.js";
 import { Context, type Principal, type Services } from "../platform/graphql/context.js";
 import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
-import { acceptTogether } from "../platform/http/accept-together.js";
 import { startApollo } from "../platform/http/apollo.js";
 import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { GracefulStop } from "../platform/http/graceful-stop.js";
@@ -97,7 +96,7 @@ export async function createApp(
   const apollo = await startApollo({ ...common, sharedReads: config.sharedReads ? sharedReads : null });
   let isDraining = false;
   const readiness = readinessCheck(database);
-  const server = acceptTogether(createHttpServer(intervals));
+  const server = createHttpServer(intervals);
   const connections = new HttpConnections(server, config.maxSockets);
   const http = new GracefulStop(server, connections);
   const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));

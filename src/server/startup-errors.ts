@@ -7,7 +7,7 @@ import { KeysMissing } from "../platform/auth/keys.js";
 import { DataDirectoryInUse, EmbeddedUnavailable } from "../embedded-postgres/embedded-server.js";
 import { commandLine } from "../platform/package-root.js";
 import { sqlState } from "../platform/database/errors.js";
-import { BACKLOG } from "../platform/http/accept-together.js";
+import { CONNECTION_LIMITS } from "../platform/http/limits.js";
 import { explainSystemError } from "./system-errors.js";
 
 export class PortBusy extends Error {}
@@ -19,7 +19,7 @@ export class PortBusy extends Error {}
 export async function listen(server: Server, config: Pick<Config, "host" | "port">): Promise<string> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) => reject(listenError(error, config)));
-    server.listen(config.port, config.host, BACKLOG, resolve);
+    server.listen(config.port, config.host, CONNECTION_LIMITS.backlog, resolve);
   });
   server.removeAllListeners("error"); // later errors must not reject a promise that has already resolved
   const { port } = server.address() as AddressInfo;

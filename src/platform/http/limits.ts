@@ -7,6 +7,11 @@ export const CONNECTION_LIMITS = {
   largeRequestsPerIdentity: 8,
   /** The same for the messages on one socket. */
   largeMessagesPerSocket: 2,
+  /**
+   * Connections that the system keeps until the server accepts them. When the Wi-Fi of a hall returns, each device opens
+   * several. Beyond Node's default of 511, they would be dropped and tried again only after seconds.
+   */
+  backlog: 4_096,
   headerBytes: 16 * 1024,
   subscriptionsPerSocket: 20,
   /** Before signing in, a socket needs few operations, and each that waits for its turn uses memory. */
