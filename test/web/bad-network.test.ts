@@ -27,6 +27,7 @@ describeInBrowser("pages in a bad network", () => {
     sitting = new Sitting(room, random);
     await sitting.nextItem();
     await sitting.proposeText();
+    await sitting.comment();
     devices = new Devices(environment);
     await devices.open(room.table.demo);
   });
@@ -95,7 +96,6 @@ describeInBrowser("pages in a bad network", () => {
   });
 
   it("equal freshly loaded pages after each burst, and have buttons only beside the words in question", async () => {
-    await burst("no fault", () => sitting.comment());
     await burst("a cut during the download of the drafting screens", async () => {
       await withTrap({ request: "script", fault: "cut" }, "hall", () => sitting.startDrafting());
       await sitting.amend();

@@ -60,6 +60,12 @@ export class Devices {
         await watchButtons(page, (sighting) => void sightings.push(sighting));
       }
     }
+    for (const { page } of this.all)
+      await page
+        .getByText(/title1|Read the text/)
+        .filter({ visible: true })
+        .first()
+        .waitFor();
   }
 
   /** Kills the node and starts another. Returns its port. */
