@@ -99,7 +99,7 @@ async function measure(side: Side, room: Room, plan: Plan, { server, postgres }:
       if (side === "today") screen.follow(text.id);
       else screen.followWithQueries(text.id, room.id, queries);
     await until("has opened the text", screens, ({ live }) => live?.state === "live" && live.cursor !== null);
-    for (const phone of room.phones) queryAfterEvents(phone, room.id, queries);
+    if (side === "baseline") for (const phone of room.phones) queryAfterEvents(phone, room.id, queries);
     const opened = megabytes();
     const cpu = await cpuOf(server, postgres, "rotunda", () => text.negotiate().then(() => queries.finish()));
     const cost = {
@@ -119,7 +119,7 @@ async function measure(side: Side, room: Room, plan: Plan, { server, postgres }:
   }
 }
 
-/** The rest of the delegate page sends these on both sides. */
+/** The delegate page of 0.3.0 sends these too. Today the events have the focus, and say that the title is the same. */
 function queryAfterEvents(phone: Device, id: string, queries: LateQueries): void {
   const loadTitles = queries.after(300, 2_000, () => phone.send("TextTitles", { id, locale: phone.locale }));
   const loadFocus = queries.after(300, 2_000, () => phone.send("FocusedText", { id }));

@@ -1,11 +1,14 @@
 import { beforeAll, expect, it } from "@jest/globals";
-import { openBreakout, postIdea } from "../support/breakout.js";
+import { openBreakout, postIdea, readNode } from "../support/breakout.js";
+import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
+import { eventually } from "../support/eventually.js";
 import { readMetrics } from "../support/metrics.js";
-import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { followRoundTable, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { webOperations } from "../support/operations.js";
 import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
+import { proposeText } from "../support/texts.js";
 
 const server = useServer();
 let conference: TestConference;
@@ -43,4 +46,28 @@ it.each(["Breakout", "StrawPoll"])("answers %s from a shared read, with what eac
   }
   expect((await (await conference.as("head-ca")).send(query, variables)).data).toEqual({ node: null });
   expect((await table.chair.send(query, { ...variables, id: "1" })).data).toEqual({ node: null });
+});
+
+it("lists the ideas that the viewer's delegation has posted and supports, also with hidden names", async () => {
+  const read = (viewer: Client, fields: string) => readNode(viewer, ids["Breakout"]!, "Breakout", fields);
+  const [{ id }] = (await read(table.chair, "ideas { nodes { id } }")).ideas.nodes;
+  const viewers = [table.heads.get("head-zm")!, table.heads.get("head-ke")!, table.chair];
+  expect(await Promise.all(viewers.map((viewer) => read(viewer, "ourIdeaIds supportedIdeaIds")))).toEqual([
+    { ourIdeaIds: [id], supportedIdeaIds: [] },
+    { ourIdeaIds: [], supportedIdeaIds: [id] },
+    { ourIdeaIds: [], supportedIdeaIds: [] },
+  ]);
+});
+
+it("says whether a new version has another title, so that phones load titles only then", async () => {
+  const head = table.heads.get("head-zm")!;
+  const { id } = await proposeText(head, table.agendaItemId, "First");
+  const watch = await followRoundTable(head, table.id, "... on RecommendationRevisedEvent { hasNewTitle }");
+  for (const [index, title] of ["First", "Second"].entries()) {
+    const input = { recommendationId: id, expectedVersion: index + 1, title, text: `${title} words.` };
+    await expectSuccess(head.mutate("reviseRecommendation", input));
+  }
+  const seen = () => watch.messages.flatMap(({ data }) => data.roundTableEvents.hasNewTitle ?? []);
+  await eventually(() => seen().length === 2);
+  expect(seen()).toEqual([false, true]);
 });

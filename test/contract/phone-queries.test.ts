@@ -30,8 +30,6 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   OwnNotices: "One person opens the notices.",
   WritingDraft: "One person opens a draft.",
   ReadText: "One person types a text.",
-  Breakout: "Only the two marks of the viewer's delegation on each idea are repeated.",
-  BreakoutIdeas: "As for Breakout.",
 };
 
 const isOtherPage = (file: string): boolean => /^pages\/(?!delegate\/|round-table-page)/.test(file);

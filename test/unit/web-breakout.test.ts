@@ -26,9 +26,10 @@ const topic = (id: string, title = id): any => ({ id, titles: [{ locale: "EN", t
 const ranking = (id: string, more: object = {}): any => ({ id, isOpen: true, answerCount: 0, result: null, ...more });
 const settings = { isOpen: true, hidesNames: false, AR: null, EN: null, ES: null, FR: null };
 
-const loaded = breakoutOf({ id: "b", ...settings, topics: [topic("A"), topic("B")], ranking: null } as any, [
-  idea("1", "A", { isOurs: true }),
-  idea("2", "A", { isSupportedByUs: true }),
+const own = { ourIdeaIds: ["1"], supportedIdeaIds: ["2"] };
+const loaded = breakoutOf({ id: "b", ...settings, ...own, topics: [topic("A"), topic("B")], ranking: null } as any, [
+  idea("1", "A"),
+  idea("2", "A"),
   idea("3", "B"),
   idea("4"),
 ]);

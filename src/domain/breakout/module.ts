@@ -20,6 +20,7 @@ import { Idea, IdeaSupport, IdeaWording } from "./idea.entity.js";
 import { AnswerPartIdeasResolver, IdeaResolver } from "./idea.fields.js";
 import { IdeaMutations } from "./idea.mutations.js";
 import { IdeaService } from "./idea.service.js";
+import { OwnIdeasResolver } from "./own-ideas.fields.js";
 import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityReportService } from "./priority-report.service.js";
 import * as tableEvents from "./priority-table.events.js";
@@ -67,6 +68,7 @@ export const breakoutModule: DomainModule = {
       new RankingMutations(new RankingService(transactions), new PriorityReportService(transactions)),
       new PriorityTableMutations(new PriorityTableService(transactions)),
       new IdeaReadingMutations(new IdeaReadingService(transactions)),
+      new OwnIdeasResolver(),
       new UnreadIdeasResolver(),
       new AgendaItemUnreadResolver(),
       new AgendaItemBreakoutResolver(),

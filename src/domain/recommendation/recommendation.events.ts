@@ -9,7 +9,7 @@ import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { eventInterface, RoundTableEvent, roundTableEvent } from "../round-table/round-table-event.js";
 import { agendaItemById } from "../round-table/round-table.loaders.js";
 import { Recommendation } from "./recommendation.entity.js";
-import { recommendationById } from "./recommendation.loaders.js";
+import { recommendationById, versionsOf } from "./recommendation.loaders.js";
 
 @eventInterface(
   "An event about a recommendation. Its amendments, comments and ballots have events of their own, and so has its removal.",
@@ -46,7 +46,18 @@ export class RecommendationDraftedEvent extends RecommendationEvent {}
 export class RecommendationProposedEvent extends RecommendationEvent {}
 
 @roundTableEvent("RECOMMENDATION_REVISED", actorForEveryone, "A recommendation has a new version.")
-export class RecommendationRevisedEvent extends VersionEvent {}
+export class RecommendationRevisedEvent extends VersionEvent {
+  @Field(() => Boolean, {
+    description:
+      "Whether the title differs from that of the previous version. If not, its translations are unchanged too.",
+  })
+  async hasNewTitle(@Ctx() context: Context): Promise<boolean> {
+    const { recommendationId, version } = this.payload;
+    const versions = await context.load(versionsOf, recommendationId);
+    const titleOf = (wanted: number): string | undefined => versions.find(({ number }) => number === wanted)?.title;
+    return titleOf(version) !== titleOf(version - 1);
+  }
+}
 
 @roundTableEvent("REFERENCES_CORRECTED", actorForEveryone, "The chair corrected the numbers of references in a text.")
 export class ReferencesCorrectedEvent extends VersionEvent {}

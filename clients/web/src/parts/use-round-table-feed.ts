@@ -9,9 +9,10 @@ import { locale } from "../messages/messages.js";
 import { useApp } from "./app-context.js";
 
 /** Events do not contain translated titles, because they are the same for all languages. */
-const changesTitles = ofType(/^(Recommendation(Revised|Received)|TranslationFiled)Event/);
+const changesTitles = (event: RoundTableEvent): boolean =>
+  "hasNewTitle" in event ? event.hasNewTitle : /^(RecommendationReceived|TranslationFiled)Event/.test(event.__typename);
 const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
-const changesFocus = ofType(/^(ParagraphFocused|FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
+const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
 
 /** Follows a round table while the component is mounted. Returns null on the first render. */
 export function useRoundTableFeed(

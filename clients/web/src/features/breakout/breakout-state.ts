@@ -69,8 +69,8 @@ export function breakoutOf(loaded: LoadedBreakout, ideas: readonly LoadedIdea[])
     topics,
     removed: new Map(),
     ranking,
-    ours: new Set(ideas.filter(({ isOurs }) => isOurs).map((idea) => idea.id)),
-    supported: new Set(ideas.filter(({ isSupportedByUs }) => isSupportedByUs).map((idea) => idea.id)),
+    ours: new Set(loaded.ourIdeaIds),
+    supported: new Set(loaded.supportedIdeaIds),
     answer: ranking && topicIds ? { rankingId: ranking.id, topicIds } : null,
   };
 }
