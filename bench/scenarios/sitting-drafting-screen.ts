@@ -18,7 +18,7 @@ const LIVE_TEXT = print(
     Field: ({ name }: FieldNode) => (name.value === "__typename" ? null : undefined),
   }),
 );
-const FRESH_TEXT = LIVE_TEXT.replace("subscription", "query").replace("liveRecommendation", "$&: recommendation");
+const FRESH_TEXT = LIVE_TEXT.replace("subscription", "query").replace("liveRecommendation", "recommendation");
 
 const RETRY_MS = 3_000;
 const MAX_REFUSALS = 5_000;

@@ -121,5 +121,5 @@ it("the drafting screen loads with the most open changes", async () => {
   expect((await tryToAmend(table.heads.get("head-zm")!, adding())).message).toContain("300 amendments that are open");
   const watch = table.chair.subscribe(webOperations.get("LiveText")!, { id: text.id, locale: "EN" });
   await watch.until(1);
-  expect(watch.messages[0]!.data.liveRecommendation.votingOrder).toHaveLength(300);
+  expect(watch.messages[0]!.data.text.votingOrder).toHaveLength(300);
 }, 120_000);

@@ -50,14 +50,14 @@ export function followText(
     subscribe: overGraphqlWs(sockets),
     query: LIVE_TEXT,
     variables,
-    onEvent: ({ data }) => results.push(data.liveRecommendation),
+    onEvent: ({ data }) => results.push(data.text),
   });
   const query = LIVE_TEXT.replace("subscription", "query").replace("liveRecommendation", "recommendation");
   return {
     results,
     payloads,
     async expectCurrent() {
-      const fresh = (await client.send(query, variables)).data.recommendation;
+      const fresh = (await client.send(query, variables)).data.text;
       // The assertion shows the difference.
       await eventually(() => JSON.stringify(results.at(-1)) === JSON.stringify(fresh), 15_000).catch(() => undefined);
       expect(results.at(-1)).toEqual(fresh);

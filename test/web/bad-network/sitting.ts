@@ -131,7 +131,8 @@ export class Sitting {
     if (this.random.maybe()) return;
     const pollId = await openPoll(demo.chair, id);
     this.endings.push(() => this.asChair("closePoll", { pollId }));
-    await this.some((country) => this.table.asDelegate(country, "answerPoll", { pollId, choices: [1] }));
+    // Not the people at the pages: no event tells them of an answer that they gave on another device.
+    for (const country of ["ke", "ml"]) await this.table.asDelegate(country, "answerPoll", { pollId, choices: [1] });
   }
 
   private async asChair(name: string, input: object, fields?: string): Promise<any> {

@@ -20,9 +20,13 @@ export class Store<Data, Event = Data> extends LiveStore<Data, Event, DocumentNo
   };
 }
 
+/** Above the keys of urql, which are 32-bit hashes. */
+let lastKey = 2 ** 33;
+
 /**
  * Sends the query of a store. Returns the data as the server has sent it, because the cache may have the cursor of another
- * query. It has a key of its own: urql would answer it with a query that was sent earlier and is still running.
+ * query. Each has a new key: urql would answer it with one that is still running, and Graphcache would lift the layer of
+ * the last response above newer events.
  */
 export function ask<Data, Variables extends AnyVariables>(
   client: Client,
@@ -34,7 +38,7 @@ export function ask<Data, Variables extends AnyVariables>(
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const { unsubscribe } = client
-      .executeQuery({ ...request, key: request.key + 2 ** 33 }, { requestPolicy: "network-only", isOfStore: true })
+      .executeQuery({ ...request, key: (lastKey += 1) }, { requestPolicy: "network-only", isOfStore: true })
       .subscribe(({ data, error, extensions, stale }) => {
         const response = (extensions?.["response"] ?? (stale ? null : data)) as Data | null;
         if (!error && !response) return;

@@ -7,7 +7,7 @@ import { locale } from "../../messages/messages.js";
 
 export type Text = NonNullable<DelegateTextQuery["recommendation"]>;
 
-export function useText(id: string) {
+export function useText(id: string, pause = false) {
   return useRoundTableQuery(
     DelegateTextDocument,
     { id, locale: locale() },
@@ -16,6 +16,7 @@ export function useText(id: string) {
       changedBy: (event) =>
         isOfDraftingGroup(event) ||
         (textIdOf(event) === id && !("ballot" in event && "amendment" in event.ballot && !event.ballot.amendment)),
+      pause,
       spread: LONG_SPREAD,
     },
   );

@@ -1,6 +1,6 @@
 import type { LiveTextSubscription, Stance } from "../../api/generated/types.js";
 
-export type Text = LiveTextSubscription["liveRecommendation"];
+export type Text = LiveTextSubscription["text"];
 export type Amendment = Text["votingOrder"][number]["amendment"];
 export type Bracketed = Text["negotiatingText"]["title"];
 

@@ -1,17 +1,19 @@
-import { useId, useRef, useState } from "react";
+import { createContext, use, useId, useRef, useState } from "react";
 import { DraftingTakePositionDocument } from "../../api/generated/drafting.js";
 import type { Stance } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
-import { useStore } from "../../parts/use-store.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { type TextStore, untilShown } from "./use-drafting.js";
 import { stanceOf } from "./drafting-state.js";
 import { headingOf } from "./labels.js";
 import type { Change } from "./outline.js";
+
+/** Whether all words on the page are those on which a position would be taken. */
+export const HasCurrentWords = createContext(false);
 
 interface ChangeRowProps {
   readonly change: Change;
@@ -24,7 +26,7 @@ export function ChangeRow({ change, store, viewer }: ChangeRowProps) {
   const { supporterIds, opponentIds } = change.amendment;
   const { words, note } = headingOf(change);
   const { recorded, isSending, problem, tap } = usePosition(change, store, viewer.delegation.id);
-  const { isCurrent } = useStore(store);
+  const isCurrent = use(HasCurrentWords);
   const heading = useId();
   const support = t("drafting.count.SUPPORT", { count: supporterIds.length });
   const opposition =

@@ -13,6 +13,7 @@ import { Brackets, PassageState, progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
 import { numberIn } from "./labels.js";
 import { type Outline, wordingOf } from "./outline.js";
+import { HasCurrentWords } from "./phone-change.js";
 import { PassageView } from "./phone-passage.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
 
@@ -21,12 +22,16 @@ interface PhoneProps {
   readonly viewer: Viewer;
   /** The last ballot on the item. */
   readonly ballotId: string | undefined;
+  /** The text that a wide screen shows next to this. */
+  readonly besideId: string | undefined;
   readonly cardOf: (ballotId: string) => ReactNode;
 }
 
 /** The delegate page while the room goes through a text. The result of a ballot stays for a moment before it. */
-export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
-  const { outline, error, store } = useDrafting(id);
+export default function Phone({ id, viewer, ballotId, besideId, cardOf }: PhoneProps) {
+  const { outline, error, isCurrent, store } = useDrafting(id);
+  const beside = useText(id, besideId !== id).data?.recommendation?.currentVersion.number;
+  const isBesideSame = !besideId || (besideId === id && (!beside || beside === outline?.text.currentVersion.number));
   const [showsResult, leaveResult] = useFreshResult(ballotId);
   const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });
   useEffect(() => void (said && announce("say-politely", said)), [said]);
@@ -43,7 +48,9 @@ export default function Phone({ id, viewer, ballotId, cardOf }: PhoneProps) {
       {(!outline || error) && <Loading error={error} retry={store.reload} />}
       {outline && (
         <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
-          <Reading outline={outline} store={store} viewer={viewer} />
+          <HasCurrentWords value={isCurrent && isBesideSame}>
+            <Reading outline={outline} store={store} viewer={viewer} />
+          </HasCurrentWords>
         </TextDiscussion>
       )}
     </>

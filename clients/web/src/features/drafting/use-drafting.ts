@@ -15,6 +15,7 @@ export interface LiveText {
   /** Undefined until the text has loaded. */
   readonly outline: Outline | undefined;
   readonly error: CombinedError | undefined;
+  readonly isCurrent: boolean;
   readonly store: TextStore;
 }
 
@@ -29,9 +30,9 @@ export function useDrafting(id: string): LiveText {
       new Store({ subscription: { subscribe, query: LiveTextDocument, variables: { id, locale: locale() } } }),
     [subscribe, id],
   );
-  const { data, error } = useStore(store);
-  const outline = useMemo(() => data && outlineOf(draftingOf(data.liveRecommendation)), [data]);
-  return { outline, error, store };
+  const { data, error, isCurrent = false } = useStore(store);
+  const outline = useMemo(() => data && outlineOf(draftingOf(data.text)), [data]);
+  return { outline, error, isCurrent, store };
 }
 
 /**
@@ -45,7 +46,7 @@ export function untilShown(store: TextStore, isShown: (drafting: Drafting) => bo
       unwatch();
       resolve();
     };
-    const check = (): void => void (isShown(draftingOf(store.getState().data!.liveRecommendation)) && end());
+    const check = (): void => void (isShown(draftingOf(store.getState().data!.text)) && end());
     const timer = setTimeout(() => (end(), store.reload()), PATIENCE);
     const unwatch = store.watch(() => queueMicrotask(check));
     check();

@@ -5,6 +5,7 @@ import type { Api } from "../../live/client.js";
 import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
+import { useReturn } from "../../parts/use-return.js";
 import { useStore } from "../../parts/use-store.js";
 import {
   type Change,
@@ -38,6 +39,8 @@ export function usePresentation(id: string, spread = 0): LivePresentation {
     [feed, store],
   );
   const { data, error } = useStore(store);
+  // No event tells of an answer that the user has given on another device.
+  useReturn(data?.polls.some(({ state }) => state === "OPEN") ? store.reload : null);
   return { presentation: data, error, refetch: store.reload, change: store.change };
 }
 

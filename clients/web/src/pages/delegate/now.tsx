@@ -75,7 +75,7 @@ export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
       {drafted && (
         <ErrorBoundary key={drafted.id}>
           <Suspense fallback={<p>{t("page.loading")}</p>}>
-            <Drafting id={drafted.id} viewer={viewer} ballotId={ballots[0]} cardOf={cardOf} />
+            <Drafting id={drafted.id} viewer={viewer} ballotId={ballots[0]} besideId={besideId} cardOf={cardOf} />
           </Suspense>
         </ErrorBoundary>
       )}
