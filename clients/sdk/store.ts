@@ -36,6 +36,8 @@ export class LiveStore<Data, Event = Data, Query = string> {
   private updateTimer: ReturnType<typeof setTimeout> | undefined;
   private lateTimer: ReturnType<typeof setTimeout> | undefined;
   private isLate = false;
+  /** How often the subscription has failed since its last good message. */
+  private refusals = 0;
 
   constructor(private readonly options: StoreOptions<Data, Event, Query>) {
     const { load, initial, subscription, parent } = options;
@@ -167,6 +169,7 @@ export class LiveStore<Data, Event = Data, Query = string> {
   }
 
   private noteMessage({ data, errors }: LiveEvent<Event>): void {
+    if (errors.length === 0) this.refusals = 0;
     if (!this.options.load) {
       if (!data || errors.length > 0) return this.startAgainLater(problemOf(errors));
       this.isConnected = this.live?.state !== "connecting";
@@ -203,7 +206,8 @@ export class LiveStore<Data, Event = Data, Query = string> {
 
   private startAgainLater(problem: Problem | null): void {
     this.unfollow();
-    this.loader.plan(jitter(AFTER_REFUSAL, 1));
+    this.refusals += 1;
+    this.loader.plan((problem?.retryAfter ?? 0) + jitter(AFTER_REFUSAL, this.refusals));
     this.set({ problem, connection: "connecting" });
   }
 

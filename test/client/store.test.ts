@@ -139,6 +139,17 @@ describe("a store with a query and events", () => {
     expect(state()).toMatchObject({ data: "ab", isCurrent: true, isBehind: false });
   });
 
+  it("waits longer after each refusal of its subscription", async () => {
+    jest.spyOn(Math, "random").mockReturnValue(1);
+    const { respond, end, queries } = follow();
+    for (const pause of [10_000, 20_000, 40_000, 60_000]) {
+      await respond("a");
+      await end("LIMIT_EXCEEDED");
+      await pass(pause);
+      expect(queries.at(-1).at - queries.at(-2).at).toBe(pause);
+    }
+  });
+
   it("loads again after an event that the server could not read", async () => {
     const { respond, send, queries } = follow();
     await respond("a");

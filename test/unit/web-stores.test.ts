@@ -2,7 +2,19 @@ import { setTimeout as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { Client, gql, subscriptionExchange } from "urql";
 import { createCache } from "../../clients/web/src/live/cache.js";
-import { ask } from "../../clients/web/src/live/stores.js";
+import { ask, reloadEndedStores, Store } from "../../clients/web/src/live/stores.js";
+
+it("starts the stores again that have ended with the admission", async () => {
+  const results = [null, { data: "back" }];
+  const store = new Store<string>({ load: async () => results.shift()! });
+  const stop = store.watch();
+  await turn();
+  expect(store.getState().ended).toBe("NOT_FOUND");
+  reloadEndedStores();
+  await turn();
+  expect(store.getState()).toMatchObject({ data: "back", isCurrent: true });
+  stop();
+});
 
 it("keeps the newest event when a query is repeated while another one hangs", async () => {
   const answer: Record<string, (data: any) => void> = {};

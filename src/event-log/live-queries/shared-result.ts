@@ -41,10 +41,10 @@ export class SharedResult {
     const { data, errors } = await execute({ schema, document, variableValues, contextValue });
     if (errors) throw causeOf(errors);
     const json = JSON.stringify(data![selection.rootKey]);
-    requireSmall(json);
     const fields = { ...this.fields, ...(JSON.parse(json) as Fields) };
     const patch = this.revision > 0 ? diff(this.fields, fields, `/${selection.rootKey}`) : null;
     if (patch?.length === 0) return;
+    requireSmall(JSON.stringify(fields));
     this.revision += 1;
     this.fields = fields;
     this.encoded = null;

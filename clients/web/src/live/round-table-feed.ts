@@ -8,7 +8,7 @@ import type { Locale, RecommendationFilter, RoundTableEventsSubscription } from 
 import { locale } from "../messages/messages.js";
 import { type Phase, watchConnection } from "./connection.js";
 import type { RoundTableEvent } from "./event-subjects.js";
-import { ask, errorOf, Store } from "./stores.js";
+import { ask, errorOf, reloadEndedStores, Store } from "./stores.js";
 import { UPDATE_INTERVAL } from "./throttle.js";
 
 export type RoundTableVariables = { id: string; locale: Locale; texts?: RecommendationFilter };
@@ -114,6 +114,7 @@ export class RoundTableFeed {
   /** Loads the round table now, also after the subscription has ended: the viewer may be admitted again. */
   restart(): void {
     this.store.reload();
+    reloadEndedStores();
   }
 
   /** Loads a part of the main query again after the events that change it, until the feed stops. */
@@ -139,7 +140,9 @@ export class RoundTableFeed {
     const store: Store<null, unknown> = new Store({
       subscription: { subscribe: this.api.subscribe, query, variables: { roundTableId: this.roundTableId } },
       load: async () => {
-        if (store.getState().loadCount === 0) return { data: null, cursor: this.state.cursor! };
+        const { loadCount, problem, connection } = store.getState();
+        const wasRefused = problem !== null && connection !== "reloading";
+        if (loadCount === 0 || wasRefused) return { data: null, cursor: this.state.cursor! };
         this.store.invalidate();
         throw new Error("Events were missed, so all queries must be repeated.");
       },

@@ -13,11 +13,20 @@ export class Store<Data, Event = Data> extends LiveStore<Data, Event, DocumentNo
       note();
       listener?.(this.getState());
     });
+    watched.set(note, this);
     return () => {
+      watched.delete(note);
       unsubscribe();
       note();
     };
   };
+}
+
+const watched = new Map<unknown, Pick<Store<unknown>, "getState" | "reload">>();
+
+/** Starts the stores of the page again that have ended, for example with the admission. */
+export function reloadEndedStores(): void {
+  for (const store of watched.values()) if (store.getState().ended) store.reload();
 }
 
 /** Above the keys of urql, which are 32-bit hashes. */

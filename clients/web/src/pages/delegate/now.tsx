@@ -74,6 +74,7 @@ export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
       {!drafted && ballots.map(cardOf)}
       {drafted && (
         <ErrorBoundary key={drafted.id}>
+          {besideId && besideId !== drafted.id && <OpenText onClick={() => read(drafted.id)} />}
           <Suspense fallback={<p>{t("page.loading")}</p>}>
             <Drafting id={drafted.id} viewer={viewer} ballotId={ballots[0]} besideId={besideId} cardOf={cardOf} />
           </Suspense>
@@ -120,6 +121,12 @@ export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
     </>
   );
 }
+
+const OpenText = ({ onClick }: { readonly onClick: () => void }) => (
+  <button type="button" className="button is-wide" onClick={onClick}>
+    {t("delegate.text.openForPosition")}
+  </button>
+);
 
 /** Returns the last ballot with an announced result, also of an earlier item, and the title of its text. */
 function lastResult({ agendaItems }: Viewer["roundTable"]) {

@@ -48,7 +48,8 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         {data && !error ? <p>{t("refusal.NOT_FOUND")}</p> : <Loading error={error} retry={refetch} />}
       </div>
     );
-  if (amended)
+  // What the user has typed is stored, and returns with the form.
+  if (amended && !isOld)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
         <AmendmentForm
@@ -62,7 +63,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         />
       </Suspense>
     );
-  if (isRevising)
+  if (isRevising && !isOld)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
         <RevisedText

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
+import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import type { Tab } from "./types.js";
@@ -18,7 +19,7 @@ const readings = new Map<string, Reading>();
 
 /**
  * Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. The choice of a
- * text ends when the chair takes up another item or opens a vote, unless the user is writing about that text.
+ * text ends when the chair takes up another item or text, unless the user is writing about that text.
  */
 export function useReading(roundTable: RoundTable, linkedText: string | undefined) {
   const item = currentItem(roundTable);
@@ -44,14 +45,14 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     keep({ tab, text, itemId });
     scrollTo(0, 0);
   };
-  const votedId = votedTexts(roundTable)[0]?.id;
-  const lastVotedId = useRef(votedId);
+  const decidedId = (votedTexts(roundTable)[0] ?? focusedText(roundTable))?.id;
+  const lastDecidedId = useRef(decidedId);
   useEffect(() => {
     const { tab, text } = reading;
-    const hasOpened = votedId !== undefined && votedId !== lastVotedId.current;
-    lastVotedId.current = votedId;
+    const hasOpened = decidedId !== undefined && decidedId !== lastDecidedId.current;
+    lastDecidedId.current = decidedId;
     if (!item || !text || (reading.itemId === itemId && !hasOpened)) return;
-    const isDiscussed = hasOpened ? text === votedId : item.recommendations.some(({ id }) => id === text);
+    const isDiscussed = hasOpened ? text === decidedId : item.recommendations.some(({ id }) => id === text);
     const stays = isDiscussed || text === editedText || isWriting(commentDraft(text));
     keep({ tab, text: stays ? text : null, itemId });
   });
