@@ -139,10 +139,10 @@ export class RoundTableFeed {
   followAlso(query: DocumentNode): () => void {
     const store: Store<null, unknown> = new Store({
       subscription: { subscribe: this.api.subscribe, query, variables: { roundTableId: this.roundTableId } },
-      load: async () => {
+      load: () => {
         const { loadCount, problem, connection } = store.getState();
         const wasRefused = problem !== null && connection !== "reloading";
-        if (loadCount === 0 || wasRefused) return { data: null, cursor: this.state.cursor! };
+        if (loadCount === 0 || wasRefused) return Promise.resolve({ data: null, cursor: this.state.cursor! });
         this.store.invalidate();
         throw new Error("Events were missed, so all queries must be repeated.");
       },

@@ -46,7 +46,8 @@ export function ask<Data, Variables extends AnyVariables>(
   const request = createRequest(query, variables);
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
-    const { unsubscribe } = client
+    const unsubscribe = (): void => running.unsubscribe();
+    const running = client
       .executeQuery({ ...request, key: (lastKey += 1) }, { requestPolicy: "network-only", isOfStore: true })
       .subscribe(({ data, error, extensions, stale }) => {
         const response = (extensions?.["response"] ?? (stale ? null : data)) as Data | null;

@@ -90,11 +90,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   };
   return (
     <Discussion textId={id} version={text.currentVersion} roundTable={viewer.roundTable} user={user}>
-      {isOld && (
-        <p className="panel" role="status">
-          {t("delegate.text.awaited")}
-        </p>
-      )}
+      {isOld && <AwaitedWords />}
       <News amendments={text.amendments} delegationId={viewer.delegation.id} />
       <article className="panel stack" aria-labelledby="text-title" hidden={isOld}>
         <h2 id="text-title" dir="auto">
@@ -128,6 +124,12 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
     </Discussion>
   );
 }
+
+const AwaitedWords = () => (
+  <p className="panel" role="status">
+    {t("delegate.text.awaited")}
+  </p>
+);
 
 /** Returns whether an open ballot is on another version of the text, or on other words of an amendment, than the page has. */
 function useDiffersFromVote(text: Text | null | undefined, { roundTable }: Viewer): boolean {
