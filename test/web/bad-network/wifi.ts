@@ -2,7 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SeededRandom } from "../../support/seeded-random.js";
 import type { Network } from "../network.js";
 
-const REQUESTS = { query: /"query":"query (?!WebServerTime)(\w+)/, script: /^GET \S*\/(\S+\.js)[ ?]/m };
+/** A document can begin with its fragments. */
+const REQUESTS = { query: /(?:"query":"|\\n)query (?!WebServerTime)(\w+)/, script: /^GET \S*\/(\S+\.js)[ ?]/m };
 const CUT_MS = 2_000;
 
 /** What happens to the next request of a kind. */
