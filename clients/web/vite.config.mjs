@@ -65,9 +65,8 @@ const codeSplitting = {
     { name: "shell", tags: ["$initial"], test: (id) => !/(main\.tsx|\.html|\.css)$/.test(id) },
     {
       name: "signed-in",
-      test: /\/(signed-in|lazy-notices|parts\/(names|action|use-query|use-now|use-text-link))\.tsx?$/,
+      test: /\/(signed-in|lazy-notices|parts\/(names|action|use-query|use-now|use-text-link|use-round-table-\w+|use-store|countdown|ballot\/majority-label))\.tsx?$/,
     },
-    { name: "feed", test: /\/parts\/(use-round-table-\w+|use-store|countdown|ballot\/majority-label)\.tsx?$/ },
     { name: "controls", test: /\/parts\/(problem|loading|use-draft|use-held|status-strip)\.tsx?$/ },
     {
       name: "matter",

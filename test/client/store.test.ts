@@ -23,7 +23,7 @@ function follow(options: object = {}) {
   const store = new LiveStore<string, string>({
     load: (signal, extend) =>
       new Promise((resolve, reject) => queries.push({ signal, extend, resolve, reject, at: Date.now() })),
-    subscription: { subscribe, query: "" },
+    subscription: { subscribe, query: "subscription ($after: String)" },
     apply: (data, events) => [...new Set([...data, ...events])].join("").replace("?", ""),
     needsLoad: (event) => event === "?",
     ...options,
@@ -169,6 +169,11 @@ describe("a store with a query and events", () => {
     expect(state()).toMatchObject({ data: "b", ended: null, isCurrent: true });
   });
 
+  it("refuses options with which it would lose events", () => {
+    expect(() => follow({ load: undefined })).toThrow("needs load");
+    expect(() => follow({ subscription: { query: "subscription { x }" } })).toThrow("needs $after");
+  });
+
   it("names a missing cursor", async () => {
     const { respond, state } = follow();
     await respond("a", "");
@@ -204,7 +209,7 @@ it("a store takes the events of its parent, also without listeners, and loads wh
 });
 
 it("a store of states is current only from the first message of each connection", async () => {
-  const { send, state, subscriptions } = follow({ load: undefined });
+  const { send, state, subscriptions } = follow({ load: undefined, apply: undefined });
   await pass();
   await send("old words");
   expect(state()).toMatchObject({ data: "old words", isCurrent: true });
