@@ -1,4 +1,4 @@
-import { setTimeout as nextTurn } from "node:timers/promises";
+import { setImmediate as nextLoop, setTimeout as nextTurn } from "node:timers/promises";
 import { describe, expect, it, jest } from "@jest/globals";
 import {
   Client,
@@ -9,6 +9,7 @@ import {
   type TypedDocumentNode,
 } from "urql";
 import { createCache } from "../../clients/web/src/live/cache.js";
+import { ask } from "../../clients/web/src/live/stores.js";
 import { CommentsOfTextDocument, CommentsPostDocument } from "../../clients/web/src/api/generated/comments.js";
 import { RoundTableEventsDocument } from "../../clients/web/src/api/generated/events.js";
 
@@ -174,6 +175,40 @@ describe("a late response", () => {
     expect(delivered).toHaveLength(2);
   });
 
+  it("does not let a repeated query bring back an event that its last response had", async () => {
+    const { load, send, receive, read } = createTestClient();
+    const texts = { item: { __typename: "AgendaItem", id: "i1", recommendations: [] } };
+    await load(SEAT, { node: seat(true) });
+    const answerSlow = await send(SLOW);
+    const answer = await send(TEXTS);
+    receive(checkedOut);
+    await answer(texts);
+    receive({ __typename: "DelegateCheckedInEvent", seat: seat(true) });
+    await load(TEXTS, texts);
+    await answerSlow({ viewer: { __typename: "Viewer", id: "v1" } });
+    expect(read(SEAT).node.isPresent).toBe(true);
+  });
+
+  it("to a comment list does not hide newer comments while that query is repeated", async () => {
+    const { load, send, receive, comments } = createTestClient();
+    await send(SLOW);
+    await load(CommentsOfTextDocument, page(["c1"]), { id: "r1", after: null });
+    for (const id of ["c2", "c3"]) receive(posted(id));
+    await send(CommentsOfTextDocument, { id: "r1", after: null });
+    receive(posted("c4"));
+    expect(comments()).toEqual(["c1", "c2", "c3", "c4"]);
+  });
+
+  it("adds a missed comment, although an event has extended the old list", async () => {
+    const { load, send, receive, comments } = createTestClient();
+    await load(CommentsOfTextDocument, page(["c1"]), { id: "r1", after: null });
+    const answer = await send(CommentsOfTextDocument, { id: "r1", after: null });
+    await load(SEAT, { node: seat(true) });
+    receive(posted("c3"));
+    await answer(page(["c1", "c2"]));
+    expect(comments()).toEqual(["c1", "c2", "c3"]);
+  });
+
   it.each([
     ["lacks", ["c1"]],
     ["has", ["c1", "c2"]],
@@ -185,6 +220,43 @@ describe("a late response", () => {
     await answer(page(ids));
     expect(comments()).toEqual(["c1", "c2", "c3"]);
   });
+});
+
+it.each([1, 2, 3])("ends with the state of the server in any order of events and responses (seed %i)", async (seed) => {
+  const below = (limit: number): number => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+  for (let round = 0; round < 25; round += 1) {
+    const { client, load, waiting, receive, read, comments } = createTestClient();
+    const variables = { id: "r1", after: null };
+    await load(CommentsOfTextDocument, page([]), variables);
+    await load(SEAT, { node: seat(true) });
+    const server = { ids: ["missed"], isPresent: true };
+    const queries = [
+      [CommentsOfTextDocument, () => page(server.ids)],
+      [SEAT, () => ({ node: seat(server.isPresent) })],
+      [SLOW, () => ({ viewer: { __typename: "Viewer", id: "v1" } })],
+    ] as const;
+    // Keys 0 to 2 are those of urql, which repeat. The others stand for stores.
+    const running = new Map<number, () => void>();
+    const sendOrAnswer = async (key: number): Promise<void> => {
+      running.get(key)?.();
+      if (running.delete(key)) return nextLoop();
+      const [document, result] = queries[key % 3]!;
+      if (key < 3) void client.query(document, variables, { requestPolicy: "network-only" }).toPromise();
+      else void ask(client, document, variables, new AbortController().signal);
+      await nextLoop();
+      const [request, data] = [waiting.splice(1)[0]!, result()];
+      running.set(key, () => request.answer(data));
+    };
+    await sendOrAnswer(3);
+    for (let step = 0; step < 20; step += 1) {
+      const choice = below(9);
+      if (choice < 6) await sendOrAnswer(choice);
+      else if (choice < 8) receive(posted(server.ids[server.ids.push(`c${step}`) - 1]!));
+      else receive({ ...checkedOut, seat: seat((server.isPresent = !server.isPresent)) });
+    }
+    while (running.size > 0) await sendOrAnswer([...running.keys()][below(running.size)]!);
+    expect({ round, ids: comments(), isPresent: read(SEAT).node.isPresent }).toEqual({ round, ...server });
+  }
 });
 
 describe("a query that the response to another query makes incomplete", () => {

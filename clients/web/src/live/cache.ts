@@ -1,8 +1,9 @@
-import { cacheExchange, type Data, type UpdateResolver } from "@urql/exchange-graphcache";
+import { type Cache, cacheExchange, type Data, type UpdateResolver } from "@urql/exchange-graphcache";
 import type { Exchange } from "urql";
 import { addComment, applyEvent } from "./apply-event.js";
 import { endingDroppedQueries } from "./dropped-queries.js";
 import { keepingNewerResults, writeNewerResults } from "./late-responses.js";
+import { keepingLayersInOrder } from "./layers.js";
 import type { RoundTableEvent } from "./event-subjects.js";
 import { KEYLESS, POSSIBLE_TYPES } from "../api/generated/types.js";
 
@@ -10,9 +11,10 @@ import { KEYLESS, POSSIBLE_TYPES } from "../api/generated/types.js";
  * Creates the cache of the web app. Graphcache stores the objects in an event by itself, and `applyEvent()` does the
  * rest.
  */
-export const createCache = (): Exchange => endingDroppedQueries(keepingNewerResults(createGraphcache()));
+export const createCache = (): Exchange =>
+  endingDroppedQueries(keepingNewerResults(keepingLayersInOrder(createGraphcache)));
 
-const createGraphcache = () =>
+const createGraphcache = (onResponse: (cache: Cache) => void): Exchange =>
   cacheExchange({
     possibleTypes: POSSIBLE_TYPES,
     keys: {
@@ -38,7 +40,10 @@ const createGraphcache = () =>
       },
     },
     updates: {
-      Query: forEveryField(writeNewerResults),
+      Query: forEveryField((result, args, cache, info) => {
+        onResponse(cache);
+        writeNewerResults(result, args, cache, info);
+      }),
       Mutation: forEveryField((result, args, cache, info) => {
         const comment = (result["postComment"] as { comment?: Data & { id: string } } | undefined)?.comment;
         if (comment) addComment(cache, (args["input"] as { recommendationId: string }).recommendationId, comment.id);

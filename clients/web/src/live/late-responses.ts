@@ -24,7 +24,7 @@ interface RunningRequest {
  * disappear from the page for good. Every root field needs the updater `writeNewerResults`.
  */
 export const keepingNewerResults = (graphcache: Exchange): Exchange =>
-  composeExchanges([restoreOperation, graphcache, giveEventsOwnLayers, collectNewerResults]);
+  composeExchanges([graphcache, collectNewerResults]);
 
 /** Writes what has arrived during a request again, as a part of its response. */
 export const writeNewerResults: UpdateResolver = (response, _arguments, cache) => {
@@ -65,26 +65,3 @@ const collectNewerResults: Exchange = (input) => {
     },
   })(input);
 };
-
-/** Below the keys of urql, which are 32-bit hashes, and those of the SDK, which are positive. */
-let lastLayer = -(2 ** 31);
-
-/**
- * While a query runs, Graphcache keeps results in layers, one for each key of an operation. The layer of a subscription
- * keeps its place, so a response above it would hide all later events. A new key puts each event above all responses.
- */
-const giveEventsOwnLayers = mapExchange({
-  onResult(result) {
-    const { operation } = result;
-    if (operation.kind !== "subscription") return result;
-    const context = { ...operation.context, subscription: operation };
-    return { ...result, operation: { ...operation, key: (lastLayer -= 1), context } };
-  },
-});
-
-const restoreOperation = mapExchange({
-  onResult(result) {
-    const operation = result.operation.context["subscription"] as Operation | undefined;
-    return operation ? { ...result, operation } : result;
-  },
-});

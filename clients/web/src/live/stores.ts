@@ -34,8 +34,7 @@ let lastKey = 2 ** 33;
 
 /**
  * Sends the query of a store. Returns the data as the server has sent it, because the cache may have the cursor of another
- * query. Each has a new key: urql would answer it with one that is still running, and Graphcache would lift the layer of
- * the last response above newer events.
+ * query. Each has a new key, or urql would answer it with one that is still running.
  */
 export function ask<Data, Variables extends AnyVariables>(
   client: Client,
