@@ -4,7 +4,7 @@ import { button, changeOn, DraftingRoundTable, LAPTOP, PHONE, TITLE } from "./dr
 import { describeInBrowser, expectCount, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 import { operationOf } from "./requests.js";
 
-describeInBrowser("a delegate page that lacks something", () => {
+describeInBrowser("a page that lacks something", () => {
   let environment: TestEnvironment;
   let room: DraftingRoundTable;
   beforeAll(async () => {
@@ -47,6 +47,31 @@ describeInBrowser("a delegate page that lacks something", () => {
     await send(page);
     await waitForRecordedVote(page, "FOR");
     await table.asChair("cancelBallot", { ballotId: ballot.id, reason: "For the next test." });
+    await page.context().close();
+  });
+
+  it("shows the facilitator no old words under the question of a vote", async () => {
+    const { table } = room;
+    await room.nextText();
+    const amendmentId = await room.replace("ml", 6, "six months", "three months");
+    const open = async (more = {}) =>
+      (await table.demo.chair.mutate("openBallot", { recommendationId: room.textId, ...more }, "ballot { id }")).ballot
+        .id;
+    const firstId = await open({ amendmentId });
+    const { page } = await table.visit("demo-facilitator-africa", LAPTOP);
+    const words = page.locator(".ballot-panel");
+    await words.getByText("three").waitFor();
+    await page.route("**/graphql", (route) =>
+      operationOf(route.request())?.name === "FacilitatorText" ? route.abort() : route.continue(),
+    );
+    await table.asChair("cancelBallot", { ballotId: firstId, reason: "All agree." });
+    await table.asChair("agreeAmendment", { amendmentId });
+    const ballotId = await open();
+    await words.getByText("This could not be loaded").waitFor();
+    expect(await words.innerText()).not.toContain("six months");
+    await page.unrouteAll({ behavior: "wait" });
+    await words.getByText("three months").waitFor();
+    await table.asChair("cancelBallot", { ballotId, reason: "For the next test." });
     await page.context().close();
   });
 

@@ -116,10 +116,12 @@ function Question({ ballot }: { readonly ballot: Ballot }) {
           tabIndex={0}
           aria-label={t("text.title")}
         >
-          {amendment ? (
-            <Pieces pieces={amendment.pieces} />
+          {ballot.amendment ? (
+            <Pieces pieces={ballot.amendment.pieces} />
           ) : separated ? (
             <p className="is-lines">{separated}</p>
+          ) : text.currentVersion.number < ballot.version ? (
+            <Loading error={error} retry={refetch} />
           ) : (
             <Paragraphs {...text.currentVersion} />
           )}
