@@ -60,7 +60,7 @@ export class LiveStore<Data, Event = Data, Query = string> {
         this.set({ ended: null });
         return load?.(signal, extend);
       },
-      loaded: (result) => (load ? this.loaded(result ?? null) : this.follow(null)),
+      loaded: (result) => (load ? this.loaded(result) : this.follow(null)),
       failed: (problem) => (endsLoading(problem) ? this.end(reasonOf(problem), problem) : this.set({ problem })),
     });
     if (initial === undefined) this.loader.plan(0);
@@ -124,8 +124,9 @@ export class LiveStore<Data, Event = Data, Query = string> {
     this.set({ connection: "connecting" });
   }
 
-  private loaded(result: Loaded<Data> | null): void {
-    if (!result) return this.end("NOT_FOUND", null);
+  private loaded(result: Loaded<Data> | null | undefined): void {
+    if (result === null) return this.end("NOT_FOUND", null);
+    if (result?.data === undefined) throw new TypeError("load must return { data } or null.");
     const data = this.overtaking.splice(0).reduce((before, change) => change(before), result.data);
     if (this.options.subscription && !this.live) {
       if (!result.cursor) throw new TypeError("With a subscription, load must return { data, cursor }.");
@@ -199,8 +200,13 @@ export class LiveStore<Data, Event = Data, Query = string> {
 
   private applyWaiting(): void {
     const events = this.waiting.splice(0);
+    const apply = (data: Data): Data => {
+      const next = this.options.apply!(data, events);
+      if (next === undefined) throw new TypeError("apply must return the data.");
+      return next;
+    };
     try {
-      if (events.length > 0) this.change((data) => this.options.apply!(data, events));
+      if (events.length > 0) this.change(apply);
     } catch (error) {
       this.startAgainLater(problemOf(error));
     }

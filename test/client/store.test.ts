@@ -180,6 +180,19 @@ describe("a store with a query and events", () => {
     expect(state().problem?.message).toMatch(/must return \{ data, cursor \}/);
   });
 
+  it.each([undefined, { title: "The data itself" }])("names the slip of a load that returns %j", async (result) => {
+    const { state } = follow({ load: async () => result });
+    await pass();
+    expect(state()).toMatchObject({ ended: null, problem: { message: "load must return { data } or null." } });
+  });
+
+  it("keeps its data if apply returns nothing, and says so", async () => {
+    const { respond, send, state } = follow({ apply: () => undefined });
+    await respond("a");
+    await send("b");
+    expect(state()).toMatchObject({ data: "a", isBehind: true, problem: { message: "apply must return the data." } });
+  });
+
   it("stops with its last listener, and continues with the next one", async () => {
     const { store, leave, respond, send, queries, subscriptions } = follow();
     await respond("a");
