@@ -10,7 +10,11 @@ export function poolOptions(size: number): PoolConfig {
   return {
     max: size,
     query_timeout: 5_000,
+    // A new connection must plan every statement again, so those of one vote stay for the next.
+    idleTimeoutMillis: 5 * 60_000,
+    // Finds idle connections whose server has vanished, and keeps them known to firewalls.
     keepAlive: true,
+    keepAliveInitialDelayMillis: 5_000,
     ...sessionsWith(TIMEOUTS),
   };
 }
