@@ -41,6 +41,7 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "different live texts of a person": LIVE_QUERY_LIMITS.differentPerAccount,
   "different live texts of a round table": LIVE_QUERY_LIMITS.differentPerTopic,
   "size of a live text's result": LIVE_QUERY_LIMITS.resultBytes,
+  "size of all live texts of a node": LIVE_QUERY_LIMITS.nodeBytes,
 };
 
 /** Nothing listens there. The server asks the provider only after it has read the request. */

@@ -17,6 +17,7 @@ const NEVER = 3_600_000;
 const COUNT = "comments(first: 1) { totalCount }";
 /** 400 KB of the long text, which is more than a socket may have unread. */
 const LARGE = `currentVersion { ${Array.from({ length: 10 }, (_none, index) => `a${index}: text`).join(" ")} }`;
+const ofAllTexts = (fields: string): string => `agendaItem { recommendations { ${fields} } }`;
 
 describe("a live text", () => {
   const server = useServer({}, { liveQueryRefresh: NEVER });
@@ -107,14 +108,27 @@ describe("a live text", () => {
 
   it("refuses a result above 8 MiB", async () => {
     for (let count = 0; count < 3; count += 1) await proposeText(head, table.agendaItemId);
-    const ofAllTexts = (fields: string): string => `agendaItem { recommendations { ${fields} } }`;
     const watch = head.subscribe(liveDocument(ofAllTexts(ofAllTexts(ofAllTexts(LARGE)))), { id });
     expect(await watch.ended).toMatchObject([{ extensions: { code: "LIMIT_EXCEEDED", limit: 8 * 1024 * 1024 } }]);
   });
 
-  it("allows a round table 200 different documents, and more followers of these", async () => {
+  it("refuses large results when the node holds 96 MiB, until one of them ends", async () => {
+    const large = (index: number): string => `n${index}: id ${ofAllTexts(ofAllTexts(LARGE.replace("a0:", "")))}`;
+    const heads = [...table.heads.values()];
+    const first = await watchText(heads[0]!, id, large(0));
+    const fitting = Math.floor((96 * 1024 * 1024) / JSON.stringify(newestOf(first)).length);
+    for (let index = 1; index < fitting; index += 1) await watchText(heads[index % heads.length]!, id, large(index));
+    const refused = table.chair.subscribe(liveDocument(large(fitting)), { id });
+    expect(await refused.ended).toMatchObject([{ extensions: { code: "LIMIT_EXCEEDED", limit: 96 * 1024 * 1024 } }]);
+    first.stop();
+    expect(newestOf(await watchText(heads[0]!, id, large(fitting)))[`n${fitting}`]).toBe(id);
+  }, 120_000);
+
+  it("allows a round table 200 different documents, more followers of these, and two of each person", async () => {
     for (const [person, client] of [...table.heads.values()].entries())
       await Promise.all(Array.from({ length: 10 }, (_none, index) => watchText(client, id, `a${person}_${index}: id`)));
+    for (const name of ["first", "second"])
+      expect(newestOf(await watchText(table.chair, id, `${name}: id`))).toEqual({ [name]: id });
     expect(await endCodesOf(table.chair.subscribe(liveDocument("id"), { id }))).toEqual(["LIMIT_EXCEEDED"]);
     expect(newestOf(await watchText(table.chair, id, "a0_0: id"))).toEqual({ a0_0: id });
   });

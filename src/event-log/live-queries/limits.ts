@@ -2,8 +2,14 @@
 export const LIVE_QUERY_LIMITS = {
   differentPerAccount: 10,
   differentPerTopic: 200,
+  /** So many of an account fit into a full topic too, so that others cannot take its screen away. */
+  reservedPerAccount: 2,
   /** The size of a whole result, which stays in memory. */
   resultBytes: 8 * 1024 * 1024,
+  /** All results of a node. One account alone cannot fill it. */
+  nodeBytes: 96 * 1024 * 1024,
+  /** A result up to this size fits into a full node too. */
+  smallResultBytes: 1024 * 1024,
 } as const;
 
 /** In milliseconds. */

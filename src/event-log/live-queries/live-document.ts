@@ -23,6 +23,8 @@ export interface LiveDocumentOptions {
   readonly database: Database;
   readonly counters: LiveCounters;
   readonly intervals: typeof LIVE_QUERY_INTERVALS;
+  /** The size of all live results of this node. */
+  readonly bytesOfNode: () => number;
 }
 
 interface Read {
@@ -54,6 +56,10 @@ export class LiveDocument {
       this.isRefreshDue = true;
       this.wake();
     }, options.intervals.liveQueryRefresh).unref();
+  }
+
+  get bytes(): number {
+    return [...this.results.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
   /** Plans a read if one of the events matters. */
@@ -145,7 +151,7 @@ export class LiveDocument {
     { events, head, loaders, snapshot }: Read,
   ): Promise<void> {
     const { options, attributes } = cohort[0]!;
-    const result = this.results.get(key) ?? new SharedResult(options.query);
+    const result = this.results.get(key) ?? new SharedResult(options.query, this.options.bytesOfNode);
     this.results.set(key, result);
     // A first result also has the changes without an event, such as erased words.
     const isWhole = !events || result.revision === 0 || cohort.some((follower) => follower.isNewTo(result));

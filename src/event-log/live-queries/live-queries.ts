@@ -57,7 +57,8 @@ export class LiveQueries {
     follower.end.leave = leave;
     try {
       releases.push(this.ofAccounts.take(principalId, query));
-      releases.push(this.ofTopics.take(topic.topicId, query));
+      const isReserved = this.ofAccounts.countOf(principalId) <= LIVE_QUERY_LIMITS.reservedPerAccount;
+      releases.push(this.ofTopics.take(topic.topicId, query, isReserved));
       releases.push(this.add(follower, key, terms));
       const subscriber = this.joinHub(follower, key, terms.grant);
       releases.push(() => subscriber.leave());
@@ -85,7 +86,15 @@ export class LiveQueries {
   /** Returns a function that removes the follower. */
   private add(follower: Follower, key: string, { grant, attributesOf }: LiveQueryTerms): () => void {
     const { database, intervals, hub } = this;
-    const options = { topicId: grant.topic.topicId, attributesOf, database, intervals, counters: hub.counters };
+    const bytesOfNode = (): number => [...this.documents.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+    const options = {
+      topicId: grant.topic.topicId,
+      attributesOf,
+      database,
+      intervals,
+      bytesOfNode,
+      counters: hub.counters,
+    };
     const document = this.documents.get(key) ?? new LiveDocument(options);
     this.documents.set(key, document);
     document.followers.add(follower);
@@ -137,12 +146,16 @@ class QueryQuota {
     return this.owners.get(ownerId)?.get(key)?.query;
   }
 
+  countOf(ownerId: string): number {
+    return this.owners.get(ownerId)?.size ?? 0;
+  }
+
   /** Returns a function that gives the place back. */
-  take(ownerId: string, query: LiveQuery): () => void {
+  take(ownerId: string, query: LiveQuery, isReserved = false): () => void {
     const { limit, ownerName, owners } = this;
     if (!owners.has(ownerId)) owners.set(ownerId, new Map());
     const running = owners.get(ownerId)!;
-    if (!running.has(query.key) && running.size >= limit) {
+    if (!isReserved && !running.has(query.key) && running.size >= limit) {
       const message = `${ownerName} can have at most ${limit} live queries with different documents or variables. End one first.`;
       throw new RequestError("LIMIT_EXCEEDED", message, { limit });
     }

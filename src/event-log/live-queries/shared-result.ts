@@ -22,10 +22,15 @@ export class SharedResult {
   revision = 0;
   /** The message that leads here from the previous revision. */
   patch: readonly Buffer[] = [];
+  /** The size of the whole result as JSON. */
+  bytes = 0;
   private encoded: readonly Buffer[] | null = null;
   private fields: Fields = {};
 
-  constructor(readonly query: LiveQuery) {}
+  constructor(
+    readonly query: LiveQuery,
+    private readonly bytesOfNode: () => number,
+  ) {}
 
   get whole(): readonly Buffer[] {
     const { revision, fields, query } = this;
@@ -44,11 +49,19 @@ export class SharedResult {
     const fields = { ...this.fields, ...(JSON.parse(json) as Fields) };
     const patch = this.revision > 0 ? diff(this.fields, fields, `/${selection.rootKey}`) : null;
     if (patch?.length === 0) return;
-    requireSmall(JSON.stringify(fields));
+    this.resize(Buffer.byteLength(JSON.stringify(fields)));
     this.revision += 1;
     this.fields = fields;
     this.encoded = null;
     if (patch) this.patch = encode({ extensions: { live: { revision: this.revision, patch } } });
+  }
+
+  private resize(bytes: number): void {
+    const { resultBytes, smallResultBytes, nodeBytes } = LIVE_QUERY_LIMITS;
+    if (bytes > resultBytes) throw tooLarge("The result is", resultBytes);
+    if (bytes > Math.max(smallResultBytes, this.bytes) && this.bytesOfNode() - this.bytes + bytes > nodeBytes)
+      throw tooLarge("The live results of this server would together be", nodeBytes);
+    this.bytes = bytes;
   }
 }
 
@@ -60,12 +73,8 @@ function causeOf(errors: readonly GraphQLError[]): Error {
   return cause instanceof NotShareable ? notShareable([lasting.path!.join(".")]) : cause;
 }
 
-function requireSmall(json: string): void {
-  const limit = LIVE_QUERY_LIMITS.resultBytes;
-  if (Buffer.byteLength(json) > limit)
-    throw new RequestError("LIMIT_EXCEEDED", `The result is larger than ${limit} bytes. Select fewer fields.`, {
-      limit,
-    });
+function tooLarge(what: string, limit: number): RequestError {
+  return new RequestError("LIMIT_EXCEEDED", `${what} larger than ${limit} bytes. Select fewer fields.`, { limit });
 }
 
 /** A `Sink` expects the brace that closes the message. */
