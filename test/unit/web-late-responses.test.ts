@@ -317,6 +317,42 @@ describe("a list in the cache", () => {
     expect(comments()).toEqual(["c1"]);
   });
 
+  it("gets a missed comment, although the own comment overtakes the query", async () => {
+    const { load, send, receive, comments } = createTestClient();
+    await load(CommentsOfTextDocument, page(["c1"]), { id: "r1", after: null });
+    const answer = await send(CommentsOfTextDocument, { id: "r1", after: null });
+    const response = { postComment: { __typename: "PostCommentSuccess", comment: comment("c3") } };
+    await load(CommentsPostDocument, response, { input: { recommendationId: "r1", body: "c3" } });
+    receive(posted("c3"));
+    await answer(page(["c1", "c2"]));
+    expect(comments()).toEqual(["c1", "c2", "c3"]);
+  });
+
+  it("gets a missed text, although a removal overtakes two queries", async () => {
+    const { load, send, receive, read } = createTestClient();
+    const agendaItem = { __typename: "AgendaItem", id: "i1" };
+    const texts = (...ids: string[]) => ({ item: { ...agendaItem, recommendations: ids.map(text) } });
+    await load(TEXTS, texts("r1", "r2"));
+    const [answer, answerOther] = [await send(TEXTS), await send(SEAT)];
+    receive({ __typename: "RecommendationRemovedEvent", agendaItem, recommendationId: "r1" });
+    await answerOther({ node: seat(true) });
+    await answer(texts("r1", "r2", "r3"));
+    expect(read(TEXTS).item.recommendations).toMatchObject([{ id: "r2" }, { id: "r3" }]);
+  });
+
+  it("gets a missed call, although the next one overtakes the query", async () => {
+    const { load, send, receive, read } = createTestClient();
+    const [ballot, at] = [{ __typename: "Ballot", id: "b1" }, "2026-11-27T10:00:00Z"];
+    const delegation = { __typename: "Delegation", id: "d1" };
+    await load(CALLS, { ballot: { ...ballot, calledDelegations: [] } });
+    const answer = await send(CALLS);
+    await load(SEAT, { node: seat(true) });
+    receive({ __typename: "DelegationCalledEvent", ballot, number: 2, at, delegation });
+    const first = { __typename: "CalledDelegation", number: 1, calledAt: at, delegation };
+    await answer({ ballot: { ...ballot, calledDelegations: [first] } });
+    expect(read(CALLS).ballot.calledDelegations).toMatchObject([{ number: 1 }, { number: 2 }]);
+  });
+
   it("gets a text once, although it is drafted and then proposed", async () => {
     const { load, receive, read } = createTestClient();
     const agendaItem = { __typename: "AgendaItem", id: "i1" };

@@ -76,8 +76,9 @@ function append(cache: Cache, owner: Data | string, field: string, key: string):
 }
 
 function removeText(cache: Cache, { agendaItem, recommendationId }: EventWith<"recommendationId">): void {
-  const others = listOf(cache, agendaItem, "recommendations")?.filter((key) => !key.endsWith(recommendationId));
-  if (others) cache.link(agendaItem, "recommendations", others);
+  const all = listOf(cache, agendaItem, "recommendations") ?? [];
+  const others = all.filter((key) => !key.endsWith(recommendationId));
+  if (others.length < all.length) cache.link(agendaItem, "recommendations", others);
 }
 
 /** Only one agenda item is under discussion at a time, so the previous one becomes pending. */
@@ -111,10 +112,10 @@ function updateTurnout(cache: Cache, event: EventWith<"turnout">): void {
   if ("tally" in event && event.tally) cache.writeFragment(TALLY, { ...ballot, tally: event.tally });
 }
 
-/** The calls of a roll-call vote are numbered from 1. */
+/** The calls of a roll-call vote are numbered from 1. After a missed one, the list is being loaded again. */
 function addCall(cache: Cache, { ballot, number, at, delegation }: EventWith<"number">): void {
   const calls = (cache.readFragment(CALLS, ballot) as { calledDelegations?: Data[] } | null)?.calledDelegations;
-  if (!calls || calls.length >= number) return;
+  if (calls?.length !== number - 1) return;
   const call = { __typename: "CalledDelegation", number, calledAt: at, delegation };
   cache.writeFragment(CALLS, { ...ballot, calledDelegations: [...calls, call] });
 }

@@ -1,4 +1,4 @@
-import type { Cache, Store } from "@urql/exchange-graphcache";
+import type { Cache, Data, Store } from "@urql/exchange-graphcache";
 import { composeExchanges, type Exchange, mapExchange, type Operation } from "urql";
 
 /** Internal data of Graphcache, which has no options for the following. */
@@ -14,6 +14,7 @@ let lastLayer = -(2 ** 31);
 export function keepingLayersInOrder(createGraphcache: (onResponse: (cache: Cache) => void) => Exchange): Exchange {
   let layers: Layers | undefined;
   let writtenKey = 0;
+  const ownComments = new Set<number>();
   return composeExchanges([
     mapExchange({
       onOperation: ({ kind, key }) => void (kind === "query" && layers && detachLayer(layers, key)),
@@ -22,11 +23,12 @@ export function keepingLayersInOrder(createGraphcache: (onResponse: (cache: Cach
         return operation ? { ...result, operation } : result;
       },
     }),
-    createGraphcache((cache) => uncoverLists((layers = (cache as Store).data), writtenKey)),
+    createGraphcache((cache) => uncoverLists((layers = (cache as Store).data), writtenKey, ownComments)),
     mapExchange({
       onResult(result) {
         const { operation } = result;
         writtenKey = operation.key;
+        if ((result.data as Data | undefined)?.["postComment"]) ownComments.add(writtenKey);
         if (operation.kind !== "subscription") return result;
         // The layer of a subscription keeps its place, so a response above it would hide all later events.
         const context = { ...operation.context, subscription: operation };
@@ -47,17 +49,21 @@ function detachLayer({ optimisticOrder, dirtyKeys, commutativeKeys, records, lin
 }
 
 /**
- * An event that has overtaken a response has extended the list of before, which may lack entries. This removes such copies
- * up to the next response with that list. The events are then applied to the new one.
+ * An event or an own comment that overtakes a response extends the old list, which may lack entries. This removes such
+ * copies up to the next response with that list. The events are then applied to the new one.
  */
-function uncoverLists({ optimisticOrder, deferredKeys, links }: Layers, key: number): void {
+function uncoverLists(
+  { optimisticOrder, deferredKeys, links }: Layers,
+  key: number,
+  ownComments: ReadonlySet<number>,
+): void {
   const above = optimisticOrder.slice(0, optimisticOrder.indexOf(key)).reverse();
   for (const [entity, fields] of links.optimistic.get(key) ?? [])
     for (const field in fields)
       for (const other of Array.isArray(fields[field]) ? above : []) {
         const copy = links.optimistic.get(other)?.get(entity);
         if (!copy?.[field]) continue;
-        if (!deferredKeys.has(other)) break;
+        if (!deferredKeys.has(other) && !ownComments.has(other)) break;
         delete copy[field];
       }
 }
