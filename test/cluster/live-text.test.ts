@@ -115,7 +115,10 @@ describe("a live text", () => {
   it("refuses large results when the node holds 96 MiB, until one of them ends", async () => {
     const large = (index: number): string => `n${index}: id ${ofAllTexts(ofAllTexts(LARGE.replace("a0:", "")))}`;
     const heads = [...table.heads.values()];
-    const first = await watchText(heads[0]!, id, large(0));
+    // The document of the first result keeps another follower.
+    const query = `subscription($id: ID!, $all: Boolean!) { liveRecommendation(id: $id) { id ... @include(if: $all) { ${large(0)} } } }`;
+    const first = heads[0]!.subscribe(query, { id, all: true });
+    await Promise.all([first.until(1), heads[0]!.subscribe(query, { id, all: false }).until(1)]);
     const fitting = Math.floor((96 * 1024 * 1024) / JSON.stringify(newestOf(first)).length);
     for (let index = 1; index < fitting; index += 1) await watchText(heads[index % heads.length]!, id, large(index));
     const refused = table.chair.subscribe(liveDocument(large(fitting)), { id });

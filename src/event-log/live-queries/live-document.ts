@@ -62,6 +62,14 @@ export class LiveDocument {
     return [...this.results.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
+  /** The results of a query go with its last follower, as its place in the quotas does. */
+  remove(follower: Follower): void {
+    const { query } = follower.options;
+    this.followers.delete(follower);
+    for (const other of this.followers) if (other.options.query === query) return;
+    for (const [key, result] of this.results) if (result.query === query) this.results.delete(key);
+  }
+
   /** Plans a read if one of the events matters. */
   notice(events: readonly LiveEvent[]): void {
     if (this.isDue) return;
@@ -150,6 +158,7 @@ export class LiveDocument {
     cohort: readonly Follower[],
     { events, head, loaders, snapshot }: Read,
   ): Promise<void> {
+    if (cohort.every(({ hasLeft }) => hasLeft)) return;
     const { options, attributes } = cohort[0]!;
     const result = this.results.get(key) ?? new SharedResult(options.query, this.options.bytesOfNode);
     this.results.set(key, result);

@@ -100,7 +100,7 @@ export class LiveQueries {
     document.followers.add(follower);
     document.wake();
     return () => {
-      document.followers.delete(follower);
+      document.remove(follower);
       if (document.followers.size > 0) return;
       document.close();
       this.documents.delete(key);
