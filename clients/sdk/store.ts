@@ -127,7 +127,7 @@ export class LiveStore<Data, Event = Data, Query = string> {
   private loaded(result: Loaded<Data> | null | undefined): void {
     if (result === null) return this.end("NOT_FOUND", null);
     if (result?.data === undefined) throw new TypeError("load must return { data } or null.");
-    const data = this.overtaking.splice(0).reduce((before, change) => change(before), result.data);
+    const data = this.overtaking.splice(0).reduce<Data>((before, change) => change(before), result.data);
     if (this.options.subscription && !this.live) {
       if (!result.cursor) throw new TypeError("With a subscription, load must return { data, cursor }.");
       this.follow(result.cursor);
