@@ -1,5 +1,6 @@
 import type { Client, ClientOptions, SubscribePayload } from "graphql-ws";
 import type { Sink, Subscribe } from "./live.js";
+import { canDecompress, withDecompression } from "./compressed-results.js";
 import { isObject, problemOf } from "./error-handling.js";
 import { socketWithFallback } from "./fallback-socket.js";
 import { withWholeResults } from "./patches.js";
@@ -122,14 +123,17 @@ export function liveClientOptions(settings: LiveClientSettings): ClientOptions {
   };
 }
 
-/** Subscribes through a graphql-ws client. It asks for patches where the server has them, and applies them. */
+/** Subscribes through a graphql-ws client. It asks for patches and compressed results, and turns them into whole ones. */
 export function overGraphqlWs(client: Client): Subscribe<string> {
-  return withConnection(client, (payload, sink) =>
-    client.subscribe(
-      { ...payload, extensions: { patches: true, ...(payload as SubscribePayload).extensions } },
-      withWholeResults(sink),
-    ),
-  );
+  return withConnection(client, (payload, sink) => {
+    const extensions = { patches: true, gzip: canDecompress(), ...(payload as SubscribePayload).extensions };
+    const unpacking = withDecompression(withWholeResults(sink));
+    const unsubscribe = client.subscribe({ ...payload, extensions }, unpacking);
+    return () => {
+      unpacking.stop();
+      unsubscribe();
+    };
+  });
 }
 
 /** Reports the connection state of a graphql-ws client to the sinks. Every transport over such a client needs this. */

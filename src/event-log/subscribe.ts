@@ -53,8 +53,9 @@ export async function subscribeToEvents(
   if (source instanceof PolledSource) return startPolled(source, args, sink, maskErrors);
   try {
     if (liveQueries && source instanceof LiveQuerySource) {
-      const acceptsPatches = (extensions as { readonly patches?: unknown } | null | undefined)?.patches === true;
-      return liveQueries.follow(source.terms, { args, documentKey: documentSharing(args).key, sink, acceptsPatches });
+      const { patches, gzip } = (extensions ?? {}) as Readonly<Record<string, unknown>>;
+      const accepts = { patches: patches === true, gzip: gzip === true };
+      return liveQueries.follow(source.terms, { args, documentKey: documentSharing(args).key, sink, accepts });
     }
     if (!(source instanceof LiveSource)) throw new Error("A subscription's resolver must return a LiveSource");
     const end = new SubscriptionEnd();

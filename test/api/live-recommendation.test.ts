@@ -4,7 +4,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { agree, replaceWords } from "../support/drafting.js";
 import { eventually } from "../support/eventually.js";
-import { followText, liveDocument, newestOf, watchText } from "../support/live-text.js";
+import { followText, LIVE_TEXT, liveDocument, newestOf, watchText } from "../support/live-text.js";
 import { metricOf } from "../support/metrics.js";
 import { asViceChair, openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -74,6 +74,29 @@ describe("liveRecommendation", () => {
       expect(text.results[2].negotiatingText).toBe(text.results[1].negotiatingText);
     },
   );
+
+  it.each(["websocket", "sse"] as const)("compresses a long text only for the SDK, over %s", async (transport) => {
+    const paragraphs = Array.from({ length: 20 }, (_none, index) => ({
+      kind: "OPERATIVE",
+      text: `Urges bureau ${index} to report every year.`,
+    }));
+    const input = { agendaItemId: table.agendaItemId, title: "Long", paragraphs };
+    const long = (await expectSuccess(zambia.mutate("proposeRecommendation", input, "recommendation { id }")))
+      .recommendation;
+    const variables = { id: long.id, locale: "EN" };
+    const text = followText(kenya, variables, transport);
+    try {
+      await text.expectCurrent();
+      await replaceWords(zambia, long.id, "every year", "every month");
+      await text.expectCurrent();
+    } finally {
+      await text.stop();
+    }
+    expect(JSON.stringify(text.payloads[0]).length).toBeLessThan(JSON.stringify(text.results[0]).length / 3);
+    const plain = kenya.subscribe(LIVE_TEXT, variables);
+    await plain.until(1);
+    expect(plain.messages[0].data.text).toEqual(text.results.at(-1));
+  });
 
   it.each(["subscribe", "stream"] as const)(
     "sends whole results to a plain client (%s), with aliases, fragments and directives",

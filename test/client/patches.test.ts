@@ -1,4 +1,6 @@
+import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
+import { withDecompression } from "../../clients/sdk/compressed-results.js";
 import { followState, type Sink } from "../../clients/sdk/live.js";
 import { applyPatch, type PatchOperation, withWholeResults } from "../../clients/sdk/patches.js";
 import { diff } from "../../src/platform/kernel/json-patch.js";
@@ -85,5 +87,49 @@ describe("patches", () => {
     await eventually(() => results.length === 2);
     live.stop();
     expect(results).toEqual([{ count: 1 }, { count: 2 }]);
+  });
+});
+
+describe("compressed results", () => {
+  const compressed = (data: object, revision: number) => ({
+    extensions: { live: { revision, gzip: gzipSync(JSON.stringify(data)).toString("base64") } },
+  });
+  const record = () => {
+    const received: unknown[] = [];
+    const sink = {
+      next: ({ data }: any) => received.push(data),
+      error: ({ code }: any) => received.push(code),
+      complete: () => received.push("complete"),
+    };
+    return { received, sink: withDecompression(withWholeResults(sink as any)) };
+  };
+
+  it("keep their place before the patches, smaller results and the end that follow", async () => {
+    const { received, sink } = record();
+    const text = "نص طويل ".repeat(50_000);
+    sink.next(compressed({ text, count: 1 }, 1));
+    sink.next({ extensions: { live: { revision: 2, patch: [{ op: "replace", path: "/count", value: 2 }] } } });
+    sink.next(compressed({ count: 5 }, 5));
+    sink.complete();
+    await eventually(() => received.length === 4);
+    expect(received).toEqual([{ text, count: 1 }, { text, count: 2 }, { count: 5 }, "complete"]);
+  });
+
+  it.each(["not base64!", btoa("not gzip")])("are a gap if they are damaged: %s", async (gzip) => {
+    const { received, sink } = record();
+    sink.next({ extensions: { live: { revision: 1, gzip } } });
+    await eventually(() => received.length > 0);
+    expect(received).toEqual(["GAP"]);
+  });
+
+  it("do not arrive after the subscription has stopped", async () => {
+    const [stopped, running] = [record(), record()];
+    stopped.sink.next(compressed({ count: 1 }, 1));
+    stopped.sink.stop();
+    for (const revision of [1, 2]) {
+      running.sink.next(compressed({ count: 1 }, revision));
+      await eventually(() => running.received.length === revision);
+    }
+    expect(stopped.received).toEqual([]);
   });
 });

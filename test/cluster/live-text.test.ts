@@ -142,7 +142,7 @@ describe("a live text", () => {
       await followed.expectCurrent();
       await server.sql("UPDATE live_topic SET epoch = epoch + 1");
       await eventually(() => followed.results.length === 2, 30_000);
-      expect(followed.payloads[1].data).toEqual(followed.payloads[0].data);
+      expect(followed.results[1]).toEqual(followed.results[0]);
     } finally {
       await followed.stop();
     }

@@ -4,11 +4,17 @@ import { SubscriptionEnd } from "../subscription-end.js";
 import type { Attributes, Sink } from "../subscription.types.js";
 import type { LiveQuery, SharedResult } from "./shared-result.js";
 
+/** What a client can read besides whole results as JSON. It says so in the `extensions` of its request. */
+export interface Encodings {
+  readonly patches: boolean;
+  readonly gzip: boolean;
+}
+
 export interface FollowerOptions {
   readonly query: LiveQuery;
   readonly context: Context;
   readonly sink: Sink;
-  readonly acceptsPatches: boolean;
+  readonly accepts: Encodings;
   readonly counters: LiveCounters;
 }
 
@@ -30,11 +36,11 @@ export class Follower {
 
   /** Returns whether the client is up to date. If not, it calls `retry` when the client can receive more. */
   send(result: SharedResult, retry: () => void): boolean {
-    const { sink, acceptsPatches, counters } = this.options;
+    const { sink, counters } = this.options;
     if (this.hasLeft || this.isWaiting) return false;
     const missed = this.sent?.result === result ? result.revision - this.sent.revision : Infinity;
     if (missed === 0) return true;
-    if (sink.isReady() && sink.write(acceptsPatches && missed === 1 ? result.patch : result.whole)) {
+    if (sink.isReady() && sink.write(this.messageFor(result, missed))) {
       this.sent = { result, revision: result.revision };
       counters.deliveries += 1;
       return true;
@@ -56,5 +62,11 @@ export class Follower {
   complete(): void {
     this.end.leave();
     this.end.complete();
+  }
+
+  private messageFor(result: SharedResult, missedRevisions: number): readonly Buffer[] {
+    const { patches, gzip } = this.options.accepts;
+    if (patches && missedRevisions === 1) return result.patch;
+    return gzip ? result.compressed : result.whole;
   }
 }

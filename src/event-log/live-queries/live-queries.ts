@@ -6,7 +6,7 @@ import type { Hub } from "../hub.js";
 import type { Subscriber } from "../subscriber.js";
 import type { SubscriptionEnd } from "../subscription-end.js";
 import type { CohortSelector, EventFilter, Sink, SubscriptionGrant } from "../subscription.types.js";
-import { Follower } from "./follower.js";
+import { type Encodings, Follower } from "./follower.js";
 import { type LIVE_QUERY_INTERVALS, LIVE_QUERY_LIMITS } from "./limits.js";
 import { LiveDocument } from "./live-document.js";
 import { Selection } from "./selection.js";
@@ -18,7 +18,7 @@ export interface LiveQueryRequest {
   /** Identifies the document and the operation. */
   readonly documentKey: string;
   readonly sink: Sink;
-  readonly acceptsPatches: boolean;
+  readonly accepts: Encodings;
 }
 
 // The hub sends nothing to a follower, so it has nothing to render and never waits for the client.
@@ -43,12 +43,12 @@ export class LiveQueries {
   ) {}
 
   /** Throws a `RequestError` if the subscription is refused. */
-  follow(terms: LiveQueryTerms, { args, documentKey, sink, acceptsPatches }: LiveQueryRequest): SubscriptionEnd {
+  follow(terms: LiveQueryTerms, { args, documentKey, sink, accepts }: LiveQueryRequest): SubscriptionEnd {
     const { principalId, topic } = terms.grant;
     const key = `${terms.objectId} ${documentKey}`;
     const query = this.queryFor(key, terms, args);
     const context = args.contextValue as Context;
-    const follower = new Follower({ query, context, sink, acceptsPatches, counters: this.hub.counters });
+    const follower = new Follower({ query, context, sink, accepts, counters: this.hub.counters });
     const releases: (() => unknown)[] = [];
     const leave = (): void => {
       follower.hasLeft = true;

@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import { execute, type ExecutionArgs, type GraphQLError } from "graphql";
 import { isTemporary } from "../../platform/database/errors.js";
 import type { Context } from "../../platform/graphql/context.js";
@@ -14,6 +15,9 @@ export interface LiveQuery extends Pick<ExecutionArgs, "schema" | "variableValue
   readonly selection: Selection;
 }
 
+/** A smaller result fits into a few packets anyway. */
+const MIN_COMPRESSED_BYTES = 4_096;
+
 type Fields = Readonly<Record<string, Json>>;
 
 /** The newest result of a live query for all viewers with the same attributes. Each message is encoded once. */
@@ -25,6 +29,7 @@ export class SharedResult {
   /** The size of the whole result as JSON. */
   bytes = 0;
   private encoded: readonly Buffer[] | null = null;
+  private encodedWithGzip: readonly Buffer[] | null = null;
   private fields: Fields = {};
 
   constructor(
@@ -33,10 +38,22 @@ export class SharedResult {
   ) {}
 
   get whole(): readonly Buffer[] {
-    const { revision, fields, query } = this;
-    const data = { [query.selection.rootKey]: fields };
+    const { revision, data } = this;
     // `followState` needs a cursor in each result. Nothing can resume from it.
     return (this.encoded ??= encode({ data, extensions: { live: { cursor: String(revision), revision } } }));
+  }
+
+  /** Like `whole`. Compressing the connection instead would take a run of zlib and its memory for each client. */
+  get compressed(): readonly Buffer[] {
+    if (this.bytes < MIN_COMPRESSED_BYTES) return this.whole;
+    const { revision, data } = this;
+    return (this.encodedWithGzip ??= encode({
+      extensions: { live: { revision, gzip: gzipSync(JSON.stringify(data)).toString("base64") } },
+    }));
+  }
+
+  private get data(): Fields {
+    return { [this.query.selection.rootKey]: this.fields };
   }
 
   /** Executes the parts again and keeps the others. Throws if a field fails, so no result is ever incomplete. */
@@ -52,7 +69,7 @@ export class SharedResult {
     this.resize(Buffer.byteLength(JSON.stringify(fields)));
     this.revision += 1;
     this.fields = fields;
-    this.encoded = null;
+    this.encoded = this.encodedWithGzip = null;
     if (patch) this.patch = encode({ extensions: { live: { revision: this.revision, patch } } });
   }
 
