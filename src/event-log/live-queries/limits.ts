@@ -8,8 +8,10 @@ export const LIVE_QUERY_LIMITS = {
   resultBytes: 8 * 1024 * 1024,
   /** All results of a node. One account alone cannot fill it. */
   nodeBytes: 96 * 1024 * 1024,
-  /** A result up to this size fits into a full node too. */
+  /** A result up to this size fits into a full node too, so that a few large ones take nobody's screen away. */
   smallResultBytes: 1024 * 1024,
+  /** What a node has beyond `nodeBytes` for small results. */
+  reserveBytes: 64 * 1024 * 1024,
 } as const;
 
 /** In milliseconds. */

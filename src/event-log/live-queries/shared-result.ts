@@ -74,10 +74,11 @@ export class SharedResult {
   }
 
   private resize(bytes: number): void {
-    const { resultBytes, smallResultBytes, nodeBytes } = LIVE_QUERY_LIMITS;
+    const { resultBytes, smallResultBytes, nodeBytes, reserveBytes } = LIVE_QUERY_LIMITS;
     if (bytes > resultBytes) throw tooLarge("The result is", resultBytes);
-    if (bytes > Math.max(smallResultBytes, this.bytes) && this.bytesOfNode() - this.bytes + bytes > nodeBytes)
-      throw tooLarge("The live results of this server would together be", nodeBytes);
+    const limit = nodeBytes + (bytes <= smallResultBytes ? reserveBytes : 0);
+    if (bytes > this.bytes && this.bytesOfNode() - this.bytes + bytes > limit)
+      throw tooLarge("The live results of this server would together be", limit);
     this.bytes = bytes;
   }
 }
