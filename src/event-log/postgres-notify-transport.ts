@@ -25,6 +25,9 @@ const ID_LENGTH = 22;
 const TOPICS_PER_PAYLOAD = Math.floor(7_999 / ID_LENGTH) - 1;
 /** Most topic ids that wait to be sent. Events of further topics are found by polling. */
 const MAX_PENDING = 10_000;
+const HEARTBEAT_MS = 5_000;
+/** A node that has heard no other for the time of so many heartbeats is alone. */
+const SILENT_HEARTBEATS = 3;
 const SHORTEST_RETRY_PAUSE_MS = 100;
 const LONGEST_RETRY_PAUSE_MS = 5_000;
 const CONNECT_TIMEOUT_MS = 5_000;
@@ -34,7 +37,7 @@ const CLOSE_TIMEOUT_MS = 500;
  * For nodes that share only PostgreSQL. It delivers copies of events within its own process and sends the other nodes a
  * NOTIFY with the ids of changed topics. PostgreSQL runs all commits that contain a NOTIFY one after the other.
  * Therefore the notifications of many commits are combined and sent on a connection of their own, outside of all
- * transactions.
+ * transactions. A node that is alone keeps them until it hears another one, whose session begins with a heartbeat.
  */
 export class PostgresNotifyTransport implements Transport {
   private readonly local = new InProcessTransport();
@@ -47,6 +50,8 @@ export class PostgresNotifyTransport implements Transport {
   private sending: Promise<void> | undefined;
   private isScheduled = false;
   private sentAt = 0;
+  /** When another node was last heard, or this one began to listen. */
+  private heardAt = 0;
   private failures = 0;
   private lastReported = "";
   private sessions: Promise<void> = Promise.resolve();
@@ -113,6 +118,7 @@ export class PostgresNotifyTransport implements Transport {
       try {
         this.session = new ListenSession(this.options, this.nodeId, (payload) => this.receive(payload));
         await this.session.begin();
+        this.heardAt = performance.now();
         onFirst();
         // Notifications may have been lost while there was no session.
         this.notifyListeners([...this.followed]);
@@ -139,7 +145,11 @@ export class PostgresNotifyTransport implements Transport {
   private receive(payload: string): void {
     const ids = unpack(payload);
     if (!ids) return;
-    if (ids[0] !== this.nodeId) return this.notifyListeners(ids.slice(1).map(expand));
+    if (ids[0] !== this.nodeId) {
+      this.heardAt = performance.now();
+      this.sendSoon();
+      return this.notifyListeners(ids.slice(1).map(expand));
+    }
     this.session?.confirmHeartbeat();
     this.failures = 0;
     this.lastReported = "";
@@ -156,6 +166,8 @@ export class PostgresNotifyTransport implements Transport {
   private sendSoon(): void {
     const { session } = this;
     if (this.closing || this.isScheduled || this.sending || !session?.listening || this.pending.size === 0) return;
+    const { heartbeatMilliseconds = HEARTBEAT_MS } = this.options;
+    if (performance.now() - this.heardAt > SILENT_HEARTBEATS * heartbeatMilliseconds) return;
     this.isScheduled = true;
     const start = (): void => {
       this.isScheduled = false;
@@ -197,7 +209,7 @@ class ListenSession {
     private readonly nodeId: string,
     onPayload: (payload: string) => void,
   ) {
-    this.heartbeatMilliseconds = options.heartbeatMilliseconds ?? 5_000;
+    this.heartbeatMilliseconds = options.heartbeatMilliseconds ?? HEARTBEAT_MS;
     this.ended = new Promise((resolve) => (this.fail = resolve));
     this.client = new SteadyClient({
       connectionString: options.connectionString,

@@ -337,6 +337,18 @@ it("does not load the Redis client before a stream is opened", async () => {
     expect(await sessions()).toEqual([payloads[0]!.processId]);
   });
 
+  it("sends no hints while it is alone, and gives them to the next node that listens", async () => {
+    const node = await openNotify({ heartbeatMilliseconds: 2_000 });
+    const payloads = await listen();
+    await sleep(6_100);
+    const topicId = randomUUID();
+    node.publish([event(topicId, 1)]);
+    await sleep(100);
+    expect(payloads).toEqual([]);
+    const other = record(await openNotify());
+    await eventually(() => other.hints.includes(topicId));
+  });
+
   it("reconnects when its session is terminated, and then sends a hint for every followed topic", async () => {
     const node = await openNotify();
     const two = await openNotify();
