@@ -45,6 +45,14 @@ describeInBrowser("single sign-on", () => {
     await context.close();
   });
 
+  it("is offered although the first request for it has failed", async () => {
+    const { page, context } = await browsers.visit("", "");
+    await page.route("**/single-sign-on", (route) => route.abort(), { times: 1 });
+    await page.reload();
+    await page.locator(".single-sign-on").getByRole("button").waitFor();
+    await context.close();
+  });
+
   it("lets a delegate in for as long as the secretariat has linked the account", async () => {
     const conference = await buildConference(server);
     const path = `/table/${conference.roundTableIds.get("africa")}`;

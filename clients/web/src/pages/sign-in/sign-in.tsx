@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { pauseAfter, timeLimitAfter } from "../../../../sdk/store-timing.js";
 import type { Session } from "../../api/session.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { VisitorStrip } from "../../parts/strip.js";
@@ -26,13 +27,18 @@ export function SignIn(props: Omit<AccessCodeFormProps, "isNextStep">) {
 export function useSingleSignOn(session: Session): ReactNode {
   const [button, setButton] = useState<ReactNode>(null);
   useEffect(() => {
-    const load = async (): Promise<void> => {
-      const { provider } = (await (await fetch("/single-sign-on")).json()) as { provider: string | null };
+    let isShown = true;
+    const load = async (failures: number): Promise<void> => {
+      const response = await fetch("/single-sign-on", { signal: AbortSignal.timeout(timeLimitAfter(failures)) });
+      const { provider } = (await response.json()) as { provider: string | null };
       if (!provider) return;
       const { SingleSignOn } = await withMessages("identity", import("./single-sign-on.js"));
       setButton(<SingleSignOn session={session} provider={provider} />);
     };
-    load().catch(() => undefined);
+    const attempt = (failures: number): void =>
+      void (isShown && load(failures).catch(() => setTimeout(attempt, pauseAfter(failures + 1), failures + 1)));
+    attempt(0);
+    return () => void (isShown = false);
   }, [session]);
   return button;
 }
