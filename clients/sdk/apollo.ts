@@ -1,7 +1,7 @@
 import type { ApolloClient } from "@apollo/client";
 import type { DocumentNode } from "graphql";
 import type { Client } from "graphql-ws";
-import { withConnection } from "./graphql-ws.js";
+import { withConnection } from "./live-client.js";
 import type { GraphQLErrorLike, Subscribe } from "./live.js";
 import { isObject } from "./error-handling.js";
 

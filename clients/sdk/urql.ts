@@ -1,7 +1,7 @@
 import type { Client as UrqlClient, ExecutionResult, SubscriptionForwarder } from "@urql/core";
 import type { DocumentNode } from "graphql";
 import type { Client } from "graphql-ws";
-import { withConnection } from "./graphql-ws.js";
+import { withConnection } from "./live-client.js";
 import type { Sink, Subscribe } from "./live.js";
 
 /**

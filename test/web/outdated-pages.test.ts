@@ -75,6 +75,29 @@ describeInBrowser("a page that lacks something", () => {
     await page.context().close();
   });
 
+  it("gives the facilitator a button back whose request has got no response", async () => {
+    const { table } = room;
+    await room.nextText();
+    const { ballot } = await table.demo.chair.mutate("openBallot", { recommendationId: room.textId }, "ballot { id }");
+    const { page } = await table.visit("demo-facilitator-africa", LAPTOP);
+    await button(page, "Close the vote …").click();
+    await page.route("**/graphql", (route) =>
+      operationOf(route.request())?.name === "FacilitatorLockBallot" ? undefined : route.continue(),
+    );
+    const close = page.getByRole("dialog").getByRole("button", { name: "Close the vote" });
+    await close.click();
+    await page.getByText("No answer from the server.").first().waitFor({ timeout: 40_000 });
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await close.click();
+    await expectCount(page.getByRole("dialog"), 0);
+    await expectValue(
+      () => table.demo.chair.send(`{ ballot(id: "${ballot.id}") { state } }`).then(({ data }) => data.ballot.state),
+      "CLOSED",
+    );
+    await table.asChair("declareDecision", { ballotId: ballot.id });
+    await page.context().close();
+  });
+
   it("downloads each file once, repeats a style sheet and a language, and takes no position without a connection", async () => {
     await room.nextText();
     await room.replace("ml", 6, "Urges", "Invites");

@@ -1,11 +1,12 @@
 import type { DocumentNode } from "graphql";
 import { createClient } from "graphql-ws";
-import { Client, fetchExchange, stringifyDocument, subscriptionExchange } from "urql";
-import { createLiveClient, overGraphqlWs } from "../../../sdk/graphql-ws.js";
+import { Client, fetchExchange, subscriptionExchange } from "urql";
+import { createLiveClient } from "../../../sdk/live-client.js";
 import type { Subscribe } from "../../../sdk/live.js";
 import { overUrql } from "../../../sdk/urql.js";
 import { repeatingQueries } from "./repeated-queries.js";
 import { forwardThrottled } from "./throttle.js";
+import { limitingTime } from "./time-limits.js";
 import { createCache } from "./cache.js";
 import { API, type Session } from "../api/session.js";
 
@@ -17,8 +18,8 @@ export interface Api {
   readonly urql: Client;
   /** The transport for subscriptions whose events update the cache. */
   readonly subscribe: Subscribe<DocumentNode>;
-  /** The same without the cache, for data that would slow it down. */
-  readonly uncached: Pick<Api, "urql" | "subscribe">;
+  /** For data that would slow down the cache. Subscriptions have `uncachedSubscribe()`. */
+  readonly uncached: Pick<Api, "urql">;
   readonly sockets: ReturnType<typeof createClient>;
   dispose(): void;
 }
@@ -33,16 +34,15 @@ export function openApi(session: Session): Api {
   const stopWakeUpTimer = onWakeUp(reconnect);
   const http = { url: API, preferGetMethod: false, fetch: session.fetch };
   const events = subscriptionExchange({ forwardSubscription: forwardThrottled(sockets) });
-  const urql = new Client({ ...http, exchanges: [createCache(), repeatingQueries, fetchExchange, events] });
+  const urql = new Client({
+    ...http,
+    exchanges: [createCache(), repeatingQueries, limitingTime, fetchExchange, events],
+  });
   addEventListener("online", reconnect);
   return {
     urql,
     subscribe: overUrql(urql, sockets),
-    uncached: {
-      urql: new Client({ ...http, exchanges: [repeatingQueries, fetchExchange] }),
-      subscribe: (payload, sink) =>
-        overGraphqlWs(sockets)({ ...payload, query: stringifyDocument(payload.query) }, sink),
-    },
+    uncached: { urql: new Client({ ...http, exchanges: [repeatingQueries, limitingTime, fetchExchange] }) },
     sockets,
     dispose: () => {
       removeEventListener("online", reconnect);

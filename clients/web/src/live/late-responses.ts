@@ -7,6 +7,7 @@ import {
   type Operation,
   type OperationResult,
 } from "urql";
+import { queryServer } from "./repeated-queries.js";
 import { onTeardown } from "./teardown.js";
 
 /** A query or mutation that has no response yet. */
@@ -36,7 +37,7 @@ const collectNewerResults: Exchange = (input) => {
   const running = new Set<RunningRequest>();
   // Nobody knows whether such a query was read before or after the mutation, so the server has the last word.
   const askAgain = ({ query, variables }: Operation): void =>
-    void setTimeout(() => void input.client.query(query, variables, { requestPolicy: "network-only" }).toPromise());
+    void setTimeout(() => void queryServer(input.client, query, variables, Infinity));
   onTeardown(input, (key) => running.forEach((request) => request.key === key && running.delete(request)));
   return mapExchange({
     onOperation(operation) {

@@ -1,16 +1,27 @@
-import { type Exchange, makeOperation, mapExchange } from "urql";
+import {
+  type AnyVariables,
+  type Client,
+  type CombinedError,
+  type Exchange,
+  makeOperation,
+  mapExchange,
+  type OperationResult,
+  type TypedDocumentNode,
+} from "urql";
 import { problemOf, recoveryFor } from "../../../sdk/error-handling.js";
-import { pauseAfter, timeLimitAfter } from "../../../sdk/store-timing.js";
+import { pauseAfter } from "../../../sdk/store-timing.js";
 import { noteOutdated } from "./outdated.js";
 import { onTeardown } from "./teardown.js";
 
+/** How long a query after a click is repeated, in milliseconds from its first failure. It outlasts a short cut. */
+const PATIENCE = 4_000;
+
 /**
- * Gives the queries that no store sends the same time limit and pauses, and repeats them for as long as a component shows them.
- * Mutations are never repeated, because a vote must not arrive long after its click.
+ * Repeats the queries that no store sends, with the pauses of a store, for as long as somebody waits for them. Mutations are
+ * never repeated, because a vote must not arrive long after its click.
  */
 export const repeatingQueries: Exchange = (input) => {
   const failed = new Map<number, { readonly count: number; readonly timer: ReturnType<typeof setTimeout> }>();
-  const timeouts = new Map<number, number>();
   const forget = (key: number): void => {
     clearTimeout(failed.get(key)?.timer);
     failed.delete(key);
@@ -18,36 +29,37 @@ export const repeatingQueries: Exchange = (input) => {
   };
   onTeardown(input, forget);
   return mapExchange({
-    onOperation(operation) {
-      const { kind, key, context } = operation;
-      if (kind !== "query" || context["isOfStore"]) return operation;
-      const send = (context["send"] ?? context.fetch) as typeof fetch;
-      const limited: typeof fetch = (url, { signal, ...init } = {}) => {
-        const [attempt, count] = [new AbortController(), timeouts.get(key) ?? 0];
-        const giveUp = (): void => {
-          timeouts.set(key, count + 1);
-          attempt.abort();
-        };
-        // A large request, such as a list of delegates, gets one more second for each 10 KB.
-        const timer = setTimeout(giveUp, timeLimitAfter(count) + (init.body as string).length / 10);
-        // urql also aborts a request that has ended.
-        signal?.addEventListener("abort", () => (clearTimeout(timer), attempt.abort()));
-        return send(url, { ...init, signal: attempt.signal });
-      };
-      return makeOperation(kind, operation, { ...context, send, fetch: limited });
-    },
     onResult({ operation, error }) {
       const { kind, key, context } = operation;
       if (kind !== "query" || context["isOfStore"]) return;
-      const problem = error && problemOf(error);
-      if (!problem) timeouts.delete(key);
-      if (!problem || !recoveryFor(problem).startsWith("retry")) return forget(key);
+      if (!isRepeated(error)) return forget(key);
       const { count = 0, timer } = failed.get(key) ?? {};
       const again = (): void =>
         input.client.reexecuteOperation(makeOperation(kind, operation, { ...context, requestPolicy: "network-only" }));
       clearTimeout(timer);
-      failed.set(key, { count: count + 1, timer: setTimeout(again, pauseAfter(count + 1, problem)) });
+      failed.set(key, { count: count + 1, timer: setTimeout(again, pauseAfter(count + 1, problemOf(error))) });
       noteOutdated(key, true);
     },
   })(input);
 };
+
+/** Sends a query that no component shows, and waits while it is repeated. Returns the response, or the last failure. */
+export function queryServer<Data, Variables extends AnyVariables>(
+  client: Client,
+  query: TypedDocumentNode<Data, Variables>,
+  variables: NoInfer<Variables>,
+  patience = PATIENCE,
+): Promise<OperationResult<Data, Variables>> {
+  let failedAt: number | undefined;
+  return new Promise((resolve) => {
+    const running = client.query(query, variables, { requestPolicy: "network-only" }).subscribe((result) => {
+      if (result.stale) return;
+      if (isRepeated(result.error) && performance.now() - (failedAt ??= performance.now()) < patience) return;
+      queueMicrotask(() => running.unsubscribe());
+      resolve(result);
+    });
+  });
+}
+
+const isRepeated = (error: CombinedError | undefined): boolean =>
+  error !== undefined && recoveryFor(problemOf(error)).startsWith("retry");

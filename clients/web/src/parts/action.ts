@@ -3,7 +3,7 @@ import type { AnyVariables, TypedDocumentNode } from "urql";
 import { isKey, type Key, loadRefusals, t, type Values } from "../messages/messages.js";
 import { type ConferenceTimes, list } from "../messages/formats.js";
 import { idempotencyKey } from "../api/idempotency-key.js";
-import { useApp, useTimes } from "./app-context.js";
+import { useApp, useIsInSitting, useTimes } from "./app-context.js";
 import { codeOf } from "./failure.js";
 
 /** The result of a mutation. */
@@ -34,6 +34,7 @@ export function useAction<Data, Variables extends AnyVariables>(
 ): Action<Data, Variables> {
   const { api } = useApp();
   const times = useTimes();
+  const isInSitting = useIsInSitting();
   const busy = useRef(false);
   const key = useRef<string | null>(null);
   const [isBusy, setBusy] = useState(false);
@@ -44,7 +45,7 @@ export function useAction<Data, Variables extends AnyVariables>(
     setBusy(true);
     setProblem(null);
     try {
-      const { data, error } = await api.urql.mutation(document, variables).toPromise();
+      const { data, error } = await api.urql.mutation(document, variables, { isInSitting }).toPromise();
       const errorCode = codeOf(error);
       let outcome = outcomeOf<Data>(data, errorCode, times);
       if (outcome.kind === "refused") {

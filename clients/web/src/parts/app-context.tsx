@@ -32,6 +32,9 @@ export function useFeed(): RoundTableFeed {
   return feed;
 }
 
+/** Whether the component belongs to the page of a round table. */
+export const useIsInSitting = (): boolean => use(FeedContext) !== null;
+
 export function useFeedState(): FeedState {
   const feed = useFeed();
   return useSyncExternalStore(feed.subscribe, feed.getState);

@@ -2,7 +2,7 @@ import { useCallback } from "react";
 import type { AnyVariables, TypedDocumentNode } from "urql";
 import { loadRefusals } from "../messages/messages.js";
 import { type Outcome, outcomeOf, type SuccessOf } from "./action.js";
-import { useApp, useTimes } from "./app-context.js";
+import { useApp, useIsInSitting, useTimes } from "./app-context.js";
 import { codeOf } from "./failure.js";
 
 export type Send = <Data, Variables extends AnyVariables>(
@@ -14,13 +14,14 @@ export type Send = <Data, Variables extends AnyVariables>(
 export function useSend(): Send {
   const { urql } = useApp().api;
   const times = useTimes();
+  const isInSitting = useIsInSitting();
   return useCallback<Send>(
     async (document, variables) => {
-      const { data, error } = await urql.mutation(document, variables).toPromise();
+      const { data, error } = await urql.mutation(document, variables, { isInSitting }).toPromise();
       const code = codeOf(error);
       if (outcomeOf(data, code, times).kind === "refused") await loadRefusals();
       return outcomeOf(data, code, times);
     },
-    [urql, times],
+    [urql, times, isInSitting],
   );
 }

@@ -8,6 +8,7 @@ import {
 import type { BreakoutEventsSubscription } from "../../api/generated/types.js";
 import type { Api } from "../../live/client.js";
 import { ask, Store } from "../../live/stores.js";
+import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { AnswerTracker } from "./answer-tracker.js";
 import { type Breakout, breakoutOf, withEvents } from "./breakout-state.js";
 
@@ -26,13 +27,14 @@ interface Subject {
 export class BreakoutStore extends Store<Breakout, BreakoutEventsSubscription> {
   readonly answer: AnswerTracker;
 
-  constructor({ uncached: { urql, subscribe } }: Api, { id, delegationId, ...variables }: Subject) {
+  constructor(api: Api, { id, delegationId, ...variables }: Subject) {
+    const { urql } = api.uncached;
     super({
       load: (signal, extend) => {
         this.answer.reset();
         return loadBreakout(urql, id, signal, extend);
       },
-      subscription: { subscribe, query: BreakoutEventsDocument, variables },
+      subscription: { subscribe: uncachedSubscribe(api), query: BreakoutEventsDocument, variables },
       apply: (breakout, messages) => {
         const events = messages.map(({ roundTableEvents }) => roundTableEvents);
         return withEvents(breakout, events, { delegationId, now: performance.now() });

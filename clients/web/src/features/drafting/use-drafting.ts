@@ -3,6 +3,7 @@ import type { CombinedError } from "urql";
 import { LiveTextDocument } from "../../api/generated/drafting.js";
 import type { LiveTextSubscription } from "../../api/generated/types.js";
 import { Store } from "../../live/stores.js";
+import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { useStore } from "../../parts/use-store.js";
@@ -24,11 +25,17 @@ const PATIENCE = 3_000;
 
 /** Returns a text with its brackets and positions, and keeps it current. */
 export function useDrafting(id: string): LiveText {
-  const { subscribe } = useApp().api.uncached;
+  const { api } = useApp();
   const store = useMemo(
     (): TextStore =>
-      new Store({ subscription: { subscribe, query: LiveTextDocument, variables: { id, locale: locale() } } }),
-    [subscribe, id],
+      new Store({
+        subscription: {
+          subscribe: uncachedSubscribe(api),
+          query: LiveTextDocument,
+          variables: { id, locale: locale() },
+        },
+      }),
+    [api, id],
   );
   const { data, error, isCurrent = false } = useStore(store);
   const outline = useMemo(() => data && outlineOf(draftingOf(data.text)), [data]);

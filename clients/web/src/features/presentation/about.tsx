@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
+import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
 import { Problem } from "../../parts/problem.js";
 import { t } from "../../messages/messages.js";
 import type { Presentation } from "./use-presentation.js";
@@ -37,7 +38,7 @@ function SlidesButton({ slides }: { readonly slides: Presentation["slides"][numb
   const download = async (): Promise<void> => {
     setState("loading");
     try {
-      const response = await session.fetch(slides.path);
+      const response = await session.fetch(slides.path, { signal: AbortSignal.timeout(SLIDES_TIME_LIMIT) });
       if (!response.ok) throw new Error(String(response.status));
       const address = URL.createObjectURL(await response.blob());
       Object.assign(document.createElement("a"), { href: address, download: `slides-${slides.locale}.pdf` }).click();

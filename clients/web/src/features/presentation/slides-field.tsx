@@ -1,5 +1,6 @@
 import { useState } from "react";
 import type { Locale } from "../../api/generated/types.js";
+import { SLIDES_TIME_LIMIT } from "../../live/time-limits.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
@@ -25,7 +26,12 @@ export function SlidesField({ presentation: { id, slides }, languages, onUploade
     setSending((earlier) => [...earlier, locale]);
     const headers = { "content-type": "application/pdf" };
     const response = await session
-      .fetch(`/slides/${id}/${locale.toLowerCase()}`, { method: "PUT", headers, body: file })
+      .fetch(`/slides/${id}/${locale.toLowerCase()}`, {
+        method: "PUT",
+        headers,
+        body: file,
+        signal: AbortSignal.timeout(SLIDES_TIME_LIMIT),
+      })
       .catch(() => null);
     setSending((earlier) => earlier.filter((one) => one !== locale));
     if (response?.ok) onUploaded();

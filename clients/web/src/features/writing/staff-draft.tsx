@@ -2,6 +2,7 @@ import { useEffect } from "react";
 import { BoardCloseBreakoutDocument } from "../../api/generated/breakout-board.js";
 import { WritingBreakoutDocument, WritingShowTextDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
+import { queryServer } from "../../live/repeated-queries.js";
 import { useApp } from "../../parts/app-context.js";
 import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
@@ -106,7 +107,7 @@ function usePutOnScreens(): (item: Item, recommendationId: string) => Promise<st
     if (outcome.kind !== "done") return outcome.message;
     if (!breakout?.isOpen) return null;
     // The end of a breakout would close an open ranking for good. The breakout then stays one of the chair's steps.
-    const { data } = await urql.query(WritingBreakoutDocument, { id: breakout.id }, { requestPolicy: "network-only" });
+    const { data } = await queryServer(urql, WritingBreakoutDocument, { id: breakout.id });
     if (data?.node && "ranking" in data.node && !data.node.ranking?.isOpen)
       await send(BoardCloseBreakoutDocument, { input: { breakoutId: breakout.id } });
     return null;

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "react";
 import { DelegateOwnVoteDocument } from "../../api/generated/delegate.js";
+import { queryServer } from "../../live/repeated-queries.js";
 import { announce, announceNow } from "../../parts/announcer.js";
 import { useApp, useTimes } from "../../parts/app-context.js";
 import { decisionSentence } from "../../parts/ballot/decision-sentences.js";
@@ -71,11 +72,11 @@ function useVoteAnnouncements(): void {
         return announceNow(submissionMessage(submission, times, (ticks) => clock.now() - (performance.now() - ticks)));
       void recordedMessage().then(announceNow);
       async function recordedMessage(): Promise<string> {
-        const request = (requestPolicy: "cache-only" | "network-only") =>
-          api.urql.query(DelegateOwnVoteDocument, { id }, { requestPolicy }).toPromise();
-        let ballot = (await request("cache-only")).data?.ballot;
+        let ballot = (await api.urql.query(DelegateOwnVoteDocument, { id }, { requestPolicy: "cache-only" })).data
+          ?.ballot;
         // After a change of language, the result is in the cache of the previous language.
-        if (!ballot?.myVote && !ballot?.hasVoted) ballot = (await request("network-only")).data?.ballot;
+        if (!ballot?.myVote && !ballot?.hasVoted)
+          ballot = (await queryServer(api.urql, DelegateOwnVoteDocument, { id })).data?.ballot;
         return ballot?.myVote ? t(`delegate.vote.recorded.${ballot.myVote.choice}`) : t("delegate.secret.recorded");
       }
     };

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { SecretariatListSampleDocument } from "../../../api/generated/secretariat.js";
 import { locale, t } from "../../../messages/messages.js";
+import { queryServer } from "../../../live/repeated-queries.js";
 import { enumLabel, errorMessage } from "../../../parts/action.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { nameOf } from "../../../parts/names.js";
@@ -15,7 +16,7 @@ export function ListSample({ conferenceId }: { readonly conferenceId: string }) 
   const download = async (): Promise<void> => {
     setProblem(null);
     const [{ data }, { default: writeExcelFile }] = await Promise.all([
-      api.urql.query(SecretariatListSampleDocument, { id: conferenceId, locale: locale() }).toPromise(),
+      queryServer(api.urql, SecretariatListSampleDocument, { id: conferenceId, locale: locale() }),
       import("write-excel-file/browser"),
     ]);
     const rows = sampleRows(data!.conference!.delegations);

@@ -3,6 +3,7 @@ import {
   SecretariatReadDelegateListDocument,
 } from "../../../api/generated/secretariat.js";
 import type { DelegateRowInput } from "../../../api/generated/types.js";
+import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
 import { errorMessage } from "../../../parts/action.js";
@@ -45,7 +46,7 @@ export function useDelegateList(id: string) {
 
   const read = async (file: ListFile, answers: ListAnswers): Promise<Reading | string> => {
     const variables = { id, locale: locale(), input: { conferenceId: id, ...file, ...answers } };
-    const { data, error } = await client.query(SecretariatReadDelegateListDocument, variables).toPromise();
+    const { data, error } = await queryServer(client, SecretariatReadDelegateListDocument, variables);
     const result = data?.readDelegateList;
     if (!result) return errorMessage(codeOf(error) ?? "UNANSWERED", {}, times);
     if (result.__typename !== "ReadDelegateListSuccess") return fileProblem(result);

@@ -1,6 +1,7 @@
 import { useId, useRef, useState } from "react";
 import { ReadCountryListDocument } from "../../../api/generated/set-up.js";
 import { t, tag } from "../../../messages/messages.js";
+import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp } from "../../../parts/app-context.js";
 import { causeOf, codeOf } from "../../../parts/failure.js";
 import { Problem } from "../../../parts/problem.js";
@@ -63,7 +64,7 @@ function useCountryList(region: string) {
   const add = async (): Promise<void> => {
     const text = draft.pastedList ?? "";
     setBusy(true);
-    const { data, error } = await api.urql.query(ReadCountryListDocument, { text }).toPromise();
+    const { data, error } = await queryServer(api.urql, ReadCountryListDocument, { text });
     setBusy(false);
     setResult(null);
     const names = data?.readCountryList;

@@ -5,6 +5,7 @@ import {
   SecretariatDelegationsDocument,
   SecretariatRoundTablesDocument,
 } from "../../../api/generated/secretariat.js";
+import { queryServer } from "../../../live/repeated-queries.js";
 import { useApp } from "../../../parts/app-context.js";
 import { useNow } from "../../../parts/use-now.js";
 import { useQuery } from "../../../parts/use-query.js";
@@ -135,8 +136,7 @@ function Columns() {
 function useTransport(id: string) {
   const { api } = useApp();
   return useMemo(() => {
-    const reload = (): void =>
-      void api.urql.query(SecretariatRoundTablesDocument, { id }, { requestPolicy: "network-only" }).toPromise();
+    const reload = (): void => void queryServer(api.urql, SecretariatRoundTablesDocument, { id }, Infinity);
     return shareSubscription(api, id, reload);
   }, [api, id]);
 }
