@@ -17,10 +17,10 @@ export function withDecompression(sink: MessageSink): MessageSink & { stop(): vo
   let isStopped = false;
   const inOrder = (step: (() => void) | Promise<() => void>): void => {
     if (!last && typeof step === "function") return step();
-    const own: Promise<void> = Promise.all([step, last]).then(([deliver]) => {
-      if (last === own) last = null;
-      if (!isStopped) deliver();
-    });
+    const turn = Promise.all([step, last]);
+    // Not part of the chain, so that an exception in the sink holds nothing up.
+    void turn.then(([deliver]) => isStopped || deliver());
+    const own: Promise<void> = turn.then(() => void (last === own && (last = null)));
     last = own;
   };
   const fail = (): void => sink.error({ code: "GAP", message: "A compressed result could not be read." });

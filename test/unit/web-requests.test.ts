@@ -17,14 +17,16 @@ function clientWith(...replies: ("cut" | "silence" | object)[]) {
     if (reply === "cut") return Promise.reject(new TypeError("Failed to fetch"));
     if (reply === "silence") return new Promise((_, reject) => (signal.onabort = () => reject(new Error("Aborted"))));
     return Promise.resolve({
-      status: 200,
+      status: (reply as any).status ?? 200,
       headers: new Headers({ "content-type": "application/json" }),
       text: async () => JSON.stringify(reply),
     });
   };
-  const exchanges = [createCache(), repeatingQueries, limitingTime, fetchExchange];
+  const disposal = new AbortController();
+  const exchanges = [createCache(), repeatingQueries(disposal.signal), limitingTime, fetchExchange];
   return {
     sent,
+    disposal,
     client: new Client({ url: "http://127.0.0.1/", preferGetMethod: false, fetch: fetch as any, exchanges }),
   };
 }
@@ -58,10 +60,21 @@ describe("a query that no component shows", () => {
     expect(outdatedSince()).toBe(Infinity);
   });
 
-  it("reports a refusal at once", async () => {
-    const { client, sent } = clientWith({ errors: [{ message: "No", extensions: { code: "BAD_USER_INPUT" } }] });
-    expect((await within(0, queryServer(client, QUERY, {}))).error.message).toContain("No");
+  it.each([
+    ["the server", { errors: [{ message: "No", extensions: { code: "BAD_USER_INPUT" } }] }],
+    ["a proxy", { status: 413 }],
+  ])("reports a refusal by %s at once", async (_who, reply) => {
+    const { client, sent } = clientWith(reply);
+    expect((await within(0, queryServer(client, QUERY, {}))).error).toBeDefined();
     expect(sent.count).toBe(1);
+  });
+
+  it.each(["cut", "silence"] as const)("is not repeated for the next user after %s", async (fault) => {
+    const { client, sent, disposal } = clientWith(fault);
+    await within(0.1, queryServer(client, QUERY, {}, Infinity));
+    disposal.abort();
+    await jest.advanceTimersByTimeAsync(60_000);
+    expect([sent.count, outdatedSince()]).toEqual([1, Infinity]);
   });
 
   it("marks the page as behind until it has a response, if the page needs one", async () => {
@@ -73,10 +86,14 @@ describe("a query that no component shows", () => {
   });
 
   it("does not take what the cache has for the response", async () => {
-    const newer = { data: { viewer: { __typename: "Viewer", id: "w" } } };
-    const { client } = clientWith(VIEWER, "cut", newer);
-    await within(0, queryServer(client, QUERY, {}));
-    expect(await within(5, queryServer(client, QUERY, {}))).toMatchObject(newer);
+    const named = (name: string) => ({ data: { viewer: { ...VIEWER.data.viewer, name } } });
+    const query = gql("query Named { viewer { __typename id name } }");
+    const { client } = clientWith(named("old"), "cut", named("written meanwhile"), named("new"));
+    await within(0, client.query(query, {}).toPromise());
+    const result = queryServer(client, query, {});
+    await within(0.1, result);
+    await within(0.1, queryServer(client, gql("query Other { viewer { __typename id name } }"), {}));
+    expect(await within(5, result)).toMatchObject(named("new"));
   });
 });
 

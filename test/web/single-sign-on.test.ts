@@ -45,11 +45,14 @@ describeInBrowser("single sign-on", () => {
     await context.close();
   });
 
-  it("is offered although the first request for it has failed", async () => {
+  it("is offered although the first requests for it have failed", async () => {
     const { page, context } = await browsers.visit("", "");
+    const button = page.locator(".single-sign-on").getByRole("button");
+    await button.waitFor();
     await page.route("**/single-sign-on", (route) => route.abort(), { times: 1 });
+    await page.route("**/single-sign-on", (route) => route.fulfill({ status: 503, json: {} }), { times: 1 });
     await page.reload();
-    await page.locator(".single-sign-on").getByRole("button").waitFor();
+    await button.waitFor();
     await context.close();
   });
 

@@ -34,17 +34,20 @@ export function openApi(session: Session): Api {
   const stopWakeUpTimer = onWakeUp(reconnect);
   const http = { url: API, preferGetMethod: false, fetch: session.fetch };
   const events = subscriptionExchange({ forwardSubscription: forwardThrottled(sockets) });
+  const disposal = new AbortController();
+  const overHttp = [repeatingQueries(disposal.signal), limitingTime, fetchExchange];
   const urql = new Client({
     ...http,
-    exchanges: [createCache(), repeatingQueries, limitingTime, fetchExchange, events],
+    exchanges: [createCache(), ...overHttp, events],
   });
   addEventListener("online", reconnect);
   return {
     urql,
     subscribe: overUrql(urql, sockets),
-    uncached: { urql: new Client({ ...http, exchanges: [repeatingQueries, limitingTime, fetchExchange] }) },
+    uncached: { urql: new Client({ ...http, exchanges: overHttp }) },
     sockets,
     dispose: () => {
+      disposal.abort();
       removeEventListener("online", reconnect);
       stopWakeUpTimer();
       // Rejects if a connection that is just being opened fails.

@@ -1,7 +1,8 @@
 import type { DocumentNode } from "graphql";
-import { type AnyVariables, type Client, CombinedError, createRequest, type TypedDocumentNode } from "urql";
+import { type AnyVariables, type Client, CombinedError, type TypedDocumentNode } from "urql";
 import type { Problem } from "../../../sdk/error-handling.js";
 import { LiveStore, type StoreState } from "../../../sdk/store.js";
+import { freshRequest } from "./fresh-request.js";
 import { noteOutdated } from "./outdated.js";
 
 /** A store of the SDK for the transports of `Api`. */
@@ -29,12 +30,9 @@ export function reloadEndedStores(): void {
   for (const store of watched.values()) if (store.getState().ended) store.reload();
 }
 
-/** Above the keys of urql, which are 32-bit hashes. */
-let lastKey = 2 ** 33;
-
 /**
  * Sends the query of a store. Returns the data as the server has sent it, because the cache may have the cursor of another
- * query. Each has a new key, or urql would answer it with one that is still running.
+ * query.
  */
 export function ask<Data, Variables extends AnyVariables>(
   client: Client,
@@ -42,12 +40,11 @@ export function ask<Data, Variables extends AnyVariables>(
   variables: NoInfer<Variables>,
   signal: AbortSignal,
 ): Promise<Data> {
-  const request = createRequest(query, variables);
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const unsubscribe = (): void => running.unsubscribe();
     const running = client
-      .executeQuery({ ...request, key: (lastKey += 1) }, { requestPolicy: "network-only", isOfStore: true })
+      .executeQuery(freshRequest(query, variables), { requestPolicy: "network-only", isOfStore: true })
       .subscribe(({ data, error, extensions, stale }) => {
         const response = (extensions?.["response"] ?? (stale ? null : data)) as Data | null;
         if (!error && !response) return;

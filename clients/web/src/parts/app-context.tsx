@@ -32,7 +32,7 @@ export function useFeed(): RoundTableFeed {
   return feed;
 }
 
-/** Whether the component belongs to the page of a round table. */
+/** Whether the component is on a page that follows a round table. */
 export const useIsInSitting = (): boolean => use(FeedContext) !== null;
 
 export function useFeedState(): FeedState {

@@ -30,6 +30,7 @@ export function useSingleSignOn(session: Session): ReactNode {
     let isShown = true;
     const load = async (failures: number): Promise<void> => {
       const response = await fetch("/single-sign-on", { signal: AbortSignal.timeout(timeLimitAfter(failures)) });
+      if (!response.ok) throw new Error(String(response.status));
       const { provider } = (await response.json()) as { provider: string | null };
       if (!provider) return;
       const { SingleSignOn } = await withMessages("identity", import("./single-sign-on.js"));
