@@ -60,7 +60,11 @@ export class EventQueue implements Sink {
       if (errors.length > 0) this.end(problemOf(errors));
       else
         this.end(
-          problem("NO_CURSOR", "A message has no extensions.live. Does a proxy or an exchange remove it?", message),
+          problem(
+            "NO_CURSOR",
+            "A message has no extensions.live. Is the document a query, or does a proxy or an exchange remove it?",
+            message,
+          ),
         );
       return false;
     }

@@ -25,11 +25,17 @@ export function withWholeResults(sink: Sink): Pick<Sink, "error" | "complete"> &
         return sink.error({ code: "GAP", message: "A patch did not fit the result before it." });
       }
       last = revision;
+      if (revision) freeze(data);
       sink.next(patch ? { data, extensions: { live: { cursor: String(revision), revision } } } : message);
     },
     error: (error) => sink.error(error),
     complete: () => sink.complete(),
   };
+}
+
+/** The next patch names items by their place, so it would change the wrong one in a list that a program has sorted. */
+function freeze(value: unknown): void {
+  if (isObject(value) && !Object.isFrozen(value)) Object.values(Object.freeze(value)).forEach(freeze);
 }
 
 /** Returns a changed copy that shares all unchanged parts with `data`. Throws if a path does not exist. */

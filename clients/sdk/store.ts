@@ -41,7 +41,8 @@ export class LiveStore<Data, Event = Data, Query = string> {
 
   constructor(private readonly options: StoreOptions<Data, Event, Query>) {
     const { load, initial, subscription, parent } = options;
-    if (!load && (!subscription || options.apply)) throw new TypeError("This store needs load.");
+    if (!load && !subscription) throw new TypeError("A store needs load or subscription: { subscribe, query }.");
+    if (!load && options.apply) throw new TypeError("With apply, a store needs load.");
     if (load && subscription && !/\bafter\b/.test(JSON.stringify(subscription.query)))
       throw new TypeError("With load, the subscription needs $after.");
     this.state = {

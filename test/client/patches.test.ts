@@ -56,6 +56,16 @@ describe("patches", () => {
     expect(next.list[0]).toBe(data.list[1]);
   });
 
+  it("cannot be misled by a program that reorders a result", () => {
+    const results: any[] = [];
+    const sink = withWholeResults({ next: ({ data }: any) => results.push(data) } as any);
+    sink.next({ data: { text: { list: ["a", "b"] } }, extensions: { live: { revision: 1 } } });
+    sink.next({ extensions: { live: { revision: 2, patch: [{ op: "add", path: "/text/list/0", value: "c" }] } } });
+    sink.next({ data: { event: { list: [] } }, extensions: { live: { cursor: "c" } } });
+    for (const { text } of results.slice(0, 2)) expect(() => text.list.reverse()).toThrow("read only");
+    expect(Object.isFrozen(results[2])).toBe(false);
+  });
+
   it.each([
     "/__proto__/x",
     "/constructor/prototype/x",
