@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { recommendationOf } from "../support/texts.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
-import { button, changeOn, DraftingRoundTable, LAPTOP, PHONE, TITLE } from "./drafting-round-table.js";
+import { button, changeOn, DraftingRoundTable, LAPTOP, PHONE, takeStep, TITLE } from "./drafting-round-table.js";
 import { describeInBrowser, expectCount, expectValue, openEnvironment, type TestEnvironment } from "./environment.js";
 import { operationOf } from "./requests.js";
 
@@ -75,27 +77,59 @@ describeInBrowser("a page that lacks something", () => {
     await page.context().close();
   });
 
-  it("gives the facilitator a button back whose request has got no response", async () => {
+  /** The next request of this mutation gets no response. With `isExecuted`, it reaches the server. */
+  async function loseNext(page: Page, name: string, isExecuted: boolean): Promise<void> {
+    let isLost = false;
+    await page.route("**/graphql", async (route) => {
+      if (isLost || operationOf(route.request())?.name !== name) return route.fallback();
+      isLost = true;
+      if (isExecuted) await route.fetch();
+    });
+  }
+
+  it("gives a button back whose request was lost, with the whole time for the vote, and sends a later tap", async () => {
     const { table } = room;
     await room.nextText();
-    const { ballot } = await table.demo.chair.mutate("openBallot", { recommendationId: room.textId }, "ballot { id }");
-    const { page } = await table.visit("demo-facilitator-africa", LAPTOP);
-    await button(page, "Close the vote …").click();
-    await page.route("**/graphql", (route) =>
-      operationOf(route.request())?.name === "FacilitatorLockBallot" ? undefined : route.continue(),
-    );
-    const close = page.getByRole("dialog").getByRole("button", { name: "Close the vote" });
-    await close.click();
-    await page.getByText("No answer from the server.").first().waitFor({ timeout: 40_000 });
-    await page.unrouteAll({ behavior: "ignoreErrors" });
-    await close.click();
-    await expectCount(page.getByRole("dialog"), 0);
-    await expectValue(
-      () => table.demo.chair.send(`{ ballot(id: "${ballot.id}") { state } }`).then(({ data }) => data.ballot.state),
-      "CLOSED",
-    );
-    await table.asChair("declareDecision", { ballotId: ballot.id });
-    await page.context().close();
+    await room.takePositions(await room.replace("bj", 6, "six months", "three months"), "OPPOSE", ["cm"]);
+    await room.focus(6);
+    const { page: chair } = await table.visit("demo-facilitator-africa", LAPTOP);
+    const { page: phone } = await table.visit("demo-delegate-zm", PHONE);
+    await loseNext(chair, "FacilitatorOpenBallot", false);
+    await loseNext(phone, "DraftingTakePosition", false);
+    for (const stance of ["Support", "Oppose"]) await button(changeOn(phone, "three"), stance).click();
+    await takeStep(chair, /^Vote on/);
+    const open = chair.getByRole("dialog").getByRole("button", { name: "Open the vote" });
+    await open.click();
+    await chair.getByText("No answer from the server.").waitFor({ timeout: 40_000 });
+    await expectValue(() => button(changeOn(phone, "three"), "Oppose").getAttribute("aria-pressed"), "true");
+    const before = Date.now();
+    await open.click();
+    await expectCount(chair.getByRole("dialog"), 0);
+    const { ballots } = await recommendationOf(table.demo.chair, room.textId, "ballots { id closesAt }");
+    expect(Date.parse(ballots[0].closesAt) - before).toBeGreaterThan(110_000);
+    await table.asChair("cancelBallot", { ballotId: ballots[0].id, reason: "For the next test." });
+    for (const page of [chair, phone]) await page.context().close();
+  });
+
+  it("goes on when the text shows a step whose response was lost", async () => {
+    await room.nextText();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await room.focus(6);
+    const { page: chair } = await room.table.visit("demo-facilitator-africa", LAPTOP);
+    const { page: phone } = await room.table.visit("demo-delegate-zm", PHONE);
+    // Without the time limit of 20 seconds, a page that waits for the response fails the test.
+    for (const page of [chair, phone])
+      await page.evaluate(
+        `{ const set = setTimeout; setTimeout = (run, time, ...rest) => time > 19_000 && time < 22_000 ? 0 : set(run, time, ...rest); null }`,
+      );
+    await loseNext(phone, "DraftingTakePosition", true);
+    await loseNext(chair, "DraftingAgreeAmendment", true);
+    await button(changeOn(phone, "Invites"), "Support").click();
+    await changeOn(phone, "Invites").getByText("2 support").waitFor();
+    await takeStep(chair, /^Agree on/);
+    await takeStep(chair, "Mark paragraph 6 as agreed");
+    await chair.getByText("Paragraph 6 is agreed.").waitFor();
+    for (const page of [chair, phone]) await page.context().close();
   });
 
   it("downloads each file once, repeats a style sheet and a language, and takes no position without a connection", async () => {

@@ -29,6 +29,7 @@ export function StepButton({ label, isBusy = false, isPlain = false, onPress }: 
       type="button"
       className={isPlain ? "button" : "button is-main"}
       aria-disabled={!isReady}
+      data-busy={isBusy || undefined}
       onClick={() => isReady && onPress()}
     >
       {label}

@@ -7,8 +7,8 @@ import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
-import { type TextStore, untilShown } from "./use-drafting.js";
-import { stanceOf } from "./drafting-state.js";
+import { type TextStore, unlessShown, untilShown } from "./use-drafting.js";
+import { type Drafting, stanceOf } from "./drafting-state.js";
 import { headingOf } from "./labels.js";
 import type { Change } from "./outline.js";
 
@@ -82,14 +82,12 @@ function usePosition({ amendment }: Change, store: TextStore, delegationId: stri
     for (let stance: Stance | null | undefined; stance !== wanted.current;) {
       stance = wanted.current;
       const input = { amendmentId: amendment.id, wordingHash: amendment.wordingHash, stance };
-      const outcome = await send(DraftingTakePositionDocument, { input });
-      if (outcome.kind !== "done") {
-        setProblem(outcome.message);
-        break;
-      }
-      await untilShown(store, ({ amendments }) =>
-        amendments.every((one) => one.id !== amendment.id || stanceOf(one, delegationId) === stance),
-      );
+      const isShown = ({ amendments }: Drafting): boolean =>
+        amendments.every((one) => one.id !== amendment.id || stanceOf(one, delegationId) === input.stance);
+      const outcome = await unlessShown(send(DraftingTakePositionDocument, { input }), store, isShown);
+      if (outcome?.kind === "done") await untilShown(store, isShown);
+      // A later tap is sent also if this one has failed.
+      else if (outcome && stance === wanted.current) setProblem(outcome.message);
     }
     wanted.current = undefined;
     setSending(false);

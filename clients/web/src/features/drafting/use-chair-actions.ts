@@ -13,7 +13,7 @@ import { useReportChange } from "../chair/undo.js";
 import type { Desk } from "./chair-context.js";
 import { nameOfChange, numberIn } from "./labels.js";
 import type { Change, Passage } from "./outline.js";
-import { untilShown } from "./use-drafting.js";
+import { unlessShown, untilShown } from "./use-drafting.js";
 
 type Undo<Success> = ((success: Success) => Promise<Outcome<unknown>>) | null;
 type Shown = Parameters<typeof untilShown>;
@@ -23,10 +23,19 @@ export function useChairActions() {
   const send = useSend();
   const report = useReportChange();
   const { roundTableId } = useFeed();
-  async function finish<Success>(outcome: Outcome<Success>, words: string, undo: Undo<Success>, shown?: Shown) {
+  /** Resolves when the next step can be taken. */
+  async function finish<Success>(
+    sending: Promise<Outcome<Success>>,
+    words: string,
+    undo: Undo<Success>,
+    shown?: Shown,
+  ) {
+    const say = (outcome: Outcome<Success>): void =>
+      outcome.kind === "done" ? report(words, undo && (() => undo(outcome.success))) : report(outcome.message, null);
+    const outcome = await (shown ? unlessShown(sending, ...shown) : sending);
+    if (!outcome) return void sending.then((late) => late.kind !== "unanswered" && say(late));
     if (outcome.kind === "done" && shown) await untilShown(...shown);
-    if (outcome.kind === "done") report(words, undo && (() => undo(outcome.success)));
-    else report(outcome.message, null);
+    say(outcome);
   }
   const focus = (recommendationId: string, paragraphId: string | null) =>
     send(FacilitatorFocusParagraphDocument, { input: { recommendationId, paragraphId } });
@@ -36,7 +45,7 @@ export function useChairActions() {
       const { text, focus: before } = desk.outline;
       const words = t("drafting.takenUp", { number: numberIn(passage) });
       const shown: Shown = [desk.store, ({ focusId }) => focusId === passage.id];
-      await finish(await focus(text.id, passage.id), words, () => focus(text.id, before?.id ?? null), shown);
+      await finish(focus(text.id, passage.id), words, () => focus(text.id, before?.id ?? null), shown);
     },
     mark: async (desk: Desk, passage: Passage, isAgreed: boolean): Promise<void> => {
       const { id, currentVersion } = desk.outline.text;
@@ -44,23 +53,23 @@ export function useChairActions() {
       const mark = (to: boolean) => send(DraftingMarkParagraphDocument, { input: { ...input, isAgreed: to } });
       const words = t(isAgreed ? "drafting.marked" : "drafting.reopened", { number: numberIn(passage) });
       const shown: Shown = [desk.store, ({ agreedIds }) => agreedIds.includes(passage.id) === isAgreed];
-      await finish(await mark(isAgreed), words, () => mark(!isAgreed), shown);
+      await finish(mark(isAgreed), words, () => mark(!isAgreed), shown);
     },
     agree: async (desk: Desk, change: Change): Promise<void> => {
       const { id: amendmentId, wordingHash } = change.amendment;
       const input = { amendmentId, wordingHash, idempotencyKey: idempotencyKey() };
-      const outcome = await send(DraftingAgreeAmendmentDocument, { input });
+      const sending = send(DraftingAgreeAmendmentDocument, { input });
       const words = t("drafting.agreedOn", { change: nameOfChange(change) });
       const shown: Shown = [desk.store, ({ amendments }) => amendments.every(({ id }) => id !== amendmentId)];
-      await finish(outcome, words, ({ ballot }) => undoAgreement(ballot.id), shown);
+      await finish(sending, words, ({ ballot }) => undoAgreement(ballot.id), shown);
     },
     undoAgreement: async (desk: Desk, ballotId: string): Promise<void> => {
       const shown: Shown = [desk.store, ({ text }) => text.undoableAgreement?.id !== ballotId];
-      await finish(await undoAgreement(ballotId), t("drafting.agreementUndone"), null, shown);
+      await finish(undoAgreement(ballotId), t("drafting.agreementUndone"), null, shown);
     },
     leave: async (textId: string, paragraphId: string | null): Promise<void> => {
-      const outcome = await send(DraftingEndFocusDocument, { input: { roundTableId } });
-      await finish(outcome, t("drafting.left"), () => focus(textId, paragraphId));
+      const sending = send(DraftingEndFocusDocument, { input: { roundTableId } });
+      await finish(sending, t("drafting.left"), () => focus(textId, paragraphId));
     },
   };
 }

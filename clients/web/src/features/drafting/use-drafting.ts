@@ -59,3 +59,15 @@ export function untilShown(store: TextStore, isShown: (drafting: Drafting) => bo
     check();
   });
 }
+
+/** Returns the outcome of a mutation, or null as soon as the page shows its change: the response may never come. */
+export function unlessShown<Outcome>(
+  sending: Promise<Outcome>,
+  store: TextStore,
+  isShown: (drafting: Drafting) => boolean,
+): Promise<Outcome | null> {
+  return new Promise((resolve, reject) => {
+    const unwatch = store.watch(({ data }) => isShown(draftingOf(data!.text)) && resolve(null));
+    sending.then(resolve, reject).finally(unwatch);
+  });
+}

@@ -185,22 +185,17 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
 }
 
 /**
- * The time at which the ballot closes, as minutes from now. A request without an answer may have opened the ballot, so its time is
- * remembered and a retry repeats it.
+ * The time at which the ballot closes, as minutes from now. A retry counts from its own click. If the request before it has opened
+ * the ballot after all, the server refuses a second one.
  */
 export function useDeadline() {
   const { clock } = useApp();
   const [minutes, setMinutes] = useState("2");
-  const [unanswered, remember] = useState<string | null>(null);
   return {
     minutes,
-    remember,
-    choose: (chosen: string): void => {
-      setMinutes(chosen);
-      remember(null);
-    },
+    choose: setMinutes,
     closesAt: (): string | null =>
-      minutes === "none" ? null : (unanswered ?? new Date(clock.now() + Number(minutes) * 60_000).toISOString()),
+      minutes === "none" ? null : new Date(clock.now() + Number(minutes) * 60_000).toISOString(),
   };
 }
 

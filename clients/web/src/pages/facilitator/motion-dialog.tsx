@@ -53,7 +53,6 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
     const values = JSON.stringify(input);
     keys.set(values, keys.get(values) ?? idempotencyKey());
     const outcome = await open.run({ input: { ...input, idempotencyKey: keys.get(values)! } });
-    if (outcome) deadline.remember(outcome.kind === "unanswered" ? closesAt : null);
     if (outcome?.kind === "done") onClose();
   };
   const isIncomplete = kind === "SEPARATE_VOTE" && chosen.length === 0;

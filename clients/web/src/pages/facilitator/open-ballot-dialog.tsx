@@ -64,9 +64,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt}`,
     };
     const outcome = await open.run({ input });
-    if (!outcome) return;
-    deadline.remember(outcome.kind === "unanswered" ? closesAt : null);
-    if (outcome.kind === "done") onClose();
+    if (outcome?.kind === "done") onClose();
   };
   return (
     <Dialog
