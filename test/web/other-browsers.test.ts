@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { expectSuccess } from "../support/presentation.js";
 import { useServer } from "../support/server.js";
 import { type DelegateRoundTable, openDelegateRoundTable, voteOf } from "./delegate-round-table.js";
 import { demoRoundTableId } from "./environment.js";
@@ -57,6 +58,26 @@ for (const { name, programs, command, capabilities } of BROWSERS) {
       } finally {
         await network.close();
         if (ballotId) await roundTable.cancelBallot(ballotId);
+      }
+    });
+
+    it("unpacks a compressed text for drafting", async () => {
+      const { chair, itemId, id, path } = roundTable;
+      const text = Array.from({ length: 30 }, (_none, index) => `Urges bureau ${index} to report every year;`).join(
+        "\n\n",
+      );
+      const fields = "recommendation { id currentVersion { paragraphs { paragraphId } } }";
+      const kenya = await server.signIn("demo-delegate-ke");
+      const { recommendation } = await expectSuccess(
+        kenya.mutate("proposeRecommendation", { agendaItemId: itemId, title: name, text }, fields),
+      );
+      const focus = { recommendationId: recommendation.id, ...recommendation.currentVersion.paragraphs[0] };
+      await expectSuccess(chair.mutate("focusParagraph", focus));
+      try {
+        await browser.visit(`${new URL(server.url).origin}/en${path}#code=demo-delegate-zm`);
+        expect(await browser.find(".drafting-passage")).toBeDefined();
+      } finally {
+        await chair.mutate("endFocus", { roundTableId: id });
       }
     });
   });
