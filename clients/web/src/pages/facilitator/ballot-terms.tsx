@@ -184,10 +184,7 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
   );
 }
 
-/**
- * The time at which the ballot closes, as minutes from now. A retry counts from its own click. If the request before it has opened
- * the ballot after all, the server refuses a second one.
- */
+/** The time at which the ballot closes, as minutes from now. A retry counts from its own click. */
 export function useDeadline() {
   const { clock } = useApp();
   const [minutes, setMinutes] = useState("2");
