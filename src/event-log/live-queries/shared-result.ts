@@ -1,4 +1,4 @@
-import { gzipSync } from "node:zlib";
+import { constants, gzipSync } from "node:zlib";
 import { execute, type ExecutionArgs, type GraphQLError } from "graphql";
 import { isTemporary } from "../../platform/database/errors.js";
 import type { Context } from "../../platform/graphql/context.js";
@@ -17,6 +17,8 @@ export interface LiveQuery extends Pick<ExecutionArgs, "schema" | "variableValue
 
 /** A smaller result fits into a few packets anyway. */
 const MIN_COMPRESSED_BYTES = 4_096;
+/** A larger one gets the fastest compression, because votes wait meanwhile. */
+const LARGE_BYTES = 256 * 1024;
 
 type Fields = Readonly<Record<string, Json>>;
 
@@ -47,8 +49,9 @@ export class SharedResult {
   get compressed(): readonly Buffer[] {
     if (this.bytes < MIN_COMPRESSED_BYTES) return this.whole;
     const { revision, data } = this;
+    const level = this.bytes > LARGE_BYTES ? constants.Z_BEST_SPEED : constants.Z_DEFAULT_COMPRESSION;
     return (this.encodedWithGzip ??= encode({
-      extensions: { live: { revision, gzip: gzipSync(JSON.stringify(data)).toString("base64") } },
+      extensions: { live: { revision, gzip: gzipSync(JSON.stringify(data), { level }).toString("base64") } },
     }));
   }
 
