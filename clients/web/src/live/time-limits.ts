@@ -3,7 +3,7 @@ import { timeLimitAfter } from "../../../sdk/store-timing.js";
 
 /** How long a mutation waits for its response, in milliseconds. An import or an arrangement of meetings can take long. */
 const MUTATION_TIME_LIMIT = 120_000;
-/** The same in a sitting, where every step is quick and the room is waiting. A busy server refuses after half of it. */
+/** The same in a sitting, where the room is waiting. It is twice as long as a busy server waits for its database. */
 const SITTING_TIME_LIMIT = 20_000;
 
 /** For sending or fetching up to 50 MiB of slides. The server waits as long for them. */

@@ -15,7 +15,7 @@ import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
-import { useHasOpened } from "./use-has-opened.js";
+import { trackOpenings } from "./track-openings.js";
 import { Shifts } from "./references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
@@ -30,7 +30,7 @@ const MAX_PARAGRAPHS = 50;
 /** The dialog in which the chair puts a motion to the vote. It says what Yes will do. */
 export default function MotionDialog({ text, onClose }: { readonly text: TextDetails; readonly onClose: () => void }) {
   const open = useAction(FacilitatorOpenMotionDocument);
-  const hasOpened = useHasOpened();
+  const [hasOpened] = useState(trackOpenings);
   const [kind, setKind] = useState<MotionKind>("NO_ACTION");
   const [chosen, choose] = useState<readonly string[]>([]);
   const [movedById, setMover] = useState<string | null>(null);
@@ -55,7 +55,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
     const values = JSON.stringify(input);
     keys.set(values, keys.get(values) ?? idempotencyKey());
     const outcome = await open.run({ input: { ...input, idempotencyKey: keys.get(values)! } });
-    if (hasOpened(outcome)) onClose();
+    if (hasOpened(input, outcome)) onClose();
   };
   const isIncomplete = kind === "SEPARATE_VOTE" && chosen.length === 0;
   return (

@@ -21,7 +21,7 @@ import {
   useCurrentText,
   useDeadline,
 } from "./ballot-terms.js";
-import { useHasOpened } from "./use-has-opened.js";
+import { trackOpenings } from "./track-openings.js";
 
 interface OpenBallotDialogProps {
   /** The text when the dialog was opened. */
@@ -39,7 +39,7 @@ interface OpenBallotDialogProps {
 export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose }: OpenBallotDialogProps) {
   const { roundTable } = useRoundTable();
   const open = useAction(FacilitatorOpenBallotDocument);
-  const hasOpened = useHasOpened();
+  const [hasOpened] = useState(trackOpenings);
   const [isChanging, change] = useState(false);
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   const rules = roundTable.conference.ruleSet.bodies.find(({ kind }) => kind === roundTable.kind);
@@ -66,7 +66,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt}`,
     };
     const outcome = await open.run({ input });
-    if (hasOpened(outcome)) onClose();
+    if (hasOpened(input, outcome)) onClose();
   };
   return (
     <Dialog
