@@ -85,6 +85,7 @@ import { HashParagraphsOfConclusions1764000280000 } from "./1764000280000-HashPa
 import { GuardWhatPeopleRead1764000280100 } from "./1764000280100-GuardWhatPeopleRead.js";
 import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js";
 import { IndexForeignKeys1764000280300 } from "./1764000280300-IndexForeignKeys.js";
+import { ChangeStructure1764000290000 } from "./1764000290000-ChangeStructure.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -175,4 +176,5 @@ export const MIGRATIONS = [
   GuardWhatPeopleRead1764000280100,
   EraseAmendments1764000280200,
   IndexForeignKeys1764000280300,
+  ChangeStructure1764000290000,
 ];

@@ -33,6 +33,10 @@ const TITLES = {
   search: ["Search", "Finding texts, amendments, ideas, comments and earlier conclusions by their words."],
   documents: ["Documents", "Notes for the summary record."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
+  structure: [
+    "The structure",
+    "Creating and changing a conference: its regions, delegations, round tables, seats, staff and rules.",
+  ],
   mail: ["E-mail", "Addresses, invitations and reminders with links that sign in once."],
   "single-sign-on": ["Single sign-on", "Links between participants and their identities at a provider."],
   webhooks: ["Webhooks", "Signed requests that tell other programs about events."],

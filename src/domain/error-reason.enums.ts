@@ -199,6 +199,18 @@ export const REASONS = {
   WEBHOOK_URL_REFUSED: "The URL has a private address or no HTTPS, and the operator has not allowed its network.",
   WEBHOOKS_OFF: "The operator of the server has not switched webhooks on.",
 
+  // The structure of a conference
+  CODE_IN_USE: "Another region, round table or series already has this code.",
+  CONCLUSIONS_FOLLOWED_UP: "A country or a later conference has taken up the conclusions.",
+  COUNTRY_HAS_DELEGATION: "The country or organisation already has a delegation.",
+  DISCLOSURE_ONLY_STRICTER: "After a secret ballot, the rules for publishing its tally can only become stricter.",
+  HAS_ROUND_TABLE: "The region already has a round table, or the conference a plenary.",
+  LANGUAGE_IN_USE: "A text is written in this language, so it must stay a working language.",
+  OTHER_REGION: "A member can sit only at the regional round table of its own region.",
+  REGION_IN_USE: "A delegation, a round table or a consultation belongs to the region, so it cannot be removed.",
+  ROUND_TABLE_IN_USE: "The round table was used, so it cannot be removed. It can be cancelled or closed.",
+  SYMBOLS_FIXED: "The code is part of the symbol of a text, or other editions share it, so it cannot change.",
+
   // People
   ACCESS_CODE_REJECTED: "The access code is unknown, expired or revoked.",
   CREDENTIALS_CHANGED: "The credentials have changed since the viewer read them.",

@@ -29,6 +29,7 @@ import { searchModule } from "./search/module.js";
 import { singleSignOnModule } from "./single-sign-on/module.js";
 import { speakersListModule } from "./speakers-list/module.js";
 import { strawPollsModule } from "./straw-polls/module.js";
+import { structureModule } from "./structure/module.js";
 import { webhooksModule } from "./webhooks/module.js";
 
 /**
@@ -73,6 +74,7 @@ export const MODULES: readonly DomainModule[] = [
 
   // Ways in and out
   conferenceImportModule,
+  structureModule,
   webhooksModule,
   rehearsalModule,
   feedModule,

@@ -20,6 +20,10 @@ export const QUOTAS = {
   strawPolls: 200,
   /** With the 60 round tables of a conference file, they stay within the cursors of `conferenceEvents`. */
   draftingGroups: 40,
+  /** With those that have ended. */
+  seatsOfRoundTable: 1_000,
+  /** Of one rule set in a series. */
+  versionsOfRules: 500,
   floorRequestsOfDelegation: 30,
   floorRequestsOfRoundTable: 2_000,
   votesOfPerson: 1_000,

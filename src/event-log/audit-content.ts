@@ -16,6 +16,9 @@ export interface AuditedContent {
   readonly values: string;
 }
 
+/** Stands for the hash after a removal. It differs from null, so that the content cannot come back unnoticed. */
+const REMOVED = "removed";
+
 /** The content that one transaction creates or changes. */
 export class ContentChanges {
   /** The hashes at the start of the transaction, by id; null for new content. */
@@ -34,11 +37,13 @@ export class ContentChanges {
   /** Returns the changes. Each has the hash before it, so that it cannot hide an unrecorded change of the same content. */
   async read(tx: EntityManager): Promise<AuditRow[]> {
     const changes: AuditRow[] = [];
-    for (const [content, known] of this.before)
-      for (const { id, hash: after } of await readHashes(tx, content, [...known.keys()])) {
-        const before = known.get(id) ?? null;
+    for (const [content, known] of this.before) {
+      const hashes = new Map((await readHashes(tx, content, [...known.keys()])).map(({ id, hash }) => [id, hash]));
+      for (const [id, before] of known) {
+        const after = hashes.get(id) ?? (before && REMOVED);
         if (before !== after) changes.push({ kind: content.kind, id, before, after });
       }
+    }
     return changes;
   }
 

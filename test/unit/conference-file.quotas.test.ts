@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import { checkQuotas } from "../../src/domain/conference-import/file/quotas.rules.js";
-import { Findings } from "../../src/domain/conference-import/file/problem.rules.js";
+import { Findings } from "../../src/domain/conference/checks/problem.rules.js";
 import { exampleWith, problemsOf } from "./conference-file.example.js";
 
 /** Returns lists of 50 that have `total` items together. */

@@ -1,11 +1,12 @@
-import { type EntityManager, In, IsNull, Not } from "typeorm";
+import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { mayManage } from "../conference/conference.policy.js";
+import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
+import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTablesOf } from "../round-table/access.js";
@@ -42,18 +43,18 @@ export async function lockDelegation(
   delegationId: string,
   permission: Permission,
 ): Promise<DelegationAccess> {
-  const existing = await tx.findOneBy(Delegation, { id: delegationId, position: Not(CHAIR_POSITION) });
+  const where = { id: delegationId, ...TAKING_PART };
+  const existing = await tx.findOneBy(Delegation, where);
   // Read without a lock: the participation must be locked after the round tables.
   const { accountId } = viewer;
   const viewerParticipation =
     existing && (await tx.findOneBy(Participation, { accountId, conferenceId: existing.conferenceId }));
   if (!existing || !viewerParticipation) return refuse(new NotFound());
   requirePermission(permission, viewerParticipation, await ownDelegate(tx, viewerParticipation, delegationId));
+  await holdStructure(tx, existing.conferenceId);
   const seats = await lockRoundTablesOf(tx, delegationId);
-  const delegation = await tx.findOneOrFail(Delegation, {
-    where: { id: delegationId },
-    lock: { mode: "pessimistic_write" },
-  });
+  const delegation = await tx.findOne(Delegation, { where, lock: { mode: "pessimistic_write" } });
+  if (!delegation) return refuse(new NotFound());
   const actor = await lockViewerParticipation(tx, viewer, delegation.conferenceId);
   if (!actor) return refuse(new NotFound());
   const own = await ownDelegate(tx, actor, delegationId);
@@ -70,7 +71,8 @@ export async function lockDelegations(
 ): Promise<DelegationAccess[]> {
   const seen = await tx.findOneBy(Participation, { accountId: viewer.accountId });
   if (!seen) return refuse(new NotFound());
-  const where = { id: In([...ids]), conferenceId: seen.conferenceId, position: Not(CHAIR_POSITION) };
+  await holdStructure(tx, seen.conferenceId);
+  const where = { id: In([...ids]), conferenceId: seen.conferenceId, ...TAKING_PART };
   if ((await tx.countBy(Delegation, where)) < ids.length) return refuse(new NotFound());
   requirePermission(permission, seen, null);
   const roundTables = await roundTablesOf(tx, ids);

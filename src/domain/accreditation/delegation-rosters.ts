@@ -30,7 +30,7 @@ export async function delegationsOf(tx: EntityManager, conferenceId: string): Pr
     organisation: string | null;
   }[] = await tx.query(
     `SELECT id, country_code, country_names, organisation FROM delegation
-     WHERE conference_id = $1 AND position <> ${CHAIR_POSITION} ORDER BY position`,
+     WHERE conference_id = $1 AND position <> ${CHAIR_POSITION} AND withdrawn_at IS NULL ORDER BY position`,
     [conferenceId],
   );
   return delegations.map(({ id, country_code: country, country_names: names, organisation }) => ({
@@ -84,7 +84,7 @@ export async function roundTablesOf(
   delegationIds: readonly string[],
 ): Promise<Map<string, string[]>> {
   const seats: { delegation_id: string; round_table_id: string }[] = await tx.query(
-    "SELECT delegation_id, round_table_id FROM seat WHERE delegation_id = ANY($1) ORDER BY round_table_id",
+    "SELECT delegation_id, round_table_id FROM seat WHERE delegation_id = ANY($1) AND ended_at IS NULL ORDER BY round_table_id",
     [delegationIds],
   );
   const roundTables = new Map<string, string[]>();

@@ -5,6 +5,7 @@ import { requireId } from "../../platform/graphql/input.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
+import { holdStructure } from "../conference/lock-conference.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { readAddress } from "../mail/address.rules.js";
@@ -55,6 +56,7 @@ export class EnrolmentService {
     await requireSecretariat(tx, viewer, id);
     if (rows.length < 1 || rows.length > MOST_ROWS)
       refuseInput("VALUE_OUT_OF_RANGE", "rows", `Send 1 to ${MOST_ROWS} lines.`);
+    await holdStructure(tx, id);
     const delegations = await delegationsOf(tx, id);
     const find = delegationFinder(delegations);
     const delegationIds = [...new Set(rows.flatMap(({ country }) => find(country).found.map((one) => one.id)))];

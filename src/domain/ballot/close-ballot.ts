@@ -137,7 +137,7 @@ async function recordPresenceAtClose(
 ): Promise<Pick<DecisionInput, "quorumBase" | "presentAtClose" | "eligiblePresent">> {
   await tx.query(
     `UPDATE ballot_eligibility e SET present_at_close = ${PRESENT_SEAT} FROM seat s
-     WHERE e.ballot_id = $1 AND s.round_table_id = $2 AND s.delegation_id = e.delegation_id`,
+     WHERE e.ballot_id = $1 AND s.round_table_id = $2 AND s.delegation_id = e.delegation_id AND s.ended_at IS NULL`,
     [ballot.id, ballot.roundTableId],
   );
   // The base is counted again, because decisions on credentials may have changed it since the opening.
@@ -148,7 +148,7 @@ async function recordPresenceAtClose(
      FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN rule_set r ON r.id = $2
      LEFT JOIN ballot_eligibility e ON e.ballot_id = $3 AND e.delegation_id = d.id
      CROSS JOIN LATERAL (SELECT coalesce(e.present_at_close, ${PRESENT_SEAT}) OR ${TOOK_PART} AS present) p
-     WHERE s.round_table_id = $1`,
+     WHERE s.round_table_id = $1 AND s.ended_at IS NULL`,
     [ballot.roundTableId, ballot.ruleSetId, ballot.id],
   );
   return { quorumBase: row!.base, presentAtClose: row!.present, eligiblePresent: row!.eligible };

@@ -68,8 +68,8 @@ export async function createBallot(
   await requireRoomForBallot(tx, roundTable.id);
   const { id, amendmentId, motion, closesAt = null } = input;
   const recommendationId = recommendation.id;
-  const { ruleSet, conference } = await rulesFor(tx, roundTable);
   const previous = motion ? null : await previousRound(tx, recommendationId, amendmentId);
+  const { ruleSet, conference } = await rulesFor(tx, roundTable, previous?.ballot);
   const isAnotherRound =
     previous !== null && allowsAnotherRound(ruleSet.rules.rounds, previous.ballot, previous.decision);
   await requireVotable(tx, recommendation, isAnotherRound && amendmentId === null);
@@ -175,7 +175,7 @@ async function countMembers(
     `SELECT count(*)::int AS members, count(*) FILTER (WHERE ${OF_QUORUM_BASE})::int AS base,
               count(*) FILTER (WHERE ${OF_QUORUM_BASE} AND ${PRESENT_SEAT})::int AS present
        FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN rule_set r ON r.id = $2
-       WHERE s.round_table_id = $1 AND d.kind = 'MEMBER'`,
+       WHERE s.round_table_id = $1 AND s.ended_at IS NULL AND d.kind = 'MEMBER'`,
     [roundTableId, ruleSet.id],
   );
   const { members, base, present } = row!;
@@ -215,10 +215,12 @@ async function annulledBefore(
   return row?.id ?? null;
 }
 
+/** A further round keeps the rules of the one before, also if those of the conference have changed. */
 async function rulesFor(
   tx: EntityManager,
   roundTable: RoundTable,
+  previous: Ballot | undefined,
 ): Promise<{ ruleSet: RuleSet; conference: Conference }> {
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
-  return { conference, ruleSet: await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId }) };
+  return { conference, ruleSet: await tx.findOneByOrFail(RuleSet, { id: (previous ?? conference).ruleSetId }) };
 }

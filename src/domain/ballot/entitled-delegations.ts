@@ -24,7 +24,7 @@ export async function requireEntitledDelegations(tx: EntityManager, roundTable: 
     `SELECT d.id, d.country_names ->> 'en' AS name, ${PRESENT_SEAT} AS present,
             ${ENTITLED_DELEGATION} AS "isEntitled", d.credentials = 'PENDING' AS "isPending"
      FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND d.kind = 'MEMBER' ORDER BY d.position`,
+     WHERE s.round_table_id = $1 AND s.ended_at IS NULL AND d.kind = 'MEMBER' ORDER BY d.position`,
     [roundTable.id],
   );
   const entitled = members.filter(({ isEntitled }) => isEntitled);

@@ -14,7 +14,7 @@ const BUSY = `
     AND n.starts_at < slot.ends_at AND coalesce(n.ends_at, n.starts_at + interval '3 hours') > slot.starts_at
   JOIN delegation d ON d.conference_id = slot.conference_id AND (
     (n.round_table_id IS NULL AND n.kind IN ('MEETING', 'CEREMONY'))
-    OR EXISTS (SELECT FROM seat WHERE round_table_id = n.round_table_id AND delegation_id = d.id)
+    OR EXISTS (SELECT FROM seat WHERE round_table_id = n.round_table_id AND delegation_id = d.id AND ended_at IS NULL)
     OR EXISTS (SELECT FROM delegate WHERE delegation_id = d.id AND function = 'HEAD' AND withdrawn_at IS NULL
                AND participation_id IN (${EXPECTED_PEOPLE})))
   WHERE slot.conference_id = $1 AND slot.bilateral_tables > 0`;

@@ -1,4 +1,4 @@
-import { type EntityManager, In, IsNull, Not } from "typeorm";
+import { type EntityManager, In, IsNull } from "typeorm";
 import type { Transactions } from "../../event-log/transactions.js";
 import { InvalidState, NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
@@ -6,7 +6,7 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference, ConferenceState } from "../conference/conference.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
-import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
+import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
 import { REPRESENTATIVES } from "../conference/delegations/delegation.policy.js";
 import { Participation } from "../conference/participation.entity.js";
 import { ErrorReason } from "../error-reason.enums.js";
@@ -102,7 +102,7 @@ interface Pair {
  * viewer is head or alternate and not also of the secretariat. Both are checked before the request is read, so the errors do not reveal whether there is one.
  */
 async function lockPair(tx: EntityManager, { accountId }: Viewer, otherId: string): Promise<Pair> {
-  const other = await tx.findOneBy(Delegation, { id: otherId, position: Not(CHAIR_POSITION) });
+  const other = await tx.findOneBy(Delegation, { id: otherId, ...TAKING_PART });
   const participation = other && (await tx.findOneBy(Participation, { accountId, conferenceId: other.conferenceId }));
   if (!participation) return refuse(new NotFound());
   const isRepresentative = { withdrawnAt: IsNull(), function: In(REPRESENTATIVES) };

@@ -129,7 +129,7 @@ async function requireAuthor(tx: Transaction, admission: Admission, delegationId
   requireStaff(admission, "Entering an idea for another delegation");
   const seats: unknown[] = await tx.query(
     `SELECT FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND d.id = $2 AND d.kind = 'MEMBER'`,
+     WHERE s.round_table_id = $1 AND d.id = $2 AND s.ended_at IS NULL AND d.kind = 'MEMBER'`,
     [admission.roundTableId, delegationId],
   );
   if (seats.length === 0)

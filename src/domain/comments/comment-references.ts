@@ -58,7 +58,7 @@ export async function readMentions(tx: EntityManager, roundTableId: string, body
   if (!body.includes("@")) return [];
   const delegations: NamedDelegation[] = await tx.query(
     `SELECT d.id, d.country_code AS "countryCode", d.country_names AS "countryNames", d.organisation
-     FROM seat s JOIN delegation d ON d.id = s.delegation_id WHERE s.round_table_id = $1`,
+     FROM seat s JOIN delegation d ON d.id = s.delegation_id WHERE s.round_table_id = $1 AND s.ended_at IS NULL`,
     [roundTableId],
   );
   return findMentions(body, delegations);

@@ -45,7 +45,7 @@ export async function documentOf(
   const [drafts, editions, preambles, rows] = await reader.read(async (tx) => [
     await tx.findBy(Conclusions, { conferenceId: In([...conferenceIds]) }),
     (await tx.query(
-      "SELECT c.id, s.code AS series, c.number, c.title FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)",
+      "SELECT c.id, s.code AS series, c.number, coalesce(c.conclusions_title, c.title) AS title FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)",
       [conferenceIds],
     )) as { id: string; series: string; number: number; title: string }[],
     (await tx.query(

@@ -1,7 +1,7 @@
 import { Field, Int, ObjectType } from "type-graphql";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
-import type { Problem } from "./file/problem.rules.js";
+import type { Problem } from "../conference/checks/problem.rules.js";
 
 @ObjectType({ description: "A problem in a conference file." })
 @guard(inherited)

@@ -15,7 +15,7 @@ import { ConferencePreview } from "./conference-import.types.js";
 import { ConferenceExists, type ConferenceLoader, type IssuedAccess } from "./conference-loader.service.js";
 import { renamedSeries } from "./loading/import-conference.js";
 import { accessCodeExpiry } from "./file/import-warnings.rules.js";
-import { pointerTo } from "./file/problem.rules.js";
+import { pointerTo } from "../conference/checks/problem.rules.js";
 
 /** The imported conference. `access` is empty if an earlier request with the same idempotency key imported it. */
 export interface ImportResult {

@@ -48,9 +48,15 @@ export class Conference {
   @Column({ type: "integer" })
   number!: number;
 
-  @Field(() => String, { description: "Title of the edition." })
   @Column({ type: "text" })
   title!: string;
+
+  @Column({ type: "jsonb", default: () => "'{}'" })
+  titleTranslations!: Translations;
+
+  /** The title that the hash of the published conclusions covers; null until the title changes after their publication. */
+  @Column({ type: "text", nullable: true })
+  conclusionsTitle!: string | null;
 
   @Field(() => String, { nullable: true, description: "Theme of the edition; null if it has none." })
   @Column({ type: "text", nullable: true })
@@ -60,7 +66,7 @@ export class Conference {
   @Column({ type: "jsonb", default: () => "'{}'" })
   organisationNames!: Translations;
 
-  @Field(() => String, { description: "City where the conference takes place." })
+  @Field(() => String, { description: "City where the conference takes place; empty if none was given." })
   @Column({ type: "text" })
   city!: string;
 
@@ -71,6 +77,9 @@ export class Conference {
   @Field(() => Day, { description: "Last day, in the time zone of the conference." })
   @Column({ type: "date" })
   endsOn!: string;
+
+  @Column({ type: "timestamptz", nullable: true })
+  datesChangedAt!: Date | null;
 
   @Field(() => String, { description: "IANA time zone, for example Europe/Paris." })
   @Column({ type: "text" })
@@ -121,4 +130,8 @@ export class Conference {
   @Field(() => Boolean, { description: "Whether this is demo data, whose access codes are public." })
   @Column({ type: "boolean", default: false })
   isDemo!: boolean;
+
+  /** False if an earlier release has created the conference, until the first change of its structure. */
+  @Column({ type: "boolean", default: false })
+  isStructureAudited!: boolean;
 }

@@ -1,6 +1,7 @@
 import { Arg, Args, Ctx, FieldResolver, ID, Int, Query, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
+import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { guard, signedIn } from "../../platform/graphql/policy.js";
 import { isUuid } from "../../platform/kernel/ids.js";
 import { readTogether } from "../../platform/graphql/read-plan.js";
@@ -55,13 +56,29 @@ export class ConferenceResolver {
   }
 
   @shareable
+  @FieldResolver(() => String, {
+    description:
+      "The title of the edition in the given language, or in its original language if there is no translation.",
+  })
+  title(
+    @Root() conference: Conference,
+    @Arg("locale", () => Locale, { nullable: true, description: "The language; the original language if omitted." })
+    locale: Locale | null,
+  ): string {
+    return textIn(locale, conference.title, conference.titleTranslations);
+  }
+
+  @shareable
   @FieldResolver(() => Series, { description: "The series to which the conference belongs." })
   async series(@Root() conference: Conference, @Ctx() context: Context): Promise<Series> {
     return (await context.load(seriesById, conference.seriesId))!;
   }
 
   @shareable
-  @FieldResolver(() => String, { description: "The title that the series has at this edition. It never changes." })
+  @FieldResolver(() => String, {
+    description:
+      "The title that the series has at this edition. If it is that of the conference, it follows its corrections.",
+  })
   async seriesTitle(@Root() conference: Conference, @Ctx() context: Context): Promise<string> {
     return conference.seriesTitle ?? (await context.load(seriesById, conference.seriesId))!.title;
   }

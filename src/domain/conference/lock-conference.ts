@@ -24,3 +24,16 @@ export async function lockConference(
   if (!mayManage(participation)) refuseViewer("SECRETARIAT_ONLY", `${action} is only for the secretariat.`);
   return tx.findOneOrFail(Conference, { where: { id }, lock: { mode: "for_no_key_update" } });
 }
+
+/**
+ * Keeps the structure of a conference as it is until the end of the transaction, for example the seats by which a
+ * mutation finds its round tables. Only changes of the structure take it exclusively. It comes before all other locks.
+ */
+export async function holdStructure(
+  tx: EntityManager,
+  conferenceId: string,
+  mode: "share" | "write" = "share",
+): Promise<void> {
+  const lock = mode === "share" ? "pg_advisory_xact_lock_shared" : "pg_advisory_xact_lock";
+  await tx.query(`SELECT ${lock}(hashtextextended('structure ' || $1, 0))`, [conferenceId]);
+}

@@ -16,7 +16,7 @@ interface Follower {
   readonly viewer: Viewer;
   readonly conferenceId: string;
   readonly filter: EventFilter | undefined;
-  /** All round tables that it knows of. Chairs can form more. */
+  /** All round tables that it knows of. More can be created. */
   readonly known: Set<string>;
   /** The round tables that do not admit the viewer, each with the `seq` up to which this is known. */
   readonly outside: Map<string, number>;
@@ -33,7 +33,7 @@ const HEADS = `
   SELECT t.id, l.last_seq::float8 AS head FROM round_table t JOIN live_topic l ON l.topic_id = t.id
   WHERE t.conference_id = $1 AND EXISTS (SELECT FROM participation WHERE conference_id = $1 AND account_id = $2)`;
 
-const GROUPS = `SELECT id, conference_id AS "conferenceId" FROM round_table WHERE conference_id = ANY($1) AND kind = 'DRAFTING_GROUP'`;
+const ROUND_TABLES = `SELECT id, conference_id AS "conferenceId" FROM round_table WHERE conference_id = ANY($1)`;
 
 const LAST_ADMISSION =
   "SELECT max(seq)::float8 AS seq FROM live_event WHERE topic_id = $1 AND seq > $3 AND $2::uuid = ANY(renews)";
@@ -99,14 +99,14 @@ export class ConferenceFeedService {
     );
   }
 
-  /** The first event of a new drafting group names everybody whom it admits. */
+  /** The first event of a new round table names everybody whom it admits. */
   private async watchNewRoundTables(): Promise<void> {
     const byConference = groupBy([...this.followers], ({ conferenceId }) => conferenceId);
     if (byConference.size === 0) return;
-    const groups: { id: string; conferenceId: string }[] = await this.database.read((tx) =>
-      tx.query(GROUPS, [[...byConference.keys()]]),
+    const roundTables: { id: string; conferenceId: string }[] = await this.database.read((tx) =>
+      tx.query(ROUND_TABLES, [[...byConference.keys()]]),
     );
-    for (const { id, conferenceId } of groups)
+    for (const { id, conferenceId } of roundTables)
       for (const { known, outside } of byConference.get(conferenceId)!) {
         if (!known.has(id)) outside.set(id, 0);
         known.add(id);
@@ -142,14 +142,16 @@ export class ConferenceFeedService {
     if (!changes) return;
     const { viewer, filter, outside, join } = follower;
     const own = (changes.events ?? []).filter(
-      ({ seq, revokes, rechecks }) => seq > after && (revokes ?? rechecks)?.includes(viewer.accountId),
+      ({ seq, revokes, rechecks }) =>
+        seq > after && (revokes?.includes(viewer.accountId) || rechecks?.includes(viewer.accountId)),
     );
     // The first admission after the last revocation. Without one, the viewer may still be admitted in another role.
-    const revoked = own.findLastIndex(({ revokes }) => revokes);
+    const revoked = own.findLastIndex(({ revokes }) => revokes?.includes(viewer.accountId));
     const event = own[revoked + 1] ?? own[revoked];
     let grant = event && (await this.feed.grantFrom(viewer, changes.topicId, event.seq));
     // Or the viewer was admitted again just now.
-    if (grant && event?.revokes) grant = await this.sinceLastAdmission(viewer, grant, event.seq);
+    if (grant && event?.revokes?.includes(viewer.accountId))
+      grant = await this.sinceLastAdmission(viewer, grant, event.seq);
     if (!grant) return void outside.set(changes.topicId, changes.head);
     outside.delete(changes.topicId);
     join({ ...grant, filter });

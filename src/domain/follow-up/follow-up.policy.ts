@@ -53,7 +53,7 @@ export const READABLE_ACTIONS = `(
     JOIN conference e ON e.series_id = v.series_id AND e.number <= v.number
     JOIN round_table t ON t.conference_id = e.id JOIN recommendation r ON r.round_table_id = t.id
     JOIN action a ON a.recommendation_id = r.id
-    LEFT JOIN delegation d ON d.conference_id = v.conference_id AND d.country_code = a.country_code AND d.kind = 'MEMBER'
+    LEFT JOIN delegation d ON d.conference_id = v.conference_id AND d.country_code = a.country_code AND d.kind = 'MEMBER' AND d.withdrawn_at IS NULL
     WHERE v.is_secretariat OR v.delegation_id IS NOT NULL
   ) relation WHERE ${mayRead("audience")}
 )`;

@@ -26,7 +26,14 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
     "deleteIdeaTopic",
   ],
   TRANSLATIONS: ["fileTranslation", "fileAmendmentTranslation"],
-  PROGRAMME: ["changeProgramme", "changeAgenda", "setPresentation"],
+  PROGRAMME: [
+    "changeProgramme",
+    "changeAgenda",
+    "addAgendaItem",
+    "changeAgendaItem",
+    "removeAgendaItem",
+    "setPresentation",
+  ],
   DELEGATES: ["enrolDelegates", "withdrawDelegate"],
   ANNOUNCEMENTS: ["makeAnnouncement", "withdrawAnnouncement"],
 };

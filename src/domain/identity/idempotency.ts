@@ -59,3 +59,8 @@ export async function findEarlierResult(
 function hashOf(value: Json): Buffer {
   return createHash("sha256").update(canonicalJson(value)).digest();
 }
+
+/** Returns an input as `values`, for mutations that no earlier release had. */
+export function asJson(input: object): Json {
+  return JSON.parse(JSON.stringify(input)) as Json;
+}

@@ -94,3 +94,11 @@ const FIND_MENTIONS = `
     WHERE a.withdrawn_at IS NULL
   UNION SELECT decided_by_id, NULL, NULL, delegation_id FROM credential_decision WHERE decided_by_id = ANY($1)
   UNION SELECT decided_by_id, NULL, NULL, delegation_id FROM voting_right_record WHERE decided_by_id = ANY($1)`;
+
+/** The ids of the round tables that had a ballot under each rule set. */
+export async function roundTablesUnder(reader: Reader, ruleSetIds: readonly string[]): Promise<string[][]> {
+  const rows: { rule_set_id: string; round_table_id: string }[] = await reader.read((tx) =>
+    tx.query("SELECT DISTINCT rule_set_id, round_table_id FROM ballot WHERE rule_set_id = ANY($1)", [ruleSetIds]),
+  );
+  return groupByKey(ruleSetIds, rows, (row) => row.rule_set_id).map((own) => own.map((row) => row.round_table_id));
+}

@@ -36,7 +36,7 @@ import { attendanceCallById } from "../round-table/attendance-call.loaders.js";
 import { agendaItemById, roundTableById, seatById } from "../round-table/round-table.loaders.js";
 import { interventionById } from "../speakers-list/speakers-list.loaders.js";
 import { strawPollById } from "../straw-polls/straw-poll.loaders.js";
-import { type Mention, mentionsOf, type NodeTable } from "./node.loaders.js";
+import { type Mention, mentionsOf, type NodeTable, roundTablesUnder } from "./node.loaders.js";
 import { Motion } from "../ballot/motion.types.js";
 
 type Find = (context: Context, id: string) => Promise<object | null>;
@@ -105,8 +105,10 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   roll_call: reachable(attendanceCallById, isAdmitted),
   round_table: reachable(roundTableById, (context, { id }) => isAdmitted(context, { roundTableId: id })),
-  rule_set: reachable(conferences.ruleSetById, async (context, { id }) =>
-    (await conferencesOf(context)).some(({ ruleSetId }) => ruleSetId === id),
+  rule_set: reachable(
+    conferences.ruleSetById,
+    async (context, { id }) =>
+      (await conferencesOf(context)).some(({ ruleSetId }) => ruleSetId === id) || hadBallotUnder(context, id),
   ),
   seat: reachable(seatById, isAdmitted),
   series: reachable(conferences.seriesById, async (context, { id }) =>
@@ -137,6 +139,12 @@ async function conferencesOf(context: Context): Promise<Conference[]> {
   return Promise.all(
     participations.map(async ({ conferenceId }) => (await context.load(conferences.conferenceById, conferenceId))!),
   );
+}
+
+/** A ballot shows the rule set under which it was held, also after the rules have changed. */
+async function hadBallotUnder(context: Context, ruleSetId: string): Promise<boolean> {
+  const roundTableIds = await context.load(roundTablesUnder, ruleSetId);
+  return (await Promise.all(roundTableIds.map((roundTableId) => isAdmitted(context, { roundTableId })))).includes(true);
 }
 
 async function mayReadReasonsOf(

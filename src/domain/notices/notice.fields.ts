@@ -118,7 +118,9 @@ export class NoticeResolver {
 }
 
 async function visibleSittings(context: Context, { sittingIds }: Notice): Promise<Sitting[]> {
-  const sittings = await Promise.all((sittingIds ?? []).map(async (id) => (await context.load(sittingById, id))!));
+  // Sittings are deleted with a round table that is removed.
+  const found = await Promise.all((sittingIds ?? []).map((id) => context.load(sittingById, id)));
+  const sittings = found.filter((sitting) => sitting !== null);
   const roundTableIds = [...new Set(sittings.flatMap(({ roundTableId }) => roundTableId ?? []))];
   const admissions = await Promise.all(roundTableIds.map((id) => admissionOf(context, id)));
   const admitted = new Set(admissions.map((admission) => admission?.roundTableId));

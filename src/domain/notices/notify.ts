@@ -78,7 +78,7 @@ export async function notifyDraftingGroup(
   kind: NoticeKind.GROUP_FORMED | NoticeKind.GROUP_RETURNED,
   { id: recommendationId, roundTableId }: { readonly id: string; readonly roundTableId: string },
 ): Promise<void> {
-  const members = membersOf("ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = $1)");
+  const members = membersOf("ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = $1 AND ended_at IS NULL)");
   const people = await findPeople(tx, `me.id = ANY(${members})`, [groupId]);
   await addNotices(
     tx,
@@ -162,7 +162,7 @@ const audienceOf = (conferenceId: string, roundTableId: string): string => `LATE
   SELECT * FROM participation WHERE id = ANY(ARRAY(
     SELECT participation_id FROM delegate WHERE withdrawn_at IS NULL AND delegation_id = ANY(CASE
       WHEN ${roundTableId} IS NULL THEN ARRAY(SELECT id FROM delegation WHERE conference_id = ${conferenceId})
-      ELSE ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = ${roundTableId}) END)
+      ELSE ARRAY(SELECT delegation_id FROM seat WHERE round_table_id = ${roundTableId} AND ended_at IS NULL) END)
     UNION SELECT participation_id FROM appointment
     WHERE conference_id = ${conferenceId} AND ended_at IS NULL AND round_table_id = coalesce(${roundTableId}, round_table_id)
     UNION SELECT id FROM participation

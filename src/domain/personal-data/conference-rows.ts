@@ -24,8 +24,10 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   conference: "id = $1",
   account: "conference_id = $1",
   series: IS_LAST_EDITION("series.id"),
-  rule_set: `${IS_LAST_EDITION("rule_set.series_id")} OR id = (SELECT rule_set_id FROM conference WHERE id = $1)
-    AND NOT EXISTS (SELECT FROM conference WHERE rule_set_id = rule_set.id AND id <> $1)`,
+  rule_set: `${IS_LAST_EDITION("rule_set.series_id")} OR id IN (SELECT rule_set_id FROM conference WHERE id = $1
+      UNION SELECT rule_set_id FROM ballot WHERE round_table_id IN (${ROUND_TABLES}))
+    AND NOT EXISTS (SELECT FROM conference WHERE rule_set_id = rule_set.id AND id <> $1)
+    AND NOT EXISTS (SELECT FROM ballot WHERE rule_set_id = rule_set.id AND round_table_id NOT IN (${ROUND_TABLES}))`,
   api_token: "NOT is_for_all_conferences AND id IN (SELECT api_token_id FROM participation WHERE conference_id = $1)",
   // Also the links from the agendas of later editions.
   agenda_conclusion: `agenda_item_id IN (SELECT id FROM agenda_item WHERE round_table_id IN (${ROUND_TABLES}))

@@ -4,6 +4,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
+import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
@@ -110,6 +111,7 @@ async function lockPerson(
   const isKnown =
     seen && (await tx.existsBy(Participation, { accountId: viewer.accountId, conferenceId: seen.conferenceId }));
   if (!isKnown || (await tx.existsBy(HallScreen, { participationId: id }))) refuse(new NotFound());
+  await holdStructure(tx, seen.conferenceId);
   const actor = await lockAsSecretariat(tx, viewer);
   return { actor, person: await tx.findOneByOrFail(Participation, { id }) };
 }

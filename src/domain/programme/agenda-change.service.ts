@@ -1,23 +1,30 @@
 import { type EntityManager, In } from "typeorm";
-import type { Transactions } from "../../event-log/transactions.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { sqlState } from "../../platform/database/errors.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
-import { requireDistinct, requireId, requireText } from "../../platform/graphql/input.js";
+import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { MOST } from "../conference/structure.rules.js";
+import { asJson, claimIdempotencyKey, findEarlierResult } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
-import { refuseInput, refuseState } from "../refusals.js";
-import { lockRoundTable, requireChair, requireNotOver } from "../round-table/access.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
+import { lockRoundTable, lockRow, requireChair, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
 import { AgendaItem, AgendaItemState } from "../round-table/agenda-item.entity.js";
 import { Poll, PollState } from "../presentations/poll.entity.js";
 import { Presentation, PresentationSpeaker, Slides } from "../presentations/presentation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { AgendaChangedEvent } from "./programme.events.js";
-import type { AgendaItemInput, ChangeAgendaInput } from "./programme.inputs.js";
+import type {
+  AddAgendaItemInput,
+  AgendaItemInput,
+  ChangeAgendaInput,
+  ChangeAgendaItemInput,
+  RemoveAgendaItemInput,
+} from "./programme.inputs.js";
 import { Sitting } from "./sitting.entity.js";
 
-const MAXIMUM_ITEMS = 100;
 const FOREIGN_KEY_VIOLATION = "23503";
 
 /** Changes the agenda of a round table. `AgendaService` runs it during a sitting. */
@@ -28,24 +35,94 @@ export class AgendaChangeService {
   change(viewer: Viewer, input: ChangeAgendaInput): Promise<RoundTable> {
     const roundTableId = requireId(input.roundTableId);
     return this.transactions.run(viewer, async (tx) => {
-      const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
-      requireChair(admission, "Changing the agenda");
-      requireNotOver(roundTable);
-      const { agendaVersion } = roundTable;
+      const agenda = await lockAgenda(tx, viewer, roundTableId);
+      const { agendaVersion } = agenda.roundTable;
+      requireNotOver(agenda.roundTable);
       if (input.expectedVersion !== agendaVersion) refuse(new StaleVersion(agendaVersion));
-      const before = await tx.findBy(AgendaItem, { roundTableId });
-      const items = toItems(roundTableId, input.items, before);
-      await requireSittings(tx, roundTableId, items);
-      await removeItems(
-        tx,
-        before.filter(({ id }) => !items.some((item) => item.id === id)),
-      );
-      if (items.length > 0) await tx.upsert(AgendaItem, items, ["id"]);
-      await tx.update(RoundTable, { id: roundTableId }, { agendaVersion: agendaVersion + 1 });
-      tx.publish(AgendaChangedEvent, roundTableId, {});
-      return { ...roundTable, agendaVersion: agendaVersion + 1 };
+      return saveAgenda(tx, agenda, toItems(roundTableId, input.items, agenda.items));
     });
   }
+
+  addItem(viewer: Viewer, input: AddAgendaItemInput): Promise<AgendaItem> {
+    const roundTableId = requireId(input.roundTableId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    return this.transactions.run(viewer, async (tx) => {
+      const agenda = await lockAgenda(tx, viewer, roundTableId);
+      const item = toItem(roundTableId, input, null);
+      const earlierId = await claimIdempotencyKey(tx, viewer, "addAgendaItem", key, asJson(input), item.id);
+      if (earlierId) return (await tx.findOneBy(AgendaItem, { id: earlierId })) ?? refuse(new NotFound());
+      requireNotOver(agenda.roundTable);
+      requireRoom("QUOTA_REACHED", agenda.items.length, MOST.agendaItems, "An agenda can have {quota} items.");
+      await saveAgenda(tx, agenda, withItemAt(agenda.items, item, input.position));
+      return tx.findOneByOrFail(AgendaItem, { id: item.id });
+    });
+  }
+
+  changeItem(viewer: Viewer, input: ChangeAgendaItemInput): Promise<AgendaItem> {
+    const id = requireId(input.agendaItemId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: earlier } = await lockRow(tx, viewer, AgendaItem, id, "write");
+      const agenda = await lockAgenda(tx, viewer, earlier.roundTableId);
+      requireNotOver(agenda.roundTable);
+      const { plannedMinutes = earlier.minutes, sittingId = earlier.sittingId, titleTranslations } = input;
+      const title = input.title ?? earlier.title;
+      const request = { title, titleTranslations, kind: input.kind ?? earlier.kind, plannedMinutes, sittingId };
+      const item = toItem(earlier.roundTableId, request, earlier);
+      if (titleTranslations == null) item.titleTranslations = earlier.titleTranslations;
+      const others = agenda.items.filter((one) => one.id !== id);
+      await saveAgenda(tx, agenda, withItemAt(others, item, input.position ?? earlier.position));
+      return tx.findOneByOrFail(AgendaItem, { id });
+    });
+  }
+
+  removeItem(viewer: Viewer, input: RemoveAgendaItemInput): Promise<RoundTable> {
+    const id = requireId(input.agendaItemId);
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    return this.transactions.run(viewer, async (tx) => {
+      const seen = await tx.findOneBy(AgendaItem, { id });
+      const roundTableId = seen?.roundTableId ?? (await findEarlierResult(tx, viewer, "removeAgendaItem", key, { id }));
+      const agenda = await lockAgenda(tx, viewer, roundTableId ?? refuse(new NotFound()));
+      const { roundTable, items } = agenda;
+      if (await claimIdempotencyKey(tx, viewer, "removeAgendaItem", key, { id }, roundTable.id)) return roundTable;
+      requireNotOver(roundTable);
+      const others = items.filter((one) => one.id !== id);
+      return others.length < items.length ? saveAgenda(tx, agenda, others) : refuse(new NotFound());
+    });
+  }
+}
+
+interface LockedAgenda {
+  readonly roundTable: RoundTableAccess["roundTable"];
+  readonly items: readonly AgendaItem[];
+}
+
+async function lockAgenda(tx: EntityManager, viewer: Viewer, roundTableId: string): Promise<LockedAgenda> {
+  const { roundTable, admission } = await lockRoundTable(tx, viewer, roundTableId, "write");
+  requireChair(admission, "Changing the agenda");
+  return { roundTable, items: await tx.find(AgendaItem, { where: { roundTableId }, order: { position: "ASC" } }) };
+}
+
+/** Stores the items in this order, and removes the others. */
+async function saveAgenda(tx: Transaction, agenda: LockedAgenda, items: readonly AgendaItem[]): Promise<RoundTable> {
+  const { id, agendaVersion } = agenda.roundTable;
+  await requireSittings(tx, id, items);
+  await removeItems(
+    tx,
+    agenda.items.filter((earlier) => !items.some((item) => item.id === earlier.id)),
+  );
+  const rows = items.map((item, index) => ({ ...item, position: index + 1 }));
+  if (rows.length > 0) await tx.upsert(AgendaItem, rows, ["id"]);
+  await tx.update(RoundTable, { id }, { agendaVersion: agendaVersion + 1 });
+  tx.publish(AgendaChangedEvent, id, {});
+  return { ...agenda.roundTable, agendaVersion: agendaVersion + 1 };
+}
+
+/** Without a position, the item comes last. */
+function withItemAt(others: readonly AgendaItem[], item: AgendaItem, position?: number | null): AgendaItem[] {
+  const last = others.length + 1;
+  if (position != null && (position < 1 || position > last))
+    refuseInput("VALUE_OUT_OF_RANGE", "position", `Send a position from 1 to ${last}.`);
+  return others.toSpliced((position ?? last) - 1, 0, item);
 }
 
 function toItems(
@@ -53,27 +130,35 @@ function toItems(
   requests: readonly AgendaItemInput[],
   before: readonly AgendaItem[],
 ): AgendaItem[] {
-  if (requests.length > MAXIMUM_ITEMS)
-    refuseInput("VALUE_OUT_OF_RANGE", "items", `An agenda has at most ${MAXIMUM_ITEMS} items.`);
+  if (requests.length > MOST.agendaItems)
+    refuseInput("VALUE_OUT_OF_RANGE", "items", `An agenda has at most ${MOST.agendaItems} items.`);
   const ids = requests.flatMap(({ id }) => (id == null ? [] : [requireId(id)]));
   requireDistinct("items", ids, "Name each agenda item only once.");
   const byId = new Map(before.map((item) => [item.id, item]));
-  return requests.map((request, index) => {
+  return requests.map((request) => {
     const earlier = request.id == null ? null : (byId.get(requireId(request.id)) ?? refuse(new NotFound()));
-    const { plannedMinutes: minutes = null, sittingId } = request;
-    if (minutes !== null && (minutes < 1 || minutes > 1440))
-      refuseInput("VALUE_OUT_OF_RANGE", "plannedMinutes", "Send 1 to 1440 minutes.");
-    return Object.assign(new AgendaItem(), {
-      id: earlier?.id ?? uuidv7(),
-      roundTableId,
-      position: index + 1,
-      title: requireText("title", request.title, 300),
-      titleTranslations: requireTranslations("titleTranslations", request.titleTranslations, 300),
-      kind: request.kind,
-      state: earlier?.state ?? AgendaItemState.PENDING,
-      minutes,
-      sittingId: sittingId == null ? null : requireId(sittingId),
-    });
+    return toItem(roundTableId, request, earlier);
+  });
+}
+
+type ItemValues = Pick<AgendaItemInput, "title" | "kind" | "plannedMinutes" | "sittingId"> & {
+  readonly titleTranslations?: AgendaItemInput["titleTranslations"] | undefined;
+};
+
+function toItem(roundTableId: string, request: ItemValues, earlier: AgendaItem | null): AgendaItem {
+  const { plannedMinutes: minutes = null, sittingId } = request;
+  if (minutes !== null && (minutes < 1 || minutes > 1440))
+    refuseInput("VALUE_OUT_OF_RANGE", "plannedMinutes", "Send 1 to 1440 minutes.");
+  return Object.assign(new AgendaItem(), {
+    id: earlier?.id ?? uuidv7(),
+    roundTableId,
+    title: requireText("title", request.title, 300),
+    titleTranslations: requireTranslations("titleTranslations", request.titleTranslations, 300),
+    kind: request.kind,
+    state: earlier?.state ?? AgendaItemState.PENDING,
+    minutes,
+    sittingId: sittingId == null ? null : requireId(sittingId),
+    showsPriorityTable: earlier?.showsPriorityTable ?? false,
   });
 }
 
@@ -85,7 +170,7 @@ async function requireSittings(tx: EntityManager, roundTableId: string, items: r
 }
 
 /** Deletes items. Throws `InvalidState` for an item under discussion, and for one with a text, a speaker or questions. */
-async function removeItems(tx: EntityManager, items: readonly AgendaItem[]): Promise<void> {
+export async function removeItems(tx: EntityManager, items: readonly AgendaItem[]): Promise<void> {
   for (const item of items)
     try {
       if (item.state !== AgendaItemState.PENDING) refuseRemoval(item);

@@ -15,7 +15,7 @@ export async function clashesIn(tx: EntityManager, conferenceId: string): Promis
   const rows: { id: string; people: string[]; small: string[] }[] = await tx.query(
     `SELECT n.id,
             ARRAY(${EXPECTED_PEOPLE}) AS people,
-            ARRAY(SELECT s.delegation_id FROM seat s WHERE s.round_table_id = t.id
+            ARRAY(SELECT s.delegation_id FROM seat s WHERE s.round_table_id = t.id AND s.ended_at IS NULL
                   AND (SELECT count(*) FROM delegate WHERE delegation_id = s.delegation_id AND withdrawn_at IS NULL) < 2) AS small
      FROM sitting n JOIN round_table t ON t.id = n.round_table_id AND t.state <> 'CANCELLED' WHERE n.conference_id = $1`,
     [conferenceId],

@@ -1,5 +1,6 @@
 import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
+import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { AgendaItemKind } from "../round-table/agenda-item.entity.js";
 import { SittingKind } from "./sitting.entity.js";
@@ -123,4 +124,61 @@ export class ChangeAgendaInput {
       "The whole agenda in its new order, at most 100 items. An item that is missing is removed, which is possible only if nothing belongs to it, for example a text or a speaker.",
   })
   items!: AgendaItemInput[];
+}
+
+const MINUTES = "The planned duration in minutes, from 1 to 1440.";
+const SITTING = "The sitting of the round table for which the item is planned.";
+
+@InputType({ description: "Input for adding an item to the agenda of a round table." })
+export class AddAgendaItemInput extends RetryableInput {
+  @Field(() => ID, { description: "The round table. It must not be CLOSED or CANCELLED." })
+  roundTableId!: string;
+
+  @Field(() => String, { description: "The title, up to 300 characters." })
+  title!: string;
+
+  @Field(() => [TranslationInput], { nullable: true, description: "The title in other languages." })
+  titleTranslations?: TranslationInput[] | null;
+
+  @Field(() => AgendaItemKind, { defaultValue: AgendaItemKind.DECISION, description: "The purpose of the item." })
+  kind!: AgendaItemKind;
+
+  @Field(() => Int, { nullable: true, description: MINUTES })
+  plannedMinutes?: number | null;
+
+  @Field(() => ID, { nullable: true, description: SITTING })
+  sittingId?: string | null;
+
+  @Field(() => Int, { nullable: true, description: "The position on the agenda, from 1. By default the last." })
+  position?: number | null;
+}
+
+@InputType({ description: "Input for changing an agenda item. A field that is omitted keeps its value." })
+export class ChangeAgendaItemInput {
+  @Field(() => ID, { description: "The item. Its round table must not be CLOSED or CANCELLED." })
+  agendaItemId!: string;
+
+  @Field(() => String, { nullable: true, description: "The title, up to 300 characters." })
+  title?: string | null;
+
+  @Field(() => [TranslationInput], { nullable: true, description: "Replaces all translations of the title." })
+  titleTranslations?: TranslationInput[] | null;
+
+  @Field(() => AgendaItemKind, { nullable: true, description: "The purpose of the item." })
+  kind?: AgendaItemKind | null;
+
+  @Field(() => Int, { nullable: true, description: `${MINUTES} Null removes it.` })
+  plannedMinutes?: number | null;
+
+  @Field(() => ID, { nullable: true, description: `${SITTING} Null removes it.` })
+  sittingId?: string | null;
+
+  @Field(() => Int, { nullable: true, description: "The new position on the agenda, from 1." })
+  position?: number | null;
+}
+
+@InputType({ description: "Input for removing an agenda item." })
+export class RemoveAgendaItemInput extends RetryableInput {
+  @Field(() => ID, { description: "The item. It must be PENDING, and nothing may belong to it, such as a text." })
+  agendaItemId!: string;
 }

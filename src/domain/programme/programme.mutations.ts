@@ -1,12 +1,19 @@
 import { Resolver } from "type-graphql";
-import { InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
+import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import type { AgendaChangeService } from "./agenda-change.service.js";
 import { SittingsClash } from "./programme.errors.js";
-import { ChangeAgendaInput, ChangeProgrammeInput } from "./programme.inputs.js";
+import {
+  AddAgendaItemInput,
+  ChangeAgendaInput,
+  ChangeAgendaItemInput,
+  ChangeProgrammeInput,
+  RemoveAgendaItemInput,
+} from "./programme.inputs.js";
 import type { ProgrammeService } from "./programme.service.js";
 import { SittingClashObject } from "./programme.types.js";
 import { Sitting } from "./sitting.entity.js";
@@ -28,6 +35,29 @@ const ChangeAgenda = mutationResult(
   { roundTable: [RoundTable, "The round table with its new agenda."] },
   [InvalidInput, InvalidState, StaleVersion],
 );
+
+const AddAgendaItem = mutationResult(
+  "addAgendaItem",
+  "The item is on the agenda.",
+  { agendaItem: [AgendaItem, "The new item."] },
+  [InvalidInput, InvalidState, IdempotencyConflict],
+);
+
+const ChangeAgendaItem = mutationResult(
+  "changeAgendaItem",
+  "The item was changed.",
+  { agendaItem: [AgendaItem, "The item."] },
+  [InvalidInput, InvalidState],
+);
+
+const RemoveAgendaItem = mutationResult(
+  "removeAgendaItem",
+  "The item was removed.",
+  { roundTable: [RoundTable, "The round table with its new agenda."] },
+  [InvalidInput, InvalidState, IdempotencyConflict],
+);
+
+const FOR_CHAIRS = "Only the facilitator, a vice-chair or the secretariat may do this.";
 
 /** Mutations of the programme: when and where round tables meet, and what is on their agendas. */
 @Resolver()
@@ -56,5 +86,20 @@ export class ProgrammeMutations {
   )
   async changeAgenda(@input(ChangeAgendaInput) input: ChangeAgendaInput, @currentViewer viewer: Viewer) {
     return ChangeAgenda.success({ roundTable: await this.agendas.change(viewer, input) });
+  }
+
+  @mutation(AddAgendaItem, `Adds one item to the agenda of a round table. ${FOR_CHAIRS}`)
+  async addAgendaItem(@input(AddAgendaItemInput) input: AddAgendaItemInput, @currentViewer viewer: Viewer) {
+    return AddAgendaItem.success({ agendaItem: await this.agendas.addItem(viewer, input) });
+  }
+
+  @mutation(ChangeAgendaItem, `Changes or moves one agenda item. ${FOR_CHAIRS}`)
+  async changeAgendaItem(@input(ChangeAgendaItemInput) input: ChangeAgendaItemInput, @currentViewer viewer: Viewer) {
+    return ChangeAgendaItem.success({ agendaItem: await this.agendas.changeItem(viewer, input) });
+  }
+
+  @mutation(RemoveAgendaItem, `Removes an agenda item that was never used. ${FOR_CHAIRS}`)
+  async removeAgendaItem(@input(RemoveAgendaItemInput) input: RemoveAgendaItemInput, @currentViewer viewer: Viewer) {
+    return RemoveAgendaItem.success({ roundTable: await this.agendas.removeItem(viewer, input) });
   }
 }

@@ -96,6 +96,26 @@ export async function cancelSittingsOf(tx: Transaction, roundTableId: string): P
   await publishChange(tx, conferenceId, [{ roundTableId }]);
 }
 
+/** Gives the sittings of a locked conference other times, and returns how many have moved. */
+export async function moveSittings(tx: Transaction, conferenceId: string, move: (time: Date) => Date): Promise<number> {
+  const moved = (await tx.findBy(Sitting, { conferenceId })).flatMap((sitting) => {
+    if (!sitting.startsAt) return [];
+    const startsAt = move(sitting.startsAt);
+    let endsAt = sitting.endsAt && move(sitting.endsAt);
+    // A time that the clocks skip can put the end before the start.
+    if (endsAt && endsAt <= startsAt) endsAt = new Date(+startsAt + +sitting.endsAt! - +sitting.startsAt);
+    if (+startsAt === +sitting.startsAt && Number(endsAt) === Number(sitting.endsAt)) return [];
+    return { ...sitting, startsAt, endsAt, changes: sitting.changes + 1 };
+  });
+  if (moved.length === 0) return 0;
+  await tx.upsert(Sitting, moved, ["id"]);
+  await tx.increment(Conference, { id: conferenceId }, "programmeVersion", 1);
+  const heldIds = moved.flatMap(({ id, isCancelled }) => (isCancelled ? [] : id));
+  await notifyAboutSittings(tx, conferenceId, heldIds, tx.actorId);
+  await publishChange(tx, conferenceId, moved);
+  return heldIds.length;
+}
+
 function requireNotClosed({ id, state }: Conference): void {
   if (state === ConferenceState.CLOSED)
     refuseState("CONFERENCE_STATE", state, "The conference is CLOSED. Its programme cannot change.", [{ id }]);

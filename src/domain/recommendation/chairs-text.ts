@@ -4,7 +4,7 @@ import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation
 import { refuseViewer } from "../refusals.js";
 import { type Admission, maySpeakForDelegation, viewerRoleOf } from "../round-table/admission.policy.js";
 import type { Recommendation } from "./recommendation.entity.js";
-import { DELEGATION_CONTENT } from "../conference/delegations/delegation.audit.js";
+import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import type { Transaction } from "../../event-log/transactions.js";
 
 export function isChairsText(tx: EntityManager, text: Pick<Recommendation, "proposedById">): Promise<boolean> {
@@ -18,7 +18,7 @@ export async function chairDelegationId(tx: Transaction, conferenceId: string): 
      VALUES ($1, $2, 'Chair', 'OBSERVER', $3, 'ACCEPTED') ON CONFLICT DO NOTHING RETURNING id`,
     [uuidv7(), conferenceId, CHAIR_POSITION],
   );
-  if (created) tx.auditNew(DELEGATION_CONTENT, created.id);
+  if (created) for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) tx.auditNew(content, created.id);
   return (await tx.findOneByOrFail(Delegation, { conferenceId, position: CHAIR_POSITION })).id;
 }
 

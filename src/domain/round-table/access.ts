@@ -31,7 +31,10 @@ export async function acquireRoundTableLock(tx: EntityManager, roundTableId: str
   await queryPrepared(tx, `lock_round_table_${mode}`, `SELECT ${LOCK[mode]}(hashtextextended($1, 0))`, [roundTableId]);
 }
 
-/** Takes the write lock of every round table where the delegation has a seat, in ascending order to avoid deadlocks. */
+/**
+ * Takes the write lock of every round table where the delegation has a seat, in ascending order to avoid deadlocks. Call
+ * `holdStructure()` first.
+ */
 export async function lockRoundTablesOf(tx: EntityManager, delegationId: string): Promise<Seat[]> {
   const seats = await tx.find(Seat, { where: { delegationId }, order: { roundTableId: "ASC" } });
   for (const seat of seats) await acquireRoundTableLock(tx, seat.roundTableId, "write");

@@ -38,7 +38,7 @@ export async function requireSeatedMember(
   field: string,
 ): Promise<void> {
   const seats: unknown[] = await tx.query(
-    "SELECT FROM seat WHERE round_table_id = $1 AND delegation_id = $2 AND delegation_kind = 'MEMBER'",
+    "SELECT FROM seat WHERE round_table_id = $1 AND delegation_id = $2 AND delegation_kind = 'MEMBER' AND ended_at IS NULL",
     [roundTableId, delegationId],
   );
   if (seats.length === 0)

@@ -4,6 +4,7 @@ import { requireId } from "../../platform/graphql/input.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
@@ -42,33 +43,7 @@ export class AppointmentService {
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can appoint people.");
-      const person = await tx.findOneBy(Participation, { id: personId, conferenceId: roundTable.conferenceId });
-      if (!person) return refuse(new NotFound());
-      await requirePerson(tx, personId);
-      const existing: Appointment[] = await tx.query(
-        "SELECT id FROM appointment WHERE round_table_id = $1 AND participation_id = $2 AND role = $3 AND ended_at IS NULL",
-        [id, personId, role],
-      );
-      if (existing[0]) return tx.findOneByOrFail(Appointment, { id: existing[0].id });
-      const count = await tx.countBy(Appointment, { participationId: personId, endedAt: IsNull() });
-      requireRoom("QUOTA_REACHED", count, QUOTAS.appointmentsOfPerson, "A person can have {quota} appointments.");
-      if (role === AppointmentRole.FACILITATOR) await requireNoFacilitator(tx, id);
-      const presiding = await presidingOfficerOf(tx, roundTable);
-      if (role === AppointmentRole.FACILITATOR && presiding === null)
-        await requireNoOpenBallot(tx, id, roundTable.state);
-      const appointmentId = uuidv7();
-      await tx.insert(Appointment, {
-        id: appointmentId,
-        roundTableId: id,
-        participationId: personId,
-        conferenceId: roundTable.conferenceId,
-        role,
-        endedAt: null,
-        isInRecord: roundTable.state !== RoundTableState.CLOSED,
-      });
-      tx.publish(AdmissionGrantedEvent, id, { participationId: personId }, { rechecks: [person.accountId] });
-      await reassignChair(tx, roundTable, presiding, admission);
-      return tx.findOneByOrFail(Appointment, { id: appointmentId });
+      return appoint(tx, { roundTable, admission }, personId, role);
     });
   }
 
@@ -104,6 +79,42 @@ export class AppointmentService {
 }
 
 /** The round table must have the write lock. */
+export async function appoint(
+  tx: Transaction,
+  { roundTable, admission }: RoundTableAccess,
+  personId: string,
+  role: AppointmentRole,
+): Promise<Appointment> {
+  const { id } = roundTable;
+  const person = await tx.findOneBy(Participation, { id: personId, conferenceId: roundTable.conferenceId });
+  if (!person) return refuse(new NotFound());
+  await requirePerson(tx, personId);
+  const existing: Appointment[] = await tx.query(
+    "SELECT id FROM appointment WHERE round_table_id = $1 AND participation_id = $2 AND role = $3 AND ended_at IS NULL",
+    [id, personId, role],
+  );
+  if (existing[0]) return tx.findOneByOrFail(Appointment, { id: existing[0].id });
+  const count = await tx.countBy(Appointment, { participationId: personId, endedAt: IsNull() });
+  requireRoom("QUOTA_REACHED", count, QUOTAS.appointmentsOfPerson, "A person can have {quota} appointments.");
+  if (role === AppointmentRole.FACILITATOR) await requireNoFacilitator(tx, id);
+  const presiding = await presidingOfficerOf(tx, roundTable);
+  if (role === AppointmentRole.FACILITATOR && presiding === null) await requireNoOpenBallot(tx, id, roundTable.state);
+  const appointmentId = uuidv7();
+  await tx.insert(Appointment, {
+    id: appointmentId,
+    roundTableId: id,
+    participationId: personId,
+    conferenceId: roundTable.conferenceId,
+    role,
+    endedAt: null,
+    isInRecord: roundTable.state !== RoundTableState.CLOSED,
+  });
+  tx.publish(AdmissionGrantedEvent, id, { participationId: personId }, { rechecks: [person.accountId] });
+  await reassignChair(tx, roundTable, presiding, admission);
+  return tx.findOneByOrFail(Appointment, { id: appointmentId });
+}
+
+/** The round table must have the write lock. */
 export async function endAppointment(
   tx: Transaction,
   codes: AccessCodeService,
@@ -127,6 +138,7 @@ export async function withdrawDelegate(
   viewer: Viewer,
   { id, delegationId, conferenceId }: Delegate,
 ): Promise<void> {
+  await holdStructure(tx, conferenceId);
   const seats = await lockRoundTablesOf(tx, delegationId);
   const delegate = await tx.findOneOrFail(Delegate, { where: { id }, lock: { mode: "pessimistic_write" } });
   if (delegate.withdrawnAt) return;

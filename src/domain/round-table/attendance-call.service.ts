@@ -78,7 +78,7 @@ async function updatePresence(
   entries: readonly EntryRequest[],
 ): Promise<void> {
   const seats: { id: string; delegation_id: string }[] = await tx.query(
-    "SELECT id, delegation_id FROM seat WHERE round_table_id = $1 AND delegation_id = ANY($2)",
+    "SELECT id, delegation_id FROM seat WHERE round_table_id = $1 AND delegation_id = ANY($2) AND ended_at IS NULL",
     [roundTableId, entries.map((one) => one.delegationId)],
   );
   if (seats.length < entries.length) refuse(new NotFound());

@@ -8,7 +8,7 @@ export const PRESENT_SEAT = `EXISTS (
 
 /** SQL for an array with the ids of the delegations that are present at a round table. Twice as fast as asking for each seat. */
 export const presentDelegationIds = (roundTableId: string): string => `ARRAY(
-  SELECT delegation_id FROM presence_record WHERE seat_id = ANY(ARRAY(SELECT id FROM seat WHERE round_table_id = ${roundTableId}))
+  SELECT delegation_id FROM presence_record WHERE seat_id = ANY(ARRAY(SELECT id FROM seat WHERE round_table_id = ${roundTableId} AND ended_at IS NULL))
   GROUP BY delegation_id, delegate_id HAVING max(number) % 2 = 1)`;
 
 /** Returns the ids of the delegations that are present, by round table id. */
@@ -17,7 +17,7 @@ export async function presentDelegationsOf(
   roundTableIds: readonly string[],
 ): Promise<Map<string, Set<string>>> {
   const rows: { round_table_id: string; delegation_id: string }[] = await tx.query(
-    `SELECT s.round_table_id, s.delegation_id FROM seat s WHERE s.round_table_id = ANY($1) AND ${PRESENT_SEAT}`,
+    `SELECT s.round_table_id, s.delegation_id FROM seat s WHERE s.round_table_id = ANY($1) AND s.ended_at IS NULL AND ${PRESENT_SEAT}`,
     [roundTableIds],
   );
   const present = new Map(roundTableIds.map((id) => [id, new Set<string>()]));
@@ -40,7 +40,7 @@ const QUORUM_STATUSES = `
   FROM round_table t
   JOIN conference c ON c.id = t.conference_id
   JOIN rule_set r ON r.id = c.rule_set_id
-  LEFT JOIN seat s ON s.round_table_id = t.id
+  LEFT JOIN seat s ON s.round_table_id = t.id AND s.ended_at IS NULL
   LEFT JOIN delegation d ON d.id = s.delegation_id AND d.kind = 'MEMBER'
   LEFT JOIN LATERAL (SELECT ${PRESENT_SEAT} AS present) p ON true
   WHERE t.id = ANY($1) GROUP BY t.id, r.id`;

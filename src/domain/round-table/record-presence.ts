@@ -69,7 +69,7 @@ export async function checkOutEverybody(tx: Transaction, roundTableId: string): 
   const checkedIn: { delegate_id: string; newest: number; is_accredited: boolean }[] = await tx.query(
     `SELECT ${columnsOf(tx, Seat, "s")}, r.delegate_id, max(r.number) AS newest, ${ACCREDITED_DELEGATION} AS is_accredited
      FROM seat s JOIN delegation d ON d.id = s.delegation_id JOIN presence_record r ON r.seat_id = s.id
-     WHERE s.round_table_id = $1 GROUP BY s.id, d.id, r.delegate_id HAVING max(r.number) % 2 = 1 ORDER BY s.id`,
+     WHERE s.round_table_id = $1 AND s.ended_at IS NULL GROUP BY s.id, d.id, r.delegate_id HAVING max(r.number) % 2 = 1 ORDER BY s.id`,
     [roundTableId],
   );
   const people = checkedIn.map((row) => ({ ...row, seat: toEntity(tx, Seat, row) }));

@@ -25,7 +25,7 @@ registerEnumType(RoundTableState, {
     SCHEDULED: { description: "Planned. It can be opened or cancelled." },
     OPEN: { description: "In session." },
     SUSPENDED: { description: "Interrupted. It can be resumed." },
-    CLOSED: { description: "Finished. It cannot be opened again." },
+    CLOSED: { description: "Finished. Only the secretariat can reopen it." },
     CANCELLED: { description: "Cancelled before it was opened." },
   },
 });
@@ -91,6 +91,10 @@ export class RoundTable {
   })
   @Column({ type: "timestamptz", nullable: true })
   resumesAt!: Date | null;
+
+  /** Null unless it is CLOSED, and if an import or a release up to 0.3.0 has closed it: then before any change of its seats. */
+  @Column({ type: "timestamptz", nullable: true })
+  closedAt!: Date | null;
 
   @Field(() => Int, {
     description: "The version of the agenda. Send it as `expectedVersion` when you change the agenda.",

@@ -37,7 +37,9 @@ export abstract class ParticipationEvent extends RoundTableEvent<{ participation
 }
 
 @eventInterface("An event that has the quorum after it.")
-abstract class QuorumEvent<More extends Payload = NoPayload> extends RoundTableEvent<{ quorum: QuorumCount } & More> {
+export abstract class QuorumEvent<More extends Payload = NoPayload> extends RoundTableEvent<
+  { quorum: QuorumCount } & More
+> {
   // Nullable in all event types, because clients can select a field from several types in one query only if its type
   // is the same.
   @Field(() => QuorumState, {

@@ -106,7 +106,7 @@ export class RoundTableResolver {
   }
 
   @shareable
-  @FieldResolver(() => [Seat], { description: "The seats in the order of `Conference.delegations`." })
+  @FieldResolver(() => [Seat], { description: "The current seats in the order of `Conference.delegations`." })
   seats(@Root() roundTable: RoundTable, @Ctx() context: Context): Promise<Seat[]> {
     return context.load(load.seatsOf, roundTable.id);
   }

@@ -42,6 +42,7 @@ export async function admittedRoundTables(context: Context, conferenceId: string
 
 /** The seats of each round table, in the order of the delegations. */
 export const seatsOf = rowsBy(Seat, "roundTableId", {
+  where: "ended_at IS NULL",
   orderBy: byDelegation("seat"),
 });
 

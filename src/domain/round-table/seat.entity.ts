@@ -1,5 +1,5 @@
 import { Field, ID, ObjectType } from "type-graphql";
-import { Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import { Column, DeleteDateColumn, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -14,21 +14,22 @@ import { RoundTable } from "./round-table.entity.js";
 @guard(inherited)
 @shareable
 @Entity("seat")
-@Unique(["roundTableId", "delegationId"])
+@Index("seat_once", ["roundTableId", "delegationId"], { unique: true, where: "ended_at IS NULL" })
 @Unique(["id", "delegationId"])
 @ForeignKey(() => RoundTable, ["roundTableId", "tableKind"], ["id", "kind"])
 @ForeignKey(() => RoundTable, ["roundTableId", "conferenceId"], ["id", "conferenceId"])
 @ForeignKey(() => Delegation, ["delegationId", "conferenceId"], ["id", "conferenceId"])
 @ForeignKey(() => Delegation, ["delegationId", "delegationKind"], ["id", "kind"])
-@Index("seat_one_region", ["delegationId"], {
+@Index("seat_in_one_region", ["delegationId"], {
   unique: true,
-  where: "table_kind = 'REGIONAL' AND delegation_kind = 'MEMBER'",
+  where: "table_kind = 'REGIONAL' AND delegation_kind = 'MEMBER' AND ended_at IS NULL",
 })
 export class Seat {
   @Field(() => ID, { description: "Identifier." })
   @PrimaryColumn({ type: "uuid" })
   id!: string;
 
+  @Index()
   @Column({ type: "uuid" })
   roundTableId!: string;
 
@@ -46,6 +47,18 @@ export class Seat {
 
   @Column({ type: "uuid" })
   conferenceId!: string;
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the delegation received the seat; null if the round table was created with it.",
+  })
+  @Column({ type: "timestamptz", nullable: true })
+  beganAt!: Date | null;
+
+  /** The methods of TypeORM do not find a seat that has ended. SQL and the loaders need `ended_at IS NULL`. */
+  @Field(() => Date, { nullable: true, description: "When the seat ended; null while the delegation has it." })
+  @DeleteDateColumn({ type: "timestamptz" })
+  endedAt!: Date | null;
 
   /**
    * Whether the delegation was present right after the check-in or check-out that returned this object. Unset in all others;

@@ -35,8 +35,10 @@ interface SittingChange {
 export type SittingEndHook = (tx: Transaction, roundTableId: string, state: RoundTableState) => Promise<void>;
 
 const { SCHEDULED, OPEN, SUSPENDED, CLOSED, CANCELLED } = RoundTableState;
+const NOW = (): string => "clock_timestamp()";
 
-/** The states of a round table: SCHEDULED ⇄ OPEN ⇄ SUSPENDED; OPEN → CLOSED; SCHEDULED → CANCELLED. */
+/** The states of a round table: SCHEDULED ⇄ OPEN ⇄ SUSPENDED; OPEN → CLOSED; SCHEDULED → CANCELLED.
+ * The secretariat can reopen a closed one; see `reopenRoundTable()`. */
 export class SittingService {
   constructor(
     private readonly transactions: Transactions,
@@ -128,7 +130,7 @@ export class SittingService {
       await change.prepare?.(tx, roundTable);
       const { to, resumesAt = null } = change;
       if (to === SUSPENDED || to === CLOSED || to === CANCELLED) await this.onSittingEnd(tx, id, to);
-      await tx.update(RoundTable, { id }, { state: to, resumesAt });
+      await tx.update(RoundTable, { id }, { state: to, resumesAt, closedAt: to === CLOSED ? NOW : null });
       change.publish(tx, id);
       return { ...roundTable, state: to, resumesAt };
     });
@@ -144,7 +146,7 @@ export async function endSitting(tx: Transaction, roundTable: RoundTable, onSitt
   if (state === CLOSED || state === CANCELLED) return;
   await endDiscussion(tx, roundTable);
   await onSittingEnd(tx, id, CLOSED);
-  await tx.update(RoundTable, { id }, { state: CLOSED, resumesAt: null });
+  await tx.update(RoundTable, { id }, { state: CLOSED, resumesAt: null, closedAt: NOW });
   tx.publish(RoundTableClosedEvent, id, {});
 }
 
@@ -175,7 +177,7 @@ async function requireQuorum(tx: EntityManager, roundTable: RoundTable, { ruleSe
   if (!isMet(quorum)) refuse(new QuorumNotMet(quorum.present, quorum.required, quorum.base), [roundTable]);
 }
 
-async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {
+export async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {
   const conference = await tx.findOneOrFail(Conference, {
     where: { id: roundTable.conferenceId },
     lock: { mode: "pessimistic_read" },

@@ -34,7 +34,7 @@ export function checkPresence(
   }
   if (seats.length !== decision.members)
     return sheet.note(
-      `The round table has ${seats.length} member seats now and had ${decision.members}, so presence was not checked.`,
+      `The tables have ${seats.length} member seats for the time of the ballot, which counted ${decision.members}, so presence was not checked.`,
     );
   // All delegations on the list are members, so the stored number of present members must be at least the number of
   // marks.

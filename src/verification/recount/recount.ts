@@ -66,7 +66,7 @@ export async function recountBallots(query: Query, ids: readonly string[]): Prom
     await readSeats(query, rows, seats);
     for (const row of rows) {
       await aTurn();
-      found.set(row.id, await recountOf(query, row, seats.get(row.roundTableId) ?? []));
+      found.set(row.id, await recountOf(query, row, seatsDuring(row, seats.get(row.roundTableId) ?? [])));
     }
   }
   return found;
@@ -83,6 +83,11 @@ async function readSeats(query: Query, ballots: readonly BallotRow[], seats: Map
   if (roundTableIds.size === 0) return;
   for (const id of roundTableIds) seats.set(id, []);
   for (const seat of await seatRows(query, [...roundTableIds])) seats.get(seat.roundTableId)?.push(seat);
+}
+
+/** Seats cannot change between the opening of a ballot and its declaration. */
+function seatsDuring({ openedAt }: BallotRow, seats: readonly SeatRow[]): SeatRow[] {
+  return seats.filter(({ beganAt, endedAt }) => (beganAt ?? 0) <= openedAt && openedAt < (endedAt ?? Infinity));
 }
 
 async function recountOf(query: Query, ballot: BallotRow, seats: readonly SeatRow[]): Promise<BallotRecount> {

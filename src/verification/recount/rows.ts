@@ -152,6 +152,9 @@ export interface BallotRow extends AgreementRows {
 export interface SeatRow {
   readonly roundTableId: string;
   readonly delegation: string;
+  /** Null if the round table was created with it. */
+  readonly beganAt: Moment | null;
+  readonly endedAt: Moment | null;
   readonly records: readonly { readonly delegate: string; readonly number: number; readonly at: Moment }[];
 }
 
@@ -233,6 +236,7 @@ const BALLOTS = `
 
 const SEATS = `
   SELECT s.round_table_id AS "roundTableId", s.delegation_id AS delegation,
+    ${micros("s.began_at")}::float8 AS "beganAt", ${micros("s.ended_at")}::float8 AS "endedAt",
     coalesce((SELECT json_agg(json_build_object('delegate', p.delegate_id, 'number', p.number, 'at', ${micros("p.at")}))
               FROM presence_record p WHERE p.seat_id = s.id), '[]') AS records
   FROM seat s JOIN delegation d ON d.id = s.delegation_id AND d.kind = 'MEMBER'

@@ -44,7 +44,8 @@ function hashedItem({ languages, ...item }: Item): JsonObject {
 }
 
 const PUBLISHED = `
-  SELECT d.hash, d.paragraphs_hash AS "paragraphsHash", s.code AS series, c.number, c.title, ARRAY(
+  SELECT d.hash, d.paragraphs_hash AS "paragraphsHash", s.code AS series, c.number,
+    coalesce(c.conclusions_title, c.title) AS title, ARRAY(
     SELECT json_build_object('locale', locale, 'text', text) FROM conclusion_preamble WHERE conference_id = $1 ORDER BY locale COLLATE "C") AS preamble
   FROM conclusions d LEFT JOIN conference c ON c.id = d.conference_id LEFT JOIN series s ON s.id = c.series_id
   WHERE d.conference_id = $1 AND d.published_at IS NOT NULL`;

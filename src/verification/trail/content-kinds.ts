@@ -16,6 +16,8 @@ export interface ContentKind {
   readonly text?: string;
   /** Whether later entries may record changes. Otherwise it stays as it was first recorded. */
   readonly canChange?: boolean;
+  /** Part of the structure. The first record of the kind `conference` has all of it, and may repeat earlier records. */
+  readonly isStructure?: boolean;
   /** The condition under which it is erased. Then texts.ts checks what stands in its place. */
   readonly isErased?: string;
 }
@@ -24,12 +26,40 @@ const micros = (column: string): string => `(extract(epoch FROM ${column}) * 100
 const BALLOT = { table: "ballot", text: "x.recommendation_id", condition: `x.round_table_id IN ${ROUND_TABLES}` };
 const ENDED_BALLOT = { ...BALLOT, condition: `${BALLOT.condition} AND x.state NOT IN ('OPEN', 'LOCKING')` };
 
+const STRUCTURE = { condition: "x.conference_id = $1", canChange: true, isStructure: true };
+
 export const CONTENT_KINDS: readonly ContentKind[] = [
   {
+    ...STRUCTURE,
+    kind: "conference",
+    covers: "the titles, dates, languages, rules and regions",
+    table: "conference",
+    condition: "x.id = $1",
+    values: `x.series_id, x.number, x.title, x.title_translations, x.theme, x.city, x.starts_on, x.ends_on, x.time_zone,
+      x.working_languages, x.rule_set_id,
+      ARRAY(SELECT jsonb_build_array(id, code, names) FROM region WHERE conference_id = x.id ORDER BY id)`,
+  },
+  {
+    ...STRUCTURE,
+    kind: "seats",
+    covers: "the seats, kind, region and titles",
+    table: "round_table",
+    values: `x.kind, x.region_id, x.code, x.title, x.title_translations,
+      ARRAY(SELECT jsonb_build_array(id, delegation_id, delegation_kind, ${micros("began_at")}, ${micros("ended_at")})
+            FROM seat WHERE round_table_id = x.id ORDER BY id)`,
+  },
+  {
+    ...STRUCTURE,
+    kind: "membership",
+    covers: "the membership, region and bureau",
+    table: "delegation",
+    values: `x.conference_id, x.region_id, x.bureau, ${micros("x.withdrawn_at")}`,
+  },
+  {
+    ...STRUCTURE,
     kind: "delegation",
     covers: "the country and names",
     table: "delegation",
-    condition: "x.conference_id = $1",
     values: "x.kind, x.country_code, x.country_names, x.organisation",
   },
   {

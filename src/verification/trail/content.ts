@@ -16,6 +16,8 @@ interface Content {
   readonly changes: readonly Change[] | null;
   /** Whether a release up to 0.3.0, which recorded no content, has worked on the conference. */
   readonly hasEarlierRelease: boolean;
+  /** Whether an entry has recorded the whole structure, and no such release has worked on the conference since. */
+  readonly isStructureRecorded: boolean;
   /** The last entry in which such a release may have changed its text; -1 if there is none. */
   readonly earlierUntil: number;
 }
@@ -36,13 +38,13 @@ export async function compareContent(
   const unproved = new Map<ContentKind, number>();
   const parameters = [chain.scope, [...chain.omitted], lagSeconds];
   for await (const content of stream<Content>(query, "audit_content", contentSql(chain.closed), parameters)) {
-    const { id, symbol, hash, changes, isErased, hasEarlierRelease, earlierUntil } = content;
+    const { id, symbol, hash, changes, isErased, earlierUntil } = content;
     const kind = CONTENT_KINDS.find((one) => one.kind === content.kind);
     if (!kind || isErased || (changes && leadTo(kind, changes, hash))) continue; // a later release can have more kinds
     const name = `${kind.table} ${id}${symbol === null ? "" : ` (${symbol})`}: ${kind.covers}`;
     const later = changes?.filter(({ number }) => number > earlierUntil) ?? [];
     if (hash === null) findings.add(`${name} were recorded, but are not in the tables.`);
-    else if (!changes && hasEarlierRelease) unproved.set(kind, (unproved.get(kind) ?? 0) + 1);
+    else if (!changes && mayBeUnrecorded(kind, content)) unproved.set(kind, (unproved.get(kind) ?? 0) + 1);
     else if (!changes) findings.add(`${name} are in the tables, but no entry recorded them.`);
     else if (kind.canChange && leadTo(kind, later, hash))
       findings.note(`${name} are not proved. They have changed, and a release up to 0.3.0 has worked on this text.`);
@@ -54,13 +56,22 @@ export async function compareContent(
     );
 }
 
+function mayBeUnrecorded({ kind, isStructure }: ContentKind, content: Content): boolean {
+  // The names of delegations were recorded before the rest of the structure.
+  if (kind === "delegation") return content.hasEarlierRelease && !content.isStructureRecorded;
+  return isStructure ? !content.isStructureRecorded : content.hasEarlierRelease;
+}
+
 /**
  * The result of each change must be the start of another one, or the content of today. This does not depend on the order
  * of entries, which is not fixed between topics.
  */
-function leadTo({ canChange }: ContentKind, changes: readonly Change[], hash: string | null): boolean {
-  if (!canChange) return changes.every(({ after }) => after === hash);
-  const starts = new Map([[hash, 1]]);
+function leadTo({ kind, canChange, isStructure }: ContentKind, all: readonly Change[], hash: string | null): boolean {
+  if (!canChange) return all.every(({ after }) => after === hash);
+  // The whole structure is recorded only once, so that a second record cannot cover up an addition.
+  const first = isStructure && kind !== "conference" ? all.find(({ before }) => before === null) : undefined;
+  const changes = all.filter((one) => one === first || one.before !== null || one.after !== first?.after);
+  const starts = new Map<string | null, number>([[hash ?? "removed", 1]]);
   for (const { before } of changes) starts.set(before, (starts.get(before) ?? 0) + 1);
   for (const { after } of changes) starts.set(after, (starts.get(after) ?? 0) - 1);
   return [...starts.values()].every((count) => count >= 0);
@@ -90,6 +101,8 @@ const contentSql = (isClosed: boolean): string => `
   )
   SELECT kind, id, (SELECT symbol FROM recommendation t WHERE t.id = c.text_id), c.hash, c.is_erased AS "isErased", r.changes,
     EXISTS (SELECT FROM earlier) OR NOT EXISTS (SELECT FROM events WHERE kind = 'CONFERENCE_LOADED') AS "hasEarlierRelease",
+    coalesce((SELECT min((one ->> 'number')::bigint) FROM recorded, jsonb_array_elements(changes) one WHERE kind = 'conference')
+      > (SELECT coalesce(max(last), -1) FROM earlier), false) AS "isStructureRecorded",
     coalesce(e.last, -1)::float8 AS "earlierUntil"
   FROM (${CURRENT}) c FULL JOIN recorded r USING (kind, id) LEFT JOIN earlier e ON e.text_id = c.text_id::text
   ORDER BY kind, id`;

@@ -197,7 +197,7 @@ async function requireReadInDelegate(
     ]);
   const [delegate]: ReadInDelegate[] = await tx.query(
     `SELECT d.delegation_id, d.participation_id, d.function, s.id AS seat_id FROM delegate d JOIN seat s ON s.delegation_id = d.delegation_id
-     WHERE d.id = $1 AND d.withdrawn_at IS NULL AND s.round_table_id = $2`,
+     WHERE d.id = $1 AND d.withdrawn_at IS NULL AND s.round_table_id = $2 AND s.ended_at IS NULL`,
     [delegateId, ballot.roundTableId],
   );
   if (!delegate) return refuse(new NotFound());

@@ -136,7 +136,7 @@ async function nextInOrder(
             EXISTS (SELECT FROM vote v WHERE v.ballot_id = $1 AND v.delegation_id = e.delegation_id)
               OR EXISTS (SELECT FROM read_in r WHERE r.ballot_id = $1 AND r.delegation_id = e.delegation_id
                          AND r.confirmed_at IS NULL AND r.rejected_at IS NULL) AS "hasAnswered"
-     FROM ballot_eligibility e LEFT JOIN seat s ON s.round_table_id = $2 AND s.delegation_id = e.delegation_id
+     FROM ballot_eligibility e LEFT JOIN seat s ON s.round_table_id = $2 AND s.delegation_id = e.delegation_id AND s.ended_at IS NULL
      WHERE e.ballot_id = $1 ORDER BY e.call_order`,
     [ballot.id, ballot.roundTableId],
   );
@@ -165,7 +165,7 @@ async function markAbsent(tx: Transaction, ballot: Ballot, delegationIds: readon
 async function requireEntitledSeat(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {
   const [seated]: { entitled: boolean }[] = await tx.query(
     `SELECT ${ENTITLED_DELEGATION} AS entitled FROM seat s JOIN delegation d ON d.id = s.delegation_id
-     WHERE s.round_table_id = $1 AND s.delegation_id = $2`,
+     WHERE s.round_table_id = $1 AND s.delegation_id = $2 AND s.ended_at IS NULL`,
     [roundTableId, delegationId],
   );
   if (!seated) return refuse(new NotFound());

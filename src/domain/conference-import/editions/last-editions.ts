@@ -1,13 +1,15 @@
-import { type EntityManager, In, Not } from "typeorm";
+import { type EntityManager, In } from "typeorm";
+import { addDays, dayOf, sameTimeLater } from "../../conference/clock-times.rules.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { countryName } from "../../conference/country-names.rules.js";
-import { CHAIR_POSITION, Delegation } from "../../conference/delegations/delegation.entity.js";
+import { Delegation, TAKING_PART } from "../../conference/delegations/delegation.entity.js";
 import { Region } from "../../conference/region.entity.js";
 import { Series } from "../../conference/series.entity.js";
+import { readWrittenRuleSet } from "../../conference/store-rule-set.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
 import { nextAgendas, titlesIn, toLine } from "./next-agendas.js";
-import { addDays, dayOf, nextTitle, sameTimeLater } from "./next-edition.rules.js";
+import { nextTitle } from "./next-edition.rules.js";
 
 /** Maximum number of series. A server has one, or a few. */
 const MAX_SERIES = 5;
@@ -33,17 +35,11 @@ export async function lastEditions(tx: EntityManager): Promise<string[]> {
 async function fileOf(tx: EntityManager, conferenceId: string, number: number): Promise<object> {
   const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
   const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });
-  // The entity adds defaults to the rules, so the stored rules are read without it.
-  const [ruleSet]: { code: string; title: string; citation: string; rules: object }[] = await tx.query(
-    "SELECT code, title, citation, rules FROM rule_set WHERE id = $1",
-    [conference.ruleSetId],
-  );
-  const { rules, ...aboutRules } = ruleSet!;
   const days = await daysToNext(tx, conference);
   const regions = await tx.find(Region, { where: { conferenceId }, order: { id: "ASC" } });
   const regionCodes = new Map(regions.map(({ id, code }) => [id, code]));
   const delegations = await tx.find(Delegation, {
-    where: { conferenceId, position: Not(CHAIR_POSITION) },
+    where: { conferenceId, ...TAKING_PART },
     order: { position: "ASC" },
   });
   return {
@@ -52,14 +48,14 @@ async function fileOf(tx: EntityManager, conferenceId: string, number: number): 
     conference: {
       number,
       title: nextTitle(conference.title, conference.number, number),
-      city: conference.city,
+      ...(conference.city !== "" && { city: conference.city }),
       startsOn: addDays(conference.startsOn, days),
       endsOn: addDays(conference.endsOn, days),
       timeZone: conference.timeZone,
       workingLanguages: conference.workingLanguages.map((locale) => locale.toLowerCase()),
       ...(!conference.requiresCredentials && { requiresCredentials: false }),
     },
-    ruleSet: { ...aboutRules, ...rules },
+    ruleSet: await readWrittenRuleSet(tx, conference.ruleSetId),
     regions: regions.map(({ code, names }) => ({ code, names })),
     delegations: delegations.map((one) => delegationOf(one, regionCodes)),
     // Without a secretariat, nobody could issue access codes.

@@ -1,23 +1,24 @@
-import { checkConference, checkRuleSet } from "./conference.rules.js";
+import { checkRuleSet } from "../../conference/checks/check-rule-set.rules.js";
+import { checkConference, checkKindsOfRoundTables } from "./conference.rules.js";
 import { checkConsultations } from "./consultations.rules.js";
 import { checkDelegations } from "./delegations.rules.js";
 import { type ConferenceFile, conferenceFile, type LooseFile } from "./format.rules.js";
-import { messageFor, reportIssues } from "./issues.rules.js";
+import { messageFor, reportIssues } from "../../conference/checks/issues.rules.js";
 import { checkProgramme } from "./programme.rules.js";
 import { checkQuotas } from "./quotas.rules.js";
 import { checkRefs } from "./references.rules.js";
 import { checkSittings } from "./sittings.rules.js";
 import { checkStaff } from "./staff.rules.js";
 import { scanJson } from "./json-source.rules.js";
-import { parseLists } from "./list.rules.js";
-import { Findings, type Path, type Problem } from "./problem.rules.js";
-import { SHIPPED_RULE_SETS } from "./shipped-rule-sets.rules.js";
+import { parseLists } from "../../conference/checks/list.rules.js";
+import { Findings, type Path, type Problem } from "../../conference/checks/problem.rules.js";
+import { SHIPPED_RULE_SETS } from "../../conference/checks/shipped-rule-sets.rules.js";
 
 export type { ConferenceFile } from "./format.rules.js";
-export type { Problem } from "./problem.rules.js";
+export type { Problem } from "../../conference/checks/problem.rules.js";
 export { seatedDelegations } from "./seats.rules.js";
-export type { BodyRules, RuleSet } from "./rule-set.rules.js";
-export { CONSENSUS_RULE_SET, GENERIC_RULE_SET } from "./shipped-rule-sets.rules.js";
+export type { BodyRules, RuleSet } from "../../conference/checks/rule-set-format.rules.js";
+export { CONSENSUS_RULE_SET, GENERIC_RULE_SET } from "../../conference/checks/shipped-rule-sets.rules.js";
 
 export type ConferenceFileReading = { ok: true; file: ConferenceFile } | { ok: false; problems: Problem[] };
 
@@ -68,7 +69,8 @@ function withShippedRules(raw: unknown): unknown {
 function checkReferences(found: Findings, file: LooseFile): void {
   checkRefs(found, file);
   checkConference(found, file);
-  checkRuleSet(found, file);
+  checkRuleSet(found, file.ruleSet);
+  checkKindsOfRoundTables(found, file);
   checkDelegations(found, file);
   checkStaff(found, file);
   checkProgramme(found, file);

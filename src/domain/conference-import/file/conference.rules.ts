@@ -1,7 +1,5 @@
 import type { LooseFile } from "./format.rules.js";
-import { checkUnique, readableItems } from "./references.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
-import { BODY_KINDS, type BodyRules, MAJORITIES } from "./rule-set.rules.js";
+import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
 
 /** Checks dates, working languages and regions of the conference. */
 export function checkConference(found: Findings, file: LooseFile): void {
@@ -27,86 +25,14 @@ export function checkConference(found: Findings, file: LooseFile): void {
   }
 }
 
-/** Checks that quorum and majorities can be reached, that all names exist, and that each default is an allowed value. */
-export function checkRuleSet(found: Findings, file: LooseFile): void {
-  const { quorum, bodies, majorities } = file.ruleSet ?? {};
-  if (quorum) checkQuorum(found, quorum);
-  const defined = readableItems(majorities);
-  const names = defined.map(([index, { name }]): [Path, string | undefined] => [
-    ["ruleSet", "majorities", index, "name"],
-    name,
-  ]);
-  checkUnique(found, names, "Another majority already has this name.");
-  for (const [path, name] of names)
-    if (name && RESERVED.includes(name))
-      found.add(path, "This name belongs to a standard majority. Choose another name.");
-  for (const [index, { numerator = 0, denominator = Infinity, strict = false }] of defined)
-    if (isImpossible(numerator, denominator, strict))
-      found.add(
-        ["ruleSet", "majorities", index],
-        "This majority can never be reached. It requires more votes than there are.",
-      );
-  const known: readonly string[] = [...MAJORITIES, ...names.flatMap(([, name]) => name ?? [])];
-  for (const kind of BODY_KINDS) {
-    const rules = bodies?.[kind];
-    if (!rules) continue;
-    checkBodyRules(found, ["ruleSet", "bodies", kind], rules);
-    for (const [index, name] of readableItems(rules.majorities))
-      if (!known.includes(name))
-        found.add(
-          ["ruleSet", "bodies", kind, "majorities", index],
-          `There is no majority ${name}. Define it in ruleSet.majorities, or use one of ${MAJORITIES.join(", ")}.`,
-        );
-  }
+/** Checks that the rule set has rules for each kind of round table in the file. */
+export function checkKindsOfRoundTables(found: Findings, file: LooseFile): void {
+  const bodies = file.ruleSet?.bodies;
   for (const [index, { kind }] of readableItems(file.roundTables)) {
     if (!bodies || !kind || kind === "REGIONAL" || kind === "PLENARY" || bodies[kind]) continue;
     found.add(
       ["roundTables", index, "kind"],
       `The rule set has no rules for this kind of round table. Add them to ruleSet.bodies.${kind}.`,
-    );
-  }
-}
-
-/** Names that a rule set cannot define. OTHER is the value of `Majority` for all majorities that it defines. */
-const RESERVED: readonly string[] = [...MAJORITIES, "OTHER"];
-
-const isImpossible = (numerator: number, denominator: number, strict: boolean): boolean =>
-  numerator > denominator || (strict && numerator === denominator);
-
-function checkQuorum(found: Findings, quorum: NonNullable<NonNullable<LooseFile["ruleSet"]>["quorum"]>): void {
-  const { numerator, denominator, strict, number } = quorum;
-  const parts = [numerator, denominator, strict].filter((one) => one !== undefined).length;
-  if (number === undefined ? parts !== 3 : parts !== 0)
-    found.add(
-      ["ruleSet", "quorum"],
-      'The quorum needs either "numerator", "denominator" and "strict", or only "number" for a fixed number.',
-    );
-  else if (isImpossible(numerator ?? 0, denominator ?? Infinity, strict ?? false))
-    found.add(["ruleSet", "quorum"], "This quorum can never be reached. It requires more delegations than there are.");
-}
-
-function checkBodyRules(found: Findings, path: Path, rules: { [Key in keyof BodyRules]?: unknown }): void {
-  for (const [value, list] of [
-    ["mode", "modes"],
-    ["majority", "majorities"],
-  ] as const) {
-    const allowed = rules[list];
-    if (!Array.isArray(allowed)) continue;
-    if (rules[value] !== undefined && !allowed.includes(rules[value])) {
-      found.add([...path, value], `This value must also be in the list "${list}".`);
-    }
-    checkUnique(
-      found,
-      readableItems(allowed as (string | undefined)[]).map(([index, item]) => [[...path, list, index], item]),
-      "This value is already listed.",
-    );
-  }
-  const { mode, majority } = rules;
-  // With the mode CONSENSUS, another majority is allowed: it applies if a vote is requested.
-  if (majority === "CONSENSUS" && mode !== undefined && mode !== "CONSENSUS") {
-    found.add(
-      [...path, "majority"],
-      "The majority CONSENSUS is only possible with the mode CONSENSUS. Choose another majority.",
     );
   }
 }

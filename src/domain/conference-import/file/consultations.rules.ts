@@ -1,8 +1,8 @@
 import { answerProblem, optionsProblem } from "../../consultation/consultation.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import { checkLanguages, checkUnique, readableItems } from "./references.rules.js";
+import { checkLanguages } from "./references.rules.js";
 import { isObserver } from "./seats.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
+import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 
 type Consultation = NonNullable<NonNullable<LooseFile["consultations"]>[number]>;
 type Answer = NonNullable<NonNullable<Consultation["answers"]>[number]>;

@@ -1,6 +1,7 @@
+import { organisationKey } from "../../conference/structure.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import { checkUnique, namesIn, readableItems } from "./references.rules.js";
-import type { Findings } from "./problem.rules.js";
+import { namesIn } from "./references.rules.js";
+import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
 
 type Delegation = NonNullable<NonNullable<LooseFile["delegations"]>[number]>;
 
@@ -29,7 +30,7 @@ export function checkDelegations(found: Findings, file: LooseFile): void {
     found,
     readableItems(file.delegations).map(([index, one]) => [
       ["delegations", index, "organisation"],
-      one.organisation?.trim().toLowerCase(),
+      one.organisation && organisationKey(one.organisation),
     ]),
     "This organisation already has a delegation.",
   );

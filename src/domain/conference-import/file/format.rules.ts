@@ -1,19 +1,27 @@
 import { z } from "zod";
+import type { Loose } from "../../conference/checks/problem.rules.js";
 import { COUNTRY_CODES, LANGUAGES } from "../../conference/country-names.rules.js";
+import {
+  type CodeFormat,
+  isTimeZone,
+  LENGTHS,
+  MOST,
+  REGION_CODE,
+  ROUND_TABLE_CODE,
+  SERIES_CODE,
+} from "../../conference/structure.rules.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../consultation/consultation.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";
-import { list } from "./list.rules.js";
-import { code, line, prose, ref } from "./plain-text.rules.js";
-import { BODY_KINDS, ruleSet } from "./rule-set.rules.js";
-import { GENERIC_RULE_SET } from "./shipped-rule-sets.rules.js";
+import { list } from "../../conference/checks/list.rules.js";
+import { code, line, prose, ref } from "../../conference/checks/plain-text.rules.js";
+import { BODY_KINDS, ruleSet } from "../../conference/checks/rule-set-format.rules.js";
+import { GENERIC_RULE_SET } from "../../conference/checks/shipped-rule-sets.rules.js";
 
 export const FORMAT = "rotunda-conference/1";
 
-const REGION_CODE = code(
-  /^[A-Z][A-Z0-9_]{1,39}$/,
-  "2 to 40 capital letters, digits and underscores, starting with a letter",
-);
+const codeOf = ({ pattern, shape }: CodeFormat): z.ZodString => code(pattern, shape);
+const regionCode = codeOf(REGION_CODE);
 const language = z.enum(LANGUAGES);
 const DAY = "This must be a date such as 2019-04-09.";
 // There is no year 0, and PostgreSQL does not store it.
@@ -41,11 +49,12 @@ const perLanguage = (text: z.ZodString) =>
   });
 
 const conference = z.strictObject({
-  number: z.int().min(1).max(9999),
-  title: line(300),
-  theme: z.exactOptional(line(300)),
-  organisation: z.exactOptional(perLanguage(line(200))),
-  city: line(100),
+  number: z.int().min(1).max(MOST.number),
+  title: line(LENGTHS.title),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
+  theme: z.exactOptional(line(LENGTHS.title)),
+  organisation: z.exactOptional(perLanguage(line(LENGTHS.name))),
+  city: line(LENGTHS.city).default(""),
   startsOn: day,
   endsOn: day,
   timeZone,
@@ -56,7 +65,7 @@ const conference = z.strictObject({
 
 const delegate = z.strictObject({
   ref: z.exactOptional(ref),
-  name: line(200),
+  name: line(LENGTHS.name),
   function: z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]),
   languages: z.exactOptional(list(language, LANGUAGES.length)),
 });
@@ -64,12 +73,12 @@ const delegate = z.strictObject({
 const delegation = z.strictObject({
   ref,
   country: z.exactOptional(country),
-  names: z.exactOptional(perLanguage(line(200))),
-  organisation: z.exactOptional(line(200)),
+  names: z.exactOptional(perLanguage(line(LENGTHS.name))),
+  organisation: z.exactOptional(line(LENGTHS.name)),
   kind: z.enum(["MEMBER", "OBSERVER"]).default("MEMBER"),
-  region: z.exactOptional(REGION_CODE),
+  region: z.exactOptional(regionCode),
   credentials: z.enum(["PENDING", "ACCEPTED", "PROVISIONAL", "REJECTED"]).default("PENDING"),
-  bureau: z.exactOptional(line(200)),
+  bureau: z.exactOptional(line(LENGTHS.name)),
   delegates: list(delegate, 50),
 });
 
@@ -85,8 +94,8 @@ const amendment = z.strictObject({
 });
 
 const recommendation = z.strictObject({
-  title: line(300),
-  titles: z.exactOptional(perLanguage(line(300))),
+  title: line(LENGTHS.title),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   texts: perLanguage(prose(MAX_TEXT_LENGTH)),
   preambular: z.exactOptional(z.int().min(0).max(MAX_PARAGRAPHS)),
   levels: z.exactOptional(list(z.enum(ParagraphLevel), MAX_PARAGRAPHS)),
@@ -98,8 +107,8 @@ const recommendation = z.strictObject({
 
 const speaker = z.strictObject({
   ref: z.exactOptional(ref),
-  name: z.exactOptional(line(200)),
-  office: z.exactOptional(line(200)),
+  name: z.exactOptional(line(LENGTHS.name)),
+  office: z.exactOptional(line(LENGTHS.name)),
 });
 
 const presentation = z.strictObject({
@@ -110,8 +119,8 @@ const presentation = z.strictObject({
 
 const agendaItem = z.strictObject({
   ref: z.exactOptional(ref),
-  title: line(300),
-  titles: z.exactOptional(perLanguage(line(300))),
+  title: line(LENGTHS.title),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   kind: z.enum(["INFORMATION", "DISCUSSION", "DECISION"]),
   minutes: z.exactOptional(z.int().min(1).max(1440)),
   sitting: z.exactOptional(ref),
@@ -122,23 +131,23 @@ const agendaItem = z.strictObject({
 
 const roundTable = z.strictObject({
   ref,
-  code: code(/^[A-Z]{2,6}$/, "2 to 6 capital letters"),
+  code: codeOf(ROUND_TABLE_CODE),
   kind: z.enum(BODY_KINDS),
-  region: z.exactOptional(REGION_CODE),
-  title: line(300),
-  titles: z.exactOptional(perLanguage(line(300))),
+  region: z.exactOptional(regionCode),
+  title: line(LENGTHS.title),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   room: z.exactOptional(line(100)),
   startsAt: z.exactOptional(moment),
   seats: z.union([z.enum(["REGION", "ALL"]), list(ref, 400)]),
-  agenda: list(agendaItem, 100),
+  agenda: list(agendaItem, MOST.agendaItems),
 });
 
 const sitting = z.strictObject({
   ref: z.exactOptional(ref),
   roundTable: z.exactOptional(ref),
   kind: z.enum(["MEETING", "BREAK", "CEREMONY", "RECEPTION"]).default("MEETING"),
-  title: z.exactOptional(line(300)),
-  titles: z.exactOptional(perLanguage(line(300))),
+  title: z.exactOptional(line(LENGTHS.title)),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   room: z.exactOptional(line(100)),
   startsAt: moment,
   endsAt: z.exactOptional(moment),
@@ -149,7 +158,7 @@ const sitting = z.strictObject({
 const question = z.strictObject({
   kind: z.enum(["TEXT", "CHOICE", "RANK", "SCALE"]),
   text: perLanguage(prose(1_000)),
-  options: list(perLanguage(line(300)), 20).default([]),
+  options: list(perLanguage(line(LENGTHS.title)), 20).default([]),
 });
 
 const answer = z.strictObject({
@@ -166,16 +175,16 @@ const answer = z.strictObject({
 });
 
 const consultation = z.strictObject({
-  title: line(300),
-  titles: z.exactOptional(perLanguage(line(300))),
+  title: line(LENGTHS.title),
+  titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   state: z.enum(["PREPARED", "OPEN", "CLOSED", "PUBLISHED"]).default("PREPARED"),
   closesAt: moment,
   questions: list(question, MAX_QUESTIONS, 1),
   answers: list(answer, 400).default([]),
   themes: list(
     z.strictObject({
-      title: line(300),
-      titles: z.exactOptional(perLanguage(line(300))),
+      title: line(LENGTHS.title),
+      titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
       delegations: list(ref, 400),
     }),
     MAX_THEMES,
@@ -189,15 +198,15 @@ export const conferenceFile = z.strictObject({
   format: z.literal(FORMAT),
   note: z.exactOptional(prose(4000)),
   series: z.strictObject({
-    code: code(/^[A-Z][A-Z0-9]{1,11}$/, "2 to 12 capital letters and digits, starting with a letter"),
-    title: line(300),
+    code: codeOf(SERIES_CODE),
+    title: line(LENGTHS.title),
   }),
   conference,
   ruleSet: ruleSet.default(GENERIC_RULE_SET),
-  regions: list(z.strictObject({ code: REGION_CODE, names: perLanguage(line(100)) }), 50),
-  delegations: list(delegation, 400),
-  staff: list(z.strictObject({ ref, name: line(200), roles: list(role, 50, 1) }), 500),
-  roundTables: list(roundTable, 60),
+  regions: list(z.strictObject({ code: regionCode, names: perLanguage(line(LENGTHS.region)) }), MOST.regions),
+  delegations: list(delegation, MOST.delegations),
+  staff: list(z.strictObject({ ref, name: line(LENGTHS.name), roles: list(role, 50, 1) }), MOST.staff),
+  roundTables: list(roundTable, MOST.roundTables),
   sittings: list(sitting, 300).default([]),
   consultations: list(consultation, MAX_CONSULTATIONS).default([]),
   state: z.enum(["PLANNED", "IN_SESSION", "CLOSED"]).default("PLANNED"),
@@ -207,17 +216,3 @@ export type ConferenceFile = z.infer<typeof conferenceFile>;
 
 /** A file that may have problems. Invalid and missing values are undefined. */
 export type LooseFile = Loose<z.input<typeof conferenceFile>>;
-
-export type Loose<T> = T extends string | number | boolean
-  ? T
-  : T extends readonly (infer Item)[]
-    ? (Loose<Item> | undefined)[]
-    : { [Key in keyof T]?: Loose<T[Key]> | undefined };
-
-function isTimeZone(value: string): boolean {
-  try {
-    return /^[A-Za-z]/.test(value) && new Intl.DateTimeFormat("en", { timeZone: value }).format(0) !== "";
-  } catch {
-    return false;
-  }
-}

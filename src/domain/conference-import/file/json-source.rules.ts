@@ -1,4 +1,4 @@
-import { MOST_COUNTED, pointerTo } from "./problem.rules.js";
+import { MOST_COUNTED, pointerTo } from "../../conference/checks/problem.rules.js";
 
 /** Maximum nesting, so that the recursion below cannot exhaust the stack. The format needs 8 levels. */
 const MAXIMUM_DEPTH = 64;

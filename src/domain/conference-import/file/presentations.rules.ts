@@ -1,6 +1,6 @@
 import type { LooseFile } from "./format.rules.js";
-import { checkLanguages, checkUnique, readableItems } from "./references.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
+import { checkLanguages } from "./references.rules.js";
+import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 
 type RoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
 type Presentation = NonNullable<NonNullable<NonNullable<RoundTable["agenda"]>[number]>["presentation"]>;

@@ -1,13 +1,12 @@
+import { isFromOtherRegion } from "../../conference/structure.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { checkPresentation } from "./presentations.rules.js";
 import { checkRecommendations } from "./recommendations.rules.js";
-import { checkLanguages, checkUnique, namesIn, readableItems } from "./references.rules.js";
-import { isObserver } from "./seats.rules.js";
+import { checkLanguages, namesIn } from "./references.rules.js";
 import { checkDay } from "./sittings.rules.js";
-import type { Findings } from "./problem.rules.js";
+import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
 
 type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;
-type Delegation = NonNullable<NonNullable<LooseFile["delegations"]>[number]>;
 
 /**
  * Checks round tables with their seats, times and recommendations. A member cannot have seats in two regional round
@@ -81,15 +80,8 @@ function checkSeats(found: Findings, index: number, roundTable: FileRoundTable, 
     if (!file.delegations) continue;
     const delegation = file.delegations.find((one) => one?.ref === ref);
     if (!delegation) found.add(place, "The file has no delegation with this ref.");
-    else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable)) {
+    else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable.region)) {
       found.add(place, "This delegation belongs to another region.");
     }
   }
-}
-
-function isFromOtherRegion(delegation: Delegation, roundTable: FileRoundTable): boolean {
-  const { region } = delegation;
-  return (
-    !isObserver(delegation) && region !== undefined && roundTable.region !== undefined && region !== roundTable.region
-  );
 }

@@ -1,7 +1,6 @@
 import { QUOTAS } from "../../quotas.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import { readableItems } from "./references.rules.js";
-import type { Findings } from "./problem.rules.js";
+import { type Findings, readableItems } from "../../conference/checks/problem.rules.js";
 
 /** Checks the quotas that several lists of a file share. */
 export function checkQuotas(found: Findings, file: LooseFile): void {

@@ -4,9 +4,9 @@ import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { structureProblem } from "../../recommendation/structure.rules.js";
 import { LANGUAGES } from "../../conference/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import { checkLanguages, checkUnique, readableItems } from "./references.rules.js";
+import { checkLanguages } from "./references.rules.js";
 import { isObserver, seatedIndexes } from "./seats.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
+import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 import { amendedWording, type FileText, readFileText } from "./read-file-text.rules.js";
 
 type FileRoundTable = NonNullable<NonNullable<LooseFile["roundTables"]>[number]>;

@@ -1,27 +1,6 @@
 import { LANGUAGES } from "../../conference/country-names.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
-
-/**
- * Reports each value that occurs again, at its later path. Undefined values are ignored: they are reported elsewhere.
- */
-export function checkUnique(
-  found: Findings,
-  places: Iterable<readonly [Path, string | undefined]>,
-  message: string,
-): void {
-  const seen = new Set<string>();
-  for (const [path, value] of places) {
-    if (value === undefined) continue;
-    if (seen.has(value)) found.add(path, message);
-    seen.add(value);
-  }
-}
-
-/** Returns the valid items of a list with their indexes. Invalid items are undefined. */
-export function readableItems<Item>(list: readonly (Item | undefined)[] | undefined): [number, Item][] {
-  return [...(list ?? []).entries()].filter((pair): pair is [number, Item] => pair[1] !== undefined);
-}
+import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 
 /** Checks that a text has only translations into working languages. */
 export function checkLanguages(found: Findings, path: Path, texts: object, file: LooseFile): void {

@@ -1,7 +1,7 @@
 import { findClashes } from "../../programme/clashes.rules.js";
 import type { LooseFile } from "./format.rules.js";
-import { checkLanguages, checkUnique, namesIn, readableItems } from "./references.rules.js";
-import type { Findings, Path } from "./problem.rules.js";
+import { checkLanguages, namesIn } from "./references.rules.js";
+import { checkUnique, type Findings, type Path, readableItems } from "../../conference/checks/problem.rules.js";
 
 type FileSitting = NonNullable<NonNullable<LooseFile["sittings"]>[number]>;
 

@@ -1,6 +1,6 @@
 import type { LooseFile } from "./format.rules.js";
-import { checkUnique, namesIn, readableItems } from "./references.rules.js";
-import type { Findings } from "./problem.rules.js";
+import { namesIn } from "./references.rules.js";
+import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
 
 /**
  * Checks that roles refer to existing round tables, that no person has a role twice, and that a round table has one

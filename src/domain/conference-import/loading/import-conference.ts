@@ -2,11 +2,11 @@ import { type EntityManager, LessThan, MoreThanOrEqual } from "typeorm";
 import { insertInBatches, writePart } from "../../../platform/database/batch-insert.js";
 import { Locale } from "../../../platform/graphql/locale.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
-import { canonicalJson } from "../../../platform/kernel/json.js";
 import { Conference, ConferenceState } from "../../conference/conference.entity.js";
 import { Region } from "../../conference/region.entity.js";
 import { Series } from "../../conference/series.entity.js";
-import type { ConferenceFile, RuleSet } from "../file/conference-file.rules.js";
+import { storeRuleSet } from "../../conference/store-rule-set.js";
+import type { ConferenceFile } from "../file/conference-file.rules.js";
 
 /** The stored conference of a file, for the functions that import the other parts. */
 export interface ImportedConference {
@@ -45,8 +45,8 @@ export async function importConference(
   const seriesId = await writePart(["series"], () => lockSeries(tx, file));
   await requireNewEdition(tx, seriesId, file);
   if (await renamedSeries(tx, file)) await tx.update(Series, { id: seriesId }, { title: file.series.title });
-  const ruleSetId = await writePart(["ruleSet"], () => importRuleSet(tx, seriesId, file.ruleSet));
-  const { attendance, theme, workingLanguages, organisation, ...columns } = file.conference;
+  const ruleSetId = await writePart(["ruleSet"], () => storeRuleSet(tx, seriesId, file.ruleSet));
+  const { attendance, titles, theme, workingLanguages, organisation, ...columns } = file.conference;
   const previous = await tx.findOne(Conference, {
     where: { seriesId, number: LessThan(columns.number) },
     order: { number: "DESC" },
@@ -58,6 +58,8 @@ export async function importConference(
     seriesTitle: file.series.title,
     ruleSetId,
     isDemo,
+    isStructureAudited: true,
+    titleTranslations: titles ?? {},
     theme: theme ?? null,
     organisationNames: organisation ?? previous?.organisationNames ?? {},
     workingLanguages: workingLanguages.map(localeOf),
@@ -115,26 +117,4 @@ async function importRegions(
   }));
   await insertInBatches(tx, Region, rows);
   return new Map(rows.map(({ row }) => [row.code, row.id]));
-}
-
-/**
- * Returns the id of the rule set. Rule sets never change: identical rules are reused, different rules become the next
- * version.
- */
-async function importRuleSet(tx: EntityManager, seriesId: string, ruleSet: RuleSet): Promise<string> {
-  const { code, title, citation, ...rules } = ruleSet;
-  const known: { id: string; version: number; title: string; citation: string; rules: typeof rules }[] = await tx.query(
-    "SELECT id, version, title, citation, rules FROM rule_set WHERE series_id = $1 AND code = $2 ORDER BY version DESC",
-    [seriesId, code],
-  );
-  const same = known.find(
-    (one) => one.title === title && one.citation === citation && canonicalJson(one.rules) === canonicalJson(rules),
-  );
-  if (same) return same.id;
-  const id = uuidv7();
-  await tx.query(
-    "INSERT INTO rule_set (id, series_id, code, version, title, citation, rules) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-    [id, seriesId, code, (known[0]?.version ?? 0) + 1, title, citation, JSON.stringify(rules)],
-  );
-  return id;
 }

@@ -13,7 +13,7 @@ import type { ConferenceFile } from "../file/conference-file.rules.js";
 import type { ImportedConference } from "./import-conference.js";
 import type { ImportedParticipants } from "./import-participants.js";
 import { originalOf } from "./import-presentations.js";
-import type { Path } from "../file/problem.rules.js";
+import type { Path } from "../../conference/checks/problem.rules.js";
 
 /** Creates the consultations with their questions, the submitted answers and the themes. */
 export async function importConsultations(

@@ -2,7 +2,7 @@ import type { EntityManager } from "typeorm";
 import { DataRejected, insertInBatches } from "../../../platform/database/batch-insert.js";
 import { AgendaConclusion } from "../../follow-up/agenda-conclusion.entity.js";
 import { earlierConclusionsOf } from "../../follow-up/earlier-conclusions.js";
-import type { Path } from "../file/problem.rules.js";
+import type { Path } from "../../conference/checks/problem.rules.js";
 
 /** An imported agenda item. */
 interface ImportedItem {

@@ -2,14 +2,13 @@ import type { EntityManager } from "typeorm";
 import { insertInBatches, type SourcedRow } from "../../../platform/database/batch-insert.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { countryNames } from "../../conference/country-names.rules.js";
-import { Participation } from "../../conference/participation.entity.js";
+import { insertDelegations } from "../../conference/delegations/insert-delegations.js";
+import { insertPeople } from "../../conference/insert-people.js";
 import { Delegate, DelegateFunction } from "../../conference/delegations/delegate.entity.js";
-import { orderLanguage, sortDelegations } from "../../conference/delegations/delegation-order.rules.js";
-import { Credentials, Delegation, DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { Account } from "../../identity/account.entity.js";
+import { Credentials, DelegationKind } from "../../conference/delegations/delegation.entity.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";
 import type { ImportedConference } from "./import-conference.js";
-import type { Path } from "../file/problem.rules.js";
+import type { Path } from "../../conference/checks/problem.rules.js";
 import { appointmentRole, CONFERENCE_ROLES, delegateRole } from "../role-names.rules.js";
 
 type FileDelegation = ConferenceFile["delegations"][number];
@@ -53,17 +52,12 @@ export async function importParticipants(
     participationId: uuidv7(),
   }));
   const { conferenceId } = imported;
-  const accountRows = people.map(({ path, accountId: id, name: displayName }) => ({
-    path,
-    row: { id, conferenceId, displayName },
-  }));
-  await insertInBatches(tx, Account, accountRows);
   const participationRows = people.map(({ path, participationId: id, accountId, name: displayName, staff }) => {
     const hasRole = (wanted: string): boolean => staff?.roles.some(({ role }) => role === wanted) ?? false;
     const [isSecretariat, isCredentialsOfficer] = [hasRole("SECRETARIAT"), hasRole("CREDENTIALS_OFFICER")];
-    return { path, row: { id, accountId, conferenceId, displayName, isSecretariat, isCredentialsOfficer } };
+    return { path, row: { id, accountId, displayName, isSecretariat, isCredentialsOfficer } };
   });
-  await insertInBatches(tx, Participation, participationRows);
+  await insertPeople(tx, conferenceId, participationRows);
   const delegations = await importDelegations(tx, imported);
   await insertInBatches(tx, Delegate, delegateRows(people, delegations, conferenceId));
   return { people, delegations };
@@ -74,24 +68,20 @@ async function importDelegations(
   { conferenceId, file, regions }: ImportedConference,
 ): Promise<Map<string, string>> {
   const ids = new Map(file.delegations.map(({ ref }) => [ref, uuidv7()]));
-  const delegations = file.delegations.map((one, index) => ({
+  const rows = file.delegations.map((one, index) => ({
     path: ["delegations", index],
-    id: ids.get(one.ref)!,
-    conferenceId,
-    countryCode: one.country ?? null,
-    countryNames: one.country ? countryNames(one.country, one.names) : null,
-    bureau: (one.country && one.bureau) ?? null,
-    organisation: one.organisation ?? null,
-    kind: DelegationKind[one.kind],
-    regionId: one.region === undefined ? null : regions.get(one.region)!,
-    credentials: file.conference.requiresCredentials ? Credentials[one.credentials] : Credentials.ACCEPTED,
+    row: {
+      id: ids.get(one.ref)!,
+      countryCode: one.country ?? null,
+      countryNames: one.country ? countryNames(one.country, one.names) : null,
+      bureau: (one.country && one.bureau) ?? null,
+      organisation: one.organisation ?? null,
+      kind: DelegationKind[one.kind],
+      regionId: one.region === undefined ? null : regions.get(one.region)!,
+      credentials: file.conference.requiresCredentials ? Credentials[one.credentials] : Credentials.ACCEPTED,
+    },
   }));
-  const language = orderLanguage(file.ruleSet.alphabeticalOrder, file.conference.workingLanguages);
-  const rows = sortDelegations(delegations, language).map(({ path, ...one }, index) => ({
-    path,
-    row: { ...one, position: index + 1 },
-  }));
-  await insertInBatches(tx, Delegation, rows);
+  await insertDelegations(tx, conferenceId, rows);
   return ids;
 }
 

@@ -4,7 +4,7 @@ import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Presentation, PresentationForm, PresentationSpeaker } from "../../presentations/presentation.entity.js";
 import type { ConferenceFile } from "../file/conference-file.rules.js";
 import type { ImportedParticipants } from "./import-participants.js";
-import type { Path } from "../file/problem.rules.js";
+import type { Path } from "../../conference/checks/problem.rules.js";
 
 type FilePresentation = NonNullable<ConferenceFile["roundTables"][number]["agenda"][number]["presentation"]>;
 

@@ -4,7 +4,8 @@ import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
 import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-item.entity.js";
 import { Appointment, AppointmentRole } from "../../round-table/appointment.entity.js";
-import { RoundTable, RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
+import { insertRoundTables, newSeat } from "../../round-table/insert-round-tables.js";
+import { RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
 import { Sitting, SittingKind } from "../../programme/sitting.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
 import { type ConferenceFile, seatedDelegations } from "../file/conference-file.rules.js";
@@ -28,9 +29,8 @@ export async function importProgramme(
   participants: ImportedParticipants,
 ): Promise<void> {
   const roundTables = imported.file.roundTables.map((roundTable): RoundTableToImport => ({ id: uuidv7(), roundTable }));
-  await insertInBatches(tx, RoundTable, roundTableRows(imported, roundTables));
+  await insertRoundTables(tx, roundTableRows(imported, roundTables));
   await tx.createTopic(imported.conferenceId, imported.conferenceId);
-  for (const { id } of roundTables) await tx.createTopic(id, imported.conferenceId);
   await insertInBatches(tx, Seat, seatRows(imported, participants, roundTables));
   await insertInBatches(tx, Appointment, appointmentRows(imported, participants, roundTables));
   const sittings = sittingsToImport(imported, roundTables);
@@ -72,14 +72,10 @@ function seatRows(
   return roundTables.flatMap(({ id: roundTableId, roundTable }, index) =>
     seatedDelegations(file, roundTable).map(({ ref, kind }, seat) => ({
       path: ["roundTables", index, "seats", ...(Array.isArray(roundTable.seats) ? [seat] : [])],
-      row: {
-        id: uuidv7(),
-        roundTableId,
-        tableKind: RoundTableKind[roundTable.kind],
-        delegationId: delegations.get(ref)!,
-        delegationKind: DelegationKind[kind],
-        conferenceId,
-      },
+      row: newSeat(
+        { id: roundTableId, kind: RoundTableKind[roundTable.kind], conferenceId },
+        { id: delegations.get(ref)!, kind: DelegationKind[kind] },
+      ),
     })),
   );
 }

@@ -19,7 +19,7 @@ import type { ConferenceFile } from "../file/conference-file.rules.js";
 import { amendmentRows } from "./import-amendments.js";
 import { type ImportedConference, localeOf } from "./import-conference.js";
 import type { ImportedParticipants } from "./import-participants.js";
-import type { Path } from "../file/problem.rules.js";
+import type { Path } from "../../conference/checks/problem.rules.js";
 import { amendedWording, readFileText } from "../file/read-file-text.rules.js";
 
 type FileRecommendation = ConferenceFile["roundTables"][number]["agenda"][number]["recommendations"][number];

@@ -19,3 +19,9 @@ export const DELEGATION_CONTENT: AuditedContent = {
   table: "delegation",
   values: "x.kind, x.country_code, x.country_names, x.organisation",
 };
+
+export const MEMBERSHIP_CONTENT: AuditedContent = {
+  kind: "membership",
+  table: "delegation",
+  values: "x.conference_id, x.region_id, x.bureau, (extract(epoch FROM x.withdrawn_at) * 1000000)::bigint",
+};

@@ -1,5 +1,5 @@
 import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
-import { Check, Column, Entity, ForeignKey, Index, PrimaryColumn, Unique } from "typeorm";
+import { Check, Column, Entity, ForeignKey, Index, IsNull, Not, PrimaryColumn, Unique } from "typeorm";
 import { Node } from "../../../platform/graphql/node.js";
 import { guard, inherited } from "../../../platform/graphql/policy.js";
 import { shareable } from "../../../platform/graphql/sharing.js";
@@ -42,6 +42,9 @@ registerEnumType(Credentials, {
  */
 export const CHAIR_POSITION = 0;
 
+/** The condition with which TypeORM finds only the delegations that take part. */
+export const TAKING_PART = { position: Not(CHAIR_POSITION), withdrawnAt: IsNull() };
+
 @ObjectType({
   implements: Node,
   description:
@@ -73,7 +76,7 @@ export class Delegation {
   @Column({ type: "text", nullable: true })
   countryCode!: string | null;
 
-  /** The names of the country at this conference by language tag: ar, en, fr, es. They never change. */
+  /** The names of the country at this conference by language tag: ar, en, fr, es. */
   @Column({ type: "jsonb", nullable: true })
   countryNames!: Record<string, string> | null;
 
@@ -115,4 +118,11 @@ export class Delegation {
   })
   @Column({ type: "boolean", default: false })
   votingSuspended!: boolean;
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the delegation left the conference; null while it takes part.",
+  })
+  @Column({ type: "timestamptz", nullable: true })
+  withdrawnAt!: Date | null;
 }

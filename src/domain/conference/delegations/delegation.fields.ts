@@ -127,7 +127,7 @@ export class ConferenceDelegationsResolver {
   @shareable
   @FieldResolver(() => [Delegation], {
     description:
-      "The delegations of the conference, at most 400: members, then observers, each in alphabetical order (`RuleSet.alphabeticalOrder`).",
+      "The delegations that take part in the conference, at most 400: members, then observers, each in alphabetical order (`RuleSet.alphabeticalOrder`).",
   })
   delegations(@Root() conference: Conference, @Ctx() context: Context): Promise<Delegation[]> {
     return context.load(load.delegationsOfConference, conference.id);

@@ -25,7 +25,7 @@ export const delegatesOf = rowsBy(Delegate, "delegationId", { where: "withdrawn_
 
 /** All delegations of each conference in their order. */
 export const delegationsOfConference = rowsBy(Delegation, "conferenceId", {
-  where: `position <> ${CHAIR_POSITION}`,
+  where: `position <> ${CHAIR_POSITION} AND withdrawn_at IS NULL`,
   orderBy: "position",
 });
 

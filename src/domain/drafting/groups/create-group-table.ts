@@ -9,6 +9,8 @@ import { refuseInput, requireRoom } from "../../refusals.js";
 import { AgendaItem, AgendaItemKind, AgendaItemState } from "../../round-table/agenda-item.entity.js";
 import { Appointment, AppointmentRole } from "../../round-table/appointment.entity.js";
 import { presidingOfficerOf } from "../../round-table/chair.service.js";
+import { insertRoundTables, newSeat } from "../../round-table/insert-round-tables.js";
+import { ROUND_TABLE_CONTENT } from "../../round-table/round-table.audit.js";
 import { RoundTable, RoundTableKind, RoundTableState } from "../../round-table/round-table.entity.js";
 import { Seat } from "../../round-table/seat.entity.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
@@ -40,12 +42,13 @@ export async function createGroupTable(
   const { code, position } = await reserveCode(tx, conferenceId);
   const kind = RoundTableKind.DRAFTING_GROUP;
   const state = RoundTableState.SCHEDULED;
-  await tx.insert(RoundTable, { id: roundTableId, conferenceId, kind, code, position, state, ...titlesFor(text) });
-  await tx.createTopic(roundTableId, conferenceId);
+  const row = { id: roundTableId, conferenceId, kind, code, position, state, ...titlesFor(text) };
+  await insertRoundTables(tx, [{ path: [], row }]);
   await tx.insert(
     Seat,
-    seats.map((seat) => ({ ...seat, id: uuidv7(), roundTableId, tableKind: kind })),
+    seats.map((seat) => newSeat(row, { id: seat.delegationId, kind: seat.delegationKind })),
   );
+  tx.auditNew(ROUND_TABLE_CONTENT, roundTableId);
   for (const officer of officers)
     await tx.insert(Appointment, { id: uuidv7(), roundTableId, conferenceId, ...officer });
   const agendaItemId = uuidv7();

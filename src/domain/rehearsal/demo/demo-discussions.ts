@@ -85,7 +85,7 @@ function headsOf(tx: EntityManager, roundTableId: string): Promise<Head[]> {
   return tx.query(
     `SELECT n.country_code AS country, n.id AS "delegationId", d.participation_id AS "participationId"
      FROM seat s JOIN delegation n ON n.id = s.delegation_id JOIN delegate d ON d.delegation_id = n.id AND d.function = 'HEAD'
-     WHERE s.round_table_id = $1 AND n.kind = 'MEMBER' ORDER BY n.position`,
+     WHERE s.round_table_id = $1 AND n.kind = 'MEMBER' AND s.ended_at IS NULL ORDER BY n.position`,
     [roundTableId],
   );
 }

@@ -1,4 +1,4 @@
-import type { BodyRules, RuleSet } from "./rule-set.rules.js";
+import type { BodyRules, RuleSet } from "./rule-set-format.rules.js";
 
 const MODES: BodyRules["modes"] = ["RECORDED", "CONSENSUS", "ROLL_CALL", "SECRET"];
 const MAJORITIES: BodyRules["majorities"] = [

@@ -41,3 +41,30 @@ export class Findings {
     return [...shown, { pointer: "", message: `${more} more problems are not shown.` }];
   }
 }
+
+/**
+ * Reports each value that occurs again, at its later path. Undefined values are ignored: they are reported elsewhere.
+ */
+export function checkUnique(
+  found: Findings,
+  places: Iterable<readonly [Path, string | undefined]>,
+  message: string,
+): void {
+  const seen = new Set<string>();
+  for (const [path, value] of places) {
+    if (value === undefined) continue;
+    if (seen.has(value)) found.add(path, message);
+    seen.add(value);
+  }
+}
+
+/** Returns the valid items of a list with their indexes. Invalid items are undefined. */
+export function readableItems<Item>(list: readonly (Item | undefined)[] | undefined): [number, Item][] {
+  return [...(list ?? []).entries()].filter((pair): pair is [number, Item] => pair[1] !== undefined);
+}
+
+export type Loose<T> = T extends string | number | boolean
+  ? T
+  : T extends readonly (infer Item)[]
+    ? (Loose<Item> | undefined)[]
+    : { [Key in keyof T]?: Loose<T[Key]> | undefined };

@@ -1,0 +1,50 @@
+/** The limits and formats of a conference's structure. They are the same in a conference file and in the API. */
+export const MOST = {
+  regions: 50,
+  delegations: 400,
+  staff: 500,
+  roundTables: 60,
+  agendaItems: 100,
+  number: 9999,
+} as const;
+
+/** The most characters of each text. */
+export const LENGTHS = { title: 300, city: 100, region: 100, name: 200 } as const;
+
+/** The format of a code, with its description for messages. */
+export interface CodeFormat {
+  readonly pattern: RegExp;
+  readonly shape: string;
+}
+
+export const SERIES_CODE: CodeFormat = {
+  pattern: /^[A-Z][A-Z0-9]{1,11}$/,
+  shape: "2 to 12 capital letters and digits, starting with a letter",
+};
+
+export const REGION_CODE: CodeFormat = {
+  pattern: /^[A-Z][A-Z0-9_]{1,39}$/,
+  shape: "2 to 40 capital letters, digits and underscores, starting with a letter",
+};
+
+export const ROUND_TABLE_CODE: CodeFormat = { pattern: /^[A-Z]{2,6}$/, shape: "2 to 6 capital letters" };
+
+export function isTimeZone(value: string): boolean {
+  try {
+    return /^[A-Za-z]/.test(value) && new Intl.DateTimeFormat("en", { timeZone: value }).format(0) !== "";
+  } catch {
+    return false;
+  }
+}
+
+/** Two organisations with the same key cannot both have a delegation. */
+export const organisationKey = (name: string): string => name.trim().toLowerCase();
+
+/** A member may sit only at the regional round table of its own region. Observers may sit at any. */
+export function isFromOtherRegion(
+  delegation: { readonly kind?: string | undefined; readonly region?: string | null | undefined },
+  regionOfRoundTable: string | null | undefined,
+): boolean {
+  const { kind, region } = delegation;
+  return kind !== "OBSERVER" && region != null && regionOfRoundTable != null && region !== regionOfRoundTable;
+}

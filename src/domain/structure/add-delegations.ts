@@ -1,0 +1,187 @@
+import { Not } from "typeorm";
+import { requireDistinct, requireOneOf } from "../../platform/graphql/input.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import type { Conference } from "../conference/conference.entity.js";
+import { COUNTRY_CODES, countryNames } from "../conference/country-names.rules.js";
+import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
+import {
+  CHAIR_POSITION,
+  Credentials,
+  Delegation,
+  DelegationKind,
+} from "../conference/delegations/delegation.entity.js";
+import { insertDelegations } from "../conference/delegations/insert-delegations.js";
+import { Region } from "../conference/region.entity.js";
+import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
+import { refuseInput, requireRoom } from "../refusals.js";
+import { RoundTableState } from "../round-table/round-table.entity.js";
+import { RoundTableKind } from "../round-table/round-table.enums.js";
+import { changeSeats, type Place } from "./change-seats.js";
+import type { AddDelegationsInput, NewDelegationInput } from "./delegations.inputs.js";
+import { nameOfDelegation, requireRegion, requireSeatable } from "./require-seatable.js";
+import { requireLength, requireLine, requireLines } from "./require-values.js";
+import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
+import { DelegationsAddedEvent } from "./structure.events.js";
+
+/** Adds delegations with their seats, and returns them in the order of the input. */
+export async function addDelegations(change: StructureChange, input: AddDelegationsInput): Promise<Delegation[]> {
+  const { tx, conference } = change;
+  const conferenceId = conference.id;
+  requireLength("delegations", input.delegations, MOST.delegations);
+  const isRetry = await claimKey(change, "addDelegations", input, conferenceId);
+  const existing = await tx.findBy(Delegation, { conferenceId, position: Not(CHAIR_POSITION) });
+  const known = new Map(existing.map((delegation) => [identityOf(delegation), delegation]));
+  const represented = input.delegations.map((one, index) => requireRepresented(one, `delegations.${index}`));
+  if (isRetry) return represented.flatMap((one) => known.get(identityOf(one)) ?? []);
+  requireConferenceNotClosed(change);
+  requireDistinct("delegations", represented.map(identityOf), "Name each country and organisation only once.");
+  const regions = await tx.findBy(Region, { conferenceId });
+  const delegations = input.delegations.map((one, index) => {
+    const field = `delegations.${index}`;
+    const earlier = known.get(identityOf(represented[index]!));
+    const delegation = toDelegation(conference, one, represented[index]!, field, earlier);
+    const regionId = requireRegion(change, regions, `${field}.regionId`, {
+      kind: delegation.kind,
+      regionId: one.regionId,
+    });
+    return { ...delegation, regionId };
+  });
+  const added = delegations.filter((one) => !known.has(identityOf(one)));
+  const message = "A conference can have {quota} delegations, with those that have left.";
+  requireRoom("QUOTA_REACHED", existing.length + added.length - 1, MOST.delegations, message);
+  const places: Place[] = [];
+  for (const [index, delegation] of delegations.entries())
+    places.push(
+      ...(await placesOf(change, delegation, input.delegations[index]!, `delegations.${index}.roundTableIds`)),
+    );
+  await saveDelegations(change, delegations, added);
+  await changeSeats(change, { begin: places });
+  publishToAll(change, DelegationsAddedEvent, { delegationIds: delegations.map(({ id }) => id) });
+  return delegations;
+}
+
+type Represented = Pick<Delegation, "countryCode" | "organisation">;
+
+/** Equal for two delegations that a conference cannot both have. */
+const identityOf = ({ countryCode, organisation }: Represented): string =>
+  countryCode ?? ` ${organisationKey(organisation!)}`;
+
+function requireRepresented({ countryCode, organisation }: NewDelegationInput, field: string): Represented {
+  requireOneOf({ [`${field}.countryCode`]: countryCode, [`${field}.organisation`]: organisation });
+  if (organisation != null)
+    return { countryCode: null, organisation: requireLine(`${field}.organisation`, organisation, LENGTHS.name) };
+  const code = countryCode!.trim().toUpperCase();
+  if (!COUNTRY_CODES.includes(code))
+    refuseInput(
+      "VALUE_UNKNOWN",
+      `${field}.countryCode`,
+      "This is not an ISO 3166-1 alpha-2 code such as ZM. The query `countries` lists them.",
+    );
+  return { countryCode: code, organisation: null };
+}
+
+/** `earlier` is the delegation that the country or organisation had or has. */
+function toDelegation(
+  conference: Conference,
+  input: NewDelegationInput,
+  represented: Represented,
+  field: string,
+  earlier: Delegation | undefined,
+): Delegation {
+  const { countryCode } = represented;
+  if (earlier?.withdrawnAt === null) {
+    const message = `${nameOfDelegation(earlier)} already has a delegation.`;
+    refuseInput("COUNTRY_HAS_DELEGATION", `${field}.${countryCode ? "countryCode" : "organisation"}`, message, [
+      earlier,
+    ]);
+  }
+  const kind = input.kind ?? earlier?.kind ?? (countryCode ? DelegationKind.MEMBER : DelegationKind.OBSERVER);
+  if (!countryCode && kind === DelegationKind.MEMBER)
+    refuseInput("VALUES_CONFLICT", `${field}.kind`, "An organisation can only be an observer.");
+  if (earlier && kind !== earlier.kind)
+    refuseInput(
+      "VALUES_CONFLICT",
+      `${field}.kind`,
+      `It has taken part as ${earlier.kind}, and can come back only as that.`,
+      [earlier],
+    );
+  const base = earlier ?? {
+    id: uuidv7(),
+    conferenceId: conference.id,
+    position: 1, // until it is inserted
+    regionId: null,
+    countryNames: countryCode ? countryNames(countryCode) : null,
+    bureau: null,
+    credentials: conference.requiresCredentials ? Credentials.PENDING : Credentials.ACCEPTED,
+    votingSuspended: false,
+  };
+  const delegation = { ...base, ...represented, kind, withdrawnAt: null };
+  return { ...delegation, ...requireCountryValues(delegation, input, `${field}.`) };
+}
+
+/** Returns the names and the bureau with those of the input. `prefix` comes before the names of its fields. */
+export function requireCountryValues(
+  earlier: Pick<Delegation, "countryNames" | "bureau">,
+  { names, bureau }: Pick<NewDelegationInput, "names" | "bureau">,
+  prefix = "",
+): Pick<Delegation, "countryNames" | "bureau"> {
+  if (!earlier.countryNames) {
+    if (names?.length || bureau)
+      refuseInput(
+        "VALUES_CONFLICT",
+        prefix + (bureau ? "bureau" : "names"),
+        "Only a country has this. An organisation has one name.",
+      );
+    return { countryNames: null, bureau: null };
+  }
+  return {
+    countryNames: { ...earlier.countryNames, ...requireLines(`${prefix}names`, names, LENGTHS.name) },
+    bureau:
+      bureau === undefined
+        ? earlier.bureau
+        : bureau?.trim()
+          ? requireLine(`${prefix}bureau`, bureau, LENGTHS.name)
+          : null,
+  };
+}
+
+async function placesOf(
+  change: StructureChange,
+  delegation: Delegation,
+  { roundTableIds }: NewDelegationInput,
+  field: string,
+): Promise<Place[]> {
+  if (roundTableIds == null)
+    return change.roundTables.flatMap(({ id, kind, regionId, state }) => {
+      const isUsual = kind === RoundTableKind.PLENARY || (regionId !== null && regionId === delegation.regionId);
+      return isUsual && state !== RoundTableState.CANCELLED ? { roundTableId: id, delegation } : [];
+    });
+  const places = [...new Set(roundTableIds.map((id) => id.toLowerCase()))].map((roundTableId) => ({
+    roundTableId,
+    delegation,
+  }));
+  await requireSeatable(change, field, places);
+  return places;
+}
+
+async function saveDelegations(
+  { tx, conference }: StructureChange,
+  all: readonly Delegation[],
+  added: readonly Delegation[],
+): Promise<void> {
+  const returning = all.filter((one) => !added.includes(one));
+  for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) {
+    await tx.auditChange(
+      content,
+      returning.map(({ id }) => id),
+    );
+    for (const { id } of added) tx.auditNew(content, id);
+  }
+  for (const { id, regionId, countryNames, organisation, bureau } of returning)
+    await tx.update(Delegation, { id }, { regionId, countryNames, organisation, bureau, withdrawnAt: null });
+  await insertDelegations(
+    tx,
+    conference.id,
+    added.map((row) => ({ path: [], row })),
+  );
+}

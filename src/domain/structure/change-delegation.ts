@@ -1,0 +1,89 @@
+import { Not } from "typeorm";
+import { canonicalJson } from "../../platform/kernel/json.js";
+import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
+import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
+import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
+import { Region } from "../conference/region.entity.js";
+import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
+import { asJson } from "../identity/idempotency.js";
+import { refuseInput } from "../refusals.js";
+import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { requireCountryValues } from "./add-delegations.js";
+import { changeSeats, type Place } from "./change-seats.js";
+import type { ChangeDelegationInput } from "./delegations.inputs.js";
+import { requireRegion } from "./require-seatable.js";
+import { requireLine } from "./require-values.js";
+import {
+  claimKey,
+  findOwn,
+  publishToAll,
+  requireConferenceNotClosed,
+  type StructureChange,
+} from "./structure-change.js";
+import { DelegationChangedEvent } from "./structure.events.js";
+
+/** Changes the region or the names of a delegation, and returns it as it is then. Names can be corrected after it has left. */
+export async function changeDelegation(change: StructureChange, input: ChangeDelegationInput): Promise<Delegation> {
+  const { tx, conference } = change;
+  const before = await findOwn(change, Delegation, input.delegationId, { position: Not(CHAIR_POSITION) });
+  const { id, kind } = before;
+  if (await claimKey(change, "changeDelegation", input, id)) return before;
+  const isMoved = input.regionId !== undefined && (input.regionId?.toLowerCase() ?? null) !== before.regionId;
+  const regions = await tx.findBy(Region, { conferenceId: conference.id });
+  const values = {
+    ...requireCountryValues(before, input),
+    organisation: await requireOrganisation(change, before, input.organisation),
+    regionId: isMoved
+      ? requireRegion(change, regions, "regionId", { kind, regionId: input.regionId })
+      : before.regionId,
+  };
+  const delegation = { ...before, ...values };
+  if (canonicalJson(asJson(delegation)) === canonicalJson(asJson(before))) return before;
+  if (isMoved) {
+    requireConferenceNotClosed(change);
+    if (before.withdrawnAt)
+      refuseInput("VALUES_CONFLICT", "regionId", "The delegation has left. Add it again with its new region.");
+  }
+  for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
+  await tx.update(Delegation, { id }, values);
+  await reorderDelegations(tx, conference.id);
+  if (isMoved) await moveSeat(change, delegation, before.regionId);
+  publishToAll(change, DelegationChangedEvent, { delegationIds: [id], regionId: values.regionId });
+  return delegation;
+}
+
+async function requireOrganisation(
+  { tx, conference }: StructureChange,
+  { id, organisation }: Delegation,
+  requested: string | null | undefined,
+): Promise<string | null> {
+  if (requested == null) return organisation;
+  if (organisation === null)
+    refuseInput("VALUES_CONFLICT", "organisation", "The delegation represents a country. Send `names`.");
+  const name = requireLine("organisation", requested, LENGTHS.name);
+  const others = await tx.findBy(Delegation, {
+    conferenceId: conference.id,
+    id: Not(id),
+    position: Not(CHAIR_POSITION),
+  });
+  const same = others.find(
+    (one) => one.organisation !== null && organisationKey(one.organisation) === organisationKey(name),
+  );
+  return same
+    ? refuseInput("COUNTRY_HAS_DELEGATION", "organisation", `${name} already has a delegation.`, [same])
+    : name;
+}
+
+/** An observer keeps its seats at the round tables of other regions. */
+async function moveSeat(change: StructureChange, delegation: Delegation, formerRegionId: string | null): Promise<void> {
+  const regional = change.roundTables.filter(({ regionId }) => regionId !== null);
+  const isLeft = ({ regionId }: RoundTable): boolean =>
+    delegation.kind === DelegationKind.MEMBER ? regionId !== delegation.regionId : regionId === formerRegionId;
+  const isJoined = ({ regionId, state }: RoundTable): boolean =>
+    regionId === delegation.regionId && state !== RoundTableState.CANCELLED;
+  const toPlace = ({ id }: RoundTable): Place => ({ roundTableId: id, delegation });
+  await changeSeats(change, {
+    begin: regional.filter(isJoined).map(toPlace),
+    end: regional.filter(isLeft).map(toPlace),
+  });
+}

@@ -1,0 +1,102 @@
+import { Not } from "typeorm";
+import { languageTag } from "../../platform/graphql/locale.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { canonicalJson } from "../../platform/kernel/json.js";
+import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
+import type { Conference } from "../conference/conference.entity.js";
+import { orderLanguage } from "../conference/delegations/delegation-order.rules.js";
+import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { Region } from "../conference/region.entity.js";
+import { LENGTHS, MOST, REGION_CODE } from "../conference/structure.rules.js";
+import { REASONS } from "../error-reason.enums.js";
+import { refuseInput, refuseState, requireRoom } from "../refusals.js";
+import { regionCodeFor } from "./derive-codes.rules.js";
+import type { ChangeRegionInput, CreateRegionInput, RemoveRegionInput } from "./regions.inputs.js";
+import { requireCode, requireLine, requireLines } from "./require-values.js";
+import {
+  claimKey,
+  deleteIfUnused,
+  findOwn,
+  publishToAll,
+  requireConferenceNotClosed,
+  type StructureChange,
+} from "./structure-change.js";
+import { RegionChangedEvent, RegionCreatedEvent, RegionRemovedEvent } from "./structure.events.js";
+
+export async function createRegion(change: StructureChange, input: CreateRegionInput): Promise<Region> {
+  const { tx, conference } = change;
+  const id = uuidv7();
+  const earlierId = await claimKey(change, "createRegion", input, id);
+  if (earlierId) return findOwn(change, Region, earlierId);
+  requireConferenceNotClosed(change);
+  const others = await tx.findBy(Region, { conferenceId: conference.id });
+  requireRoom("QUOTA_REACHED", others.length, MOST.regions, "A conference can have {quota} regions.");
+  const names = requireNames(conference, input, {}, others);
+  const taken = others.map(({ code }) => code);
+  const code =
+    input.code == null
+      ? regionCodeFor(names["en"] ?? input.name, new Set(taken))
+      : requireCode("code", input.code, REGION_CODE, taken);
+  await tx.auditChange(CONFERENCE_CONTENT, conference.id);
+  await tx.insert(Region, { id, conferenceId: conference.id, code, names });
+  publishToAll(change, RegionCreatedEvent, { regionId: id });
+  return tx.findOneByOrFail(Region, { id });
+}
+
+export async function changeRegion(change: StructureChange, input: ChangeRegionInput): Promise<Region> {
+  const { tx, conference } = change;
+  const region = await findOwn(change, Region, input.regionId);
+  const { id } = region;
+  const others = await tx.findBy(Region, { conferenceId: conference.id, id: Not(id) });
+  const names = requireNames(conference, input, region.names, others);
+  const taken = others.map((one) => one.code);
+  const code = input.code == null ? region.code : requireCode("code", input.code, REGION_CODE, taken);
+  if (code === region.code && canonicalJson(names) === canonicalJson(region.names)) return region;
+  await tx.auditChange(CONFERENCE_CONTENT, conference.id);
+  await tx.update(Region, { id }, { code, names });
+  publishToAll(change, RegionChangedEvent, { regionId: id });
+  return { ...region, code, names };
+}
+
+export async function removeRegion(change: StructureChange, input: RemoveRegionInput): Promise<void> {
+  const { tx, conference, roundTables } = change;
+  if (await claimKey(change, "removeRegion", input, conference.id)) return;
+  const { id } = await findOwn(change, Region, input.regionId);
+  requireConferenceNotClosed(change);
+  await tx.auditChange(CONFERENCE_CONTENT, conference.id);
+  if (!(await deleteIfUnused(tx, () => tx.delete(Region, { id })))) {
+    const users = [
+      ...roundTables.filter(({ regionId }) => regionId === id),
+      ...(await tx.findBy(Delegation, { regionId: id })),
+    ];
+    refuseState("REGION_IN_USE", "IN_USE", REASONS.REGION_IN_USE, users);
+  }
+  publishToAll(change, RegionRemovedEvent, { regionId: id });
+}
+
+/** Returns the names with those of the input. Throws `InvalidInput` if another region has one of the new names. */
+function requireNames(
+  { workingLanguages }: Conference,
+  { name, nameTranslations }: Pick<ChangeRegionInput, "name" | "nameTranslations">,
+  earlier: Region["names"],
+  others: readonly Region[],
+): Region["names"] {
+  const translations: Region["names"] = { ...requireLines("nameTranslations", nameTranslations, LENGTHS.region) };
+  const names = { ...earlier };
+  const tags = workingLanguages.map(languageTag);
+  const main = orderLanguage(undefined, tags);
+  if (name != null) {
+    const text = requireLine("name", name, LENGTHS.region);
+    // If the main language has a translation, the name must be in another one.
+    const own = [main, ...tags].find((tag) => !(tag in translations)) ?? main;
+    for (const tag of Object.keys(earlier)) if (earlier[tag] === earlier[own]) names[tag] = text;
+    names[own] = text;
+  }
+  Object.assign(names, translations);
+  for (const [tag, text] of Object.entries(names)) {
+    const same = text !== earlier[tag] && others.find((one) => one.names[tag]?.toLowerCase() === text.toLowerCase());
+    const field = tag in translations ? "nameTranslations" : "name";
+    if (same) refuseInput("VALUE_REPEATED", field, `Another region is already called “${text}”.`, [same]);
+  }
+  return names;
+}

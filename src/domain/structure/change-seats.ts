@@ -1,0 +1,134 @@
+import { type EntityManager, In } from "typeorm";
+import { insertInBatches } from "../../platform/database/batch-insert.js";
+import { joinKey } from "../../platform/graphql/context.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
+import type { Delegation } from "../conference/delegations/delegation.entity.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { requireRoom } from "../refusals.js";
+import { newSeat } from "../round-table/insert-round-tables.js";
+import { quorumStatusesOf } from "../round-table/quorum-status.js";
+import { insertPresenceRecords, type NewPresenceRecord } from "../round-table/record-presence.js";
+import { ROUND_TABLE_CONTENT } from "../round-table/round-table.audit.js";
+import { publishQuorumChange } from "../round-table/round-table.events.js";
+import { Seat } from "../round-table/seat.entity.js";
+import { addRoundTableConsequences, admittedAt, requireBallotsDeclared } from "./affected-round-tables.js";
+import type { StructureChange } from "./structure-change.js";
+import { SeatsChangedEvent } from "./structure.events.js";
+
+/** The place of a delegation at a round table. */
+export interface Place {
+  readonly roundTableId: string;
+  readonly delegation: Delegation;
+}
+
+/**
+ * Begins and ends seats, with all that follows: presence, admission, quorum and events. The caller has checked that the
+ * delegations may sit there. Seats that exist already, or do not exist, are skipped. Returns whether one has changed.
+ */
+export async function changeSeats(
+  change: StructureChange,
+  request: { readonly begin?: readonly Place[]; readonly end?: readonly Place[] },
+): Promise<boolean> {
+  const { tx, conference } = change;
+  const { begin, end, seatOf } = await planSeats(change, request.begin ?? [], request.end ?? []);
+  const ids = [...new Set([...begin, ...end].map(({ roundTableId }) => roundTableId))];
+  if (ids.length === 0) return false;
+  await requireBallotsDeclared(tx, ids);
+  await tx.auditChange(ROUND_TABLE_CONTENT, ids);
+  const [before, admittedBefore] = [await quorumStatusesOf(tx, ids), await admittedAt(tx, ids)];
+  await endSeats(change, end.map(seatOf));
+  await beginSeats(change, begin);
+  const admitted = await admittedAt(tx, ids);
+  for (const { entry, quorum } of await addRoundTableConsequences(change, before)) {
+    const { id } = entry.roundTable;
+    const here = (places: readonly Place[]): Delegation[] =>
+      places.flatMap(({ roundTableId, delegation }) => (roundTableId === id ? delegation : []));
+    entry.seatedDelegations = here(begin);
+    entry.unseatedDelegations = here(end);
+    const [seatedIds, unseatedIds] = [here(begin).map((one) => one.id), here(end).map((one) => one.id)];
+    const concerned = new Set<string | null>([...seatedIds, ...unseatedIds]);
+    const revokes = [...admittedBefore.get(id)!.keys()].filter((accountId) => !admitted.get(id)!.has(accountId));
+    // People who are also appointed here stay, perhaps in another role.
+    const rechecks = [...admitted.get(id)!].flatMap(([accountId, own]) => (concerned.has(own) ? accountId : []));
+    tx.publish(SeatsChangedEvent, id, { seatedIds, unseatedIds, quorum }, { revokes, rechecks });
+    publishQuorumChange(tx, id, before.get(id)!.quorum, quorum);
+  }
+  await change.onProgrammeChange(tx, conference.id);
+  return true;
+}
+
+/** A seat in a drafting group ends with that at the round table whose text the group has. */
+async function planSeats({ tx, conference }: StructureChange, begin: readonly Place[], end: readonly Place[]) {
+  const delegationId = In([...new Set([...begin, ...end].map(({ delegation }) => delegation.id))]);
+  const seats = new Map(
+    (await tx.findBy(Seat, { delegationId })).map((seat) => [joinKey(seat.roundTableId, seat.delegationId), seat]),
+  );
+  const keyOf = ({ roundTableId, delegation }: Place): string => joinKey(roundTableId, delegation.id);
+  const groups = end.length > 0 ? await groupsOf(tx, conference.id) : [];
+  const inGroups = end.flatMap(({ roundTableId, delegation }) =>
+    groups.flatMap(({ id, parentId }) => (parentId === roundTableId ? { roundTableId: id, delegation } : [])),
+  );
+  const ending = new Map([...end, ...inGroups].map((place) => [keyOf(place), place]));
+  return {
+    begin: begin.filter((place) => !seats.has(keyOf(place))),
+    end: [...ending.values()].filter((place) => seats.has(keyOf(place))),
+    seatOf: (place: Place): Seat => seats.get(keyOf(place))!,
+  };
+}
+
+/** A drafting group that a chair has formed, with the round table whose text it has. */
+interface FormedGroup {
+  readonly id: string;
+  readonly parentId: string;
+  readonly isReturned: boolean;
+}
+
+export function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[]> {
+  return tx.query(
+    `SELECT g.round_table_id AS id, r.round_table_id AS "parentId", g.returned_at IS NOT NULL AS "isReturned"
+     FROM round_table t JOIN drafting_group g ON g.round_table_id = t.id JOIN recommendation r ON r.id = g.origin_id
+     WHERE t.conference_id = $1`,
+    [conferenceId],
+  );
+}
+
+async function beginSeats({ tx, roundTables }: StructureChange, places: readonly Place[]): Promise<void> {
+  const byId = new Map(roundTables.map((roundTable) => [roundTable.id, roundTable]));
+  for (const [roundTableId, own] of groupBy(places, (place) => place.roundTableId)) {
+    const count = await tx.count(Seat, { where: { roundTableId }, withDeleted: true });
+    const message = "A round table can have {quota} seats, with those that have ended.";
+    requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);
+    const rows = own.map(({ delegation }) => ({
+      path: [],
+      row: { ...newSeat(byId.get(roundTableId)!, delegation), beganAt: () => "statement_timestamp()" },
+    }));
+    await insertInBatches(tx, Seat, rows);
+  }
+}
+
+/** SQL condition: a record depends on the seat `s` at the round table `t`. */
+const IS_USED = `(
+  EXISTS (SELECT FROM presence_record WHERE seat_id = s.id)
+  OR EXISTS (SELECT FROM ballot WHERE round_table_id = t.id AND opened_at > coalesce(s.began_at, '-infinity'))
+  OR EXISTS (SELECT FROM roll_call WHERE round_table_id = t.id AND at > coalesce(s.began_at, '-infinity'))
+  OR EXISTS (SELECT FROM drafting_group WHERE round_table_id = t.id)
+  OR t.state = 'CLOSED' AND (s.began_at IS NULL OR coalesce(s.began_at < t.closed_at, false)))`;
+
+/** Deletes the seats that were never used, and ends the others. A closed round table keeps its last attendance. */
+async function endSeats({ tx }: StructureChange, seats: readonly Seat[]): Promise<void> {
+  if (seats.length === 0) return;
+  const ids = seats.map(({ id }) => id);
+  const checkedIn: Pick<NewPresenceRecord, "seatId" | "delegationId" | "delegateId" | "number">[] = await tx.query(
+    `SELECT p.seat_id AS "seatId", p.delegation_id AS "delegationId", p.delegate_id AS "delegateId", max(p.number) + 1 AS number
+     FROM seat s JOIN round_table t ON t.id = s.round_table_id AND t.state <> 'CLOSED' JOIN presence_record p ON p.seat_id = s.id
+     WHERE s.id = ANY($1) GROUP BY 1, 2, 3 HAVING max(p.number) % 2 = 1`,
+    [ids],
+  );
+  const records = checkedIn.map((one) => ({ ...one, note: null, recordedBy: tx.actorId! }));
+  await insertPresenceRecords(tx, "WITHDRAWN", records);
+  await tx.query(
+    `DELETE FROM seat s USING round_table t WHERE s.id = ANY($1) AND t.id = s.round_table_id AND NOT ${IS_USED}`,
+    [ids],
+  );
+  await tx.query("UPDATE seat SET ended_at = statement_timestamp() WHERE id = ANY($1)", [ids]);
+}

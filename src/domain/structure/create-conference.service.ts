@@ -1,0 +1,124 @@
+import type { EntityManager } from "typeorm";
+import type { Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { languageTag, Locale } from "../../platform/graphql/locale.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
+import { type ConferenceFile, FORMAT } from "../conference-import/file/format.rules.js";
+import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
+import { ConferenceExists } from "../conference-import/loading/import-conference.js";
+import { GENERIC_RULE_SET } from "../conference/checks/shipped-rule-sets.rules.js";
+import { dayOf } from "../conference/clock-times.rules.js";
+import { Conference } from "../conference/conference.entity.js";
+import { lockSeriesCodes } from "./lock-series-codes.js";
+import { Series } from "../conference/series.entity.js";
+import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
+import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseInput, refuseViewer } from "../refusals.js";
+import type { CreateConferenceInput } from "./conference-details.inputs.js";
+import { seriesCodeFor } from "./derive-codes.rules.js";
+import { type Details, requireDetails, requireTimeZone } from "./require-details.js";
+import { requireCode, requireLine } from "./require-values.js";
+
+export interface CreatedConference {
+  readonly conference: Conference;
+  /** Null if an earlier request with the same idempotency key has created the conference. */
+  readonly accessCode: string | null;
+}
+
+/** Creates a conference with nothing but its secretariat, in the same way as the import of such a file. */
+export class CreateConferenceService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly loader: ConferenceLoader,
+  ) {}
+
+  create(viewer: Viewer, input: CreateConferenceInput): Promise<CreatedConference> {
+    if (!viewer.isAdmin)
+      refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may create conferences.");
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    return this.transactions.run(viewer, async (tx) => {
+      const id = uuidv7();
+      const earlierId = await claimIdempotencyKey(tx, viewer, "createConference", key, asJson(input), id);
+      if (earlierId) {
+        const conference = (await tx.findOneBy(Conference, { id: earlierId })) ?? refuse(new NotFound());
+        return { conference, accessCode: null };
+      }
+      const file = await fileOf(tx, input);
+      const options = { conferenceId: id, expiresAt: accessCodeExpiry(file, Date.now()) };
+      const { access } = await this.loader.loadInto(tx, file, options).catch((error: unknown) => {
+        if (!(error instanceof ConferenceExists)) throw error;
+        const message = `The series ${error.series} already has a conference number ${error.number}.`;
+        return refuseInput("CODE_IN_USE", "number", message);
+      });
+      return { conference: await tx.findOneByOrFail(Conference, { id }), accessCode: access[0]!.code };
+    });
+  }
+}
+
+async function fileOf(tx: EntityManager, input: CreateConferenceInput): Promise<ConferenceFile> {
+  const title = requireLine("title", input.title, LENGTHS.title);
+  const taken = await lockSeriesCodes(tx);
+  const code =
+    input.seriesCode == null
+      ? seriesCodeFor(title, new Set(taken))
+      : requireCode("seriesCode", input.seriesCode, SERIES_CODE);
+  const series = await tx.findOneBy(Series, { code });
+  const last = series && (await tx.maximum(Conference, "number", { seriesId: series.id }));
+  const {
+    titleTranslations: titles,
+    theme,
+    workingLanguages,
+    ...details
+  } = requireDetails(input, await defaultsOf(tx, input, last));
+  return {
+    format: FORMAT,
+    series: { code, title: series?.title ?? title },
+    conference: {
+      ...details,
+      ...(theme !== null && { theme }),
+      titles,
+      workingLanguages: workingLanguages.map(languageTag),
+      requiresCredentials: input.requiresCredentials,
+    },
+    ruleSet: GENERIC_RULE_SET,
+    regions: [],
+    delegations: [],
+    staff: [
+      {
+        ref: "secretariat",
+        name: requireLine("secretariatName", input.secretariatName, LENGTHS.name),
+        roles: [{ role: "SECRETARIAT" }],
+      },
+    ],
+    roundTables: [],
+    sittings: [],
+    consultations: [],
+    state: "IN_SESSION",
+  };
+}
+
+async function defaultsOf(
+  tx: EntityManager,
+  input: CreateConferenceInput,
+  lastNumber: number | null,
+): Promise<Details> {
+  const timeZone = requireTimeZone(input.timeZone);
+  const [{ now }]: [{ now: Date }] = await tx.query("SELECT now()");
+  const today = dayOf(now, timeZone);
+  const startsOn = input.startsOn ?? (input.endsOn != null && input.endsOn < today ? input.endsOn : today);
+  return {
+    title: input.title,
+    titleTranslations: {},
+    theme: null,
+    city: "",
+    startsOn,
+    endsOn: startsOn,
+    timeZone,
+    workingLanguages: [Locale.EN],
+    number: (lastNumber ?? 0) + 1,
+  };
+}

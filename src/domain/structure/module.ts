@@ -1,0 +1,31 @@
+import { ConferenceLoader } from "../conference-import/conference-loader.service.js";
+import type { DomainModule } from "../domain-module.js";
+import { ConferenceDetailsMutations } from "./conference-details.mutations.js";
+import { CreateConferenceService } from "./create-conference.service.js";
+import { DelegationMutations } from "./delegations.mutations.js";
+import { RegionMutations } from "./regions.mutations.js";
+import { RoundTableStructureMutations } from "./round-tables.mutations.js";
+import { StaffMutations } from "./staff.mutations.js";
+import * as structureEvents from "./structure.events.js";
+import { ConferenceStructureResolver, RegionStructureResolver } from "./structure.fields.js";
+import { StructureService } from "./structure.service.js";
+
+/** What was decided before a change keeps its voters, numbers and rules. What was never used is removed; the rest ends. */
+export const structureModule: DomainModule = {
+  events: [structureEvents],
+  create({ transactions, codes, hooks }) {
+    const structure = new StructureService(transactions, codes, hooks.onProgrammeChange);
+    const conferences = new CreateConferenceService(transactions, new ConferenceLoader(transactions, codes));
+    return {
+      resolvers: [
+        new ConferenceDetailsMutations(structure, conferences),
+        new RegionMutations(structure),
+        new DelegationMutations(structure),
+        new RoundTableStructureMutations(structure),
+        new StaffMutations(structure),
+        new ConferenceStructureResolver(),
+        new RegionStructureResolver(),
+      ],
+    };
+  },
+};

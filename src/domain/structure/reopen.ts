@@ -1,0 +1,69 @@
+import { IsNull } from "typeorm";
+import { requireText } from "../../platform/graphql/input.js";
+import { Conference, ConferenceState } from "../conference/conference.entity.js";
+import { refuseState } from "../refusals.js";
+import { Appointment } from "../round-table/appointment.entity.js";
+import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
+import { areConclusionsPublished } from "./change-conference.js";
+import { groupsOf } from "./change-seats.js";
+import type { ReopenConferenceInput } from "./conference-details.inputs.js";
+import type { ReopenRoundTableInput } from "./round-tables.inputs.js";
+import {
+  claimKey,
+  findOwn,
+  publishToAll,
+  requireConferenceNotClosed,
+  type StructureChange,
+} from "./structure-change.js";
+import { ConferenceReopenedEvent, RoundTableReopenedEvent } from "./structure.events.js";
+
+/** Puts a closed conference in session again. Its round tables stay as they are. */
+export async function reopenConference(change: StructureChange, input: ReopenConferenceInput): Promise<Conference> {
+  const { tx, conference } = change;
+  const { id } = conference;
+  const reason = requireText("reason", input.reason, REASON_LENGTH);
+  if (await claimKey(change, "reopenConference", input, id)) return conference;
+  if (conference.state !== ConferenceState.CLOSED)
+    refuseState("CONFERENCE_STATE", conference, `The conference is ${conference.state}; it must be CLOSED.`);
+  await requireUnpublished(change);
+  const followedUp: { id: string }[] = await tx.query(
+    `SELECT r.id FROM recommendation r JOIN round_table t ON t.id = r.round_table_id
+     WHERE t.conference_id = $1 AND t.kind = 'PLENARY' AND (EXISTS (SELECT FROM action WHERE recommendation_id = r.id)
+       OR EXISTS (SELECT FROM agenda_conclusion WHERE recommendation_id = r.id)) ORDER BY r.number`,
+    [id],
+  );
+  if (followedUp.length > 0) {
+    const message = "A country or a later conference has taken up its conclusions, so the conference stays closed.";
+    refuseState("CONCLUSIONS_FOLLOWED_UP", conference, message, followedUp);
+  }
+  await tx.update(Conference, { id }, { state: ConferenceState.IN_SESSION });
+  publishToAll(change, ConferenceReopenedEvent, { reason });
+  return { ...conference, state: ConferenceState.IN_SESSION };
+}
+
+/** Makes a closed round table SUSPENDED. What its close has ended, such as a breakout or a poll, stays so. */
+export async function reopenRoundTable(change: StructureChange, input: ReopenRoundTableInput): Promise<RoundTable> {
+  const { tx, conference } = change;
+  const roundTable = await findOwn(change, RoundTable, input.roundTableId);
+  const { id } = roundTable;
+  const reason = requireText("reason", input.reason, REASON_LENGTH);
+  if (await claimKey(change, "reopenRoundTable", input, id)) return roundTable;
+  if (roundTable.state !== RoundTableState.CLOSED)
+    refuseState("ROUND_TABLE_STATE", roundTable, `The round table is ${roundTable.state}. It must be CLOSED for this.`);
+  await requireUnpublished(change);
+  requireConferenceNotClosed(change);
+  if ((await groupsOf(tx, conference.id)).some((group) => group.id === id && group.isReturned))
+    refuseState("NO_DRAFTING_GROUP", roundTable, "The drafting group has given its text back. Form a new one.");
+  await tx.update(RoundTable, { id }, { state: RoundTableState.SUSPENDED, closedAt: null });
+  // Officers who were appointed after the close now serve.
+  await tx.update(Appointment, { roundTableId: id, endedAt: IsNull() }, { isInRecord: true });
+  tx.publish(RoundTableReopenedEvent, id, { reason });
+  return tx.findOneByOrFail(RoundTable, { id });
+}
+
+const REASON_LENGTH = 500;
+
+async function requireUnpublished({ tx, conference }: StructureChange): Promise<void> {
+  if (await areConclusionsPublished(tx, conference.id))
+    refuseState("CONCLUSIONS_PUBLISHED", "PUBLISHED", "The conclusions are published, so nothing can be reopened.");
+}

@@ -1,0 +1,43 @@
+import { requireText } from "../../platform/graphql/input.js";
+import type { Translations } from "../../platform/graphql/locale.js";
+import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
+import { line } from "../conference/checks/plain-text.rules.js";
+import type { CodeFormat } from "../conference/structure.rules.js";
+import { refuseInput } from "../refusals.js";
+
+/** Returns a title or name as it is stored. Throws `InvalidInput` for what a conference file could not have. */
+export function requireLine(field: string, value: string, maximum: number): string {
+  const text = requireText(field, value, maximum);
+  const problem = line(maximum).safeParse(text).error?.issues[0];
+  return problem ? refuseInput("VALUE_INVALID", field, problem.message) : text;
+}
+
+/** The same for its translations. */
+export function requireLines(
+  field: string,
+  translations: readonly TranslationInput[] | null | undefined,
+  maximum: number,
+): Translations {
+  const texts = requireTranslations(field, translations, maximum);
+  for (const text of Object.values(texts)) requireLine(field, text, maximum);
+  return texts;
+}
+
+/** Returns a code in capitals. Throws `InvalidInput` if it has another format or is among `taken`. */
+export function requireCode(
+  field: string,
+  value: string,
+  { pattern, shape }: CodeFormat,
+  taken: readonly string[] = [],
+): string {
+  const code = value.trim().toUpperCase();
+  if (!pattern.test(code)) refuseInput("VALUE_INVALID", field, `The code must be ${shape}.`);
+  if (taken.includes(code)) refuseInput("CODE_IN_USE", field, `The code ${code} is already in use.`);
+  return code;
+}
+
+/** Throws `InvalidInput` unless a list has at least one entry and at most `maximum`. */
+export function requireLength(field: string, list: readonly unknown[], maximum: number): void {
+  if (list.length < 1 || list.length > maximum)
+    refuseInput("VALUE_OUT_OF_RANGE", field, `Send 1 to ${maximum} entries.`);
+}

@@ -1,0 +1,97 @@
+import type { EntityManager, FindOptionsWhere } from "typeorm";
+import type { EventClass, Payload } from "../../event-log/declared-event.js";
+import type { Transaction } from "../../event-log/transactions.js";
+import { sqlState } from "../../platform/database/errors.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import type { RetryableInput } from "../../platform/graphql/mutation.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { type Conference, ConferenceState } from "../conference/conference.entity.js";
+import type { Participation } from "../conference/participation.entity.js";
+import type { Hooks } from "../domain-module.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
+import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseState } from "../refusals.js";
+import type { RoundTable } from "../round-table/round-table.entity.js";
+import type { Consequences } from "./consequences.types.js";
+
+/** A running change of the structure. The conference and all its round tables are locked. */
+export interface StructureChange {
+  readonly tx: Transaction;
+  readonly viewer: Viewer;
+  /** The viewer, who belongs to the secretariat. */
+  readonly actor: Participation;
+  /** As before the change, like `roundTables`. */
+  readonly conference: Conference;
+  /** In their order. */
+  readonly roundTables: readonly RoundTable[];
+  /** The steps of the change add to it. */
+  readonly consequences: Consequences;
+  readonly codes: AccessCodeService;
+  /** Adapts what depends on when and where people are expected. */
+  readonly onProgrammeChange: Hooks["onProgrammeChange"];
+}
+
+/** Returns an object of the conference. Throws `NotFound` for all others. */
+export async function findOwn<Row extends { id: string; conferenceId: string }>(
+  { tx, conference }: StructureChange,
+  type: new () => Row,
+  id: string,
+  where: FindOptionsWhere<Row> = {},
+): Promise<Row> {
+  const own = { ...where, id: requireId(id), conferenceId: conference.id } as FindOptionsWhere<Row>;
+  return (await tx.findOneBy(type, own)) ?? refuse(new NotFound());
+}
+
+/** Returns the id of the first result if the request is a retry, and otherwise null. See `claimIdempotencyKey()`. */
+export function claimKey(
+  { tx, viewer }: StructureChange,
+  mutation: string,
+  input: RetryableInput,
+  resultId: string,
+): Promise<string | null> {
+  return claimIdempotencyKey(
+    tx,
+    viewer,
+    mutation,
+    requireIdempotencyKey(input.idempotencyKey),
+    asJson(input),
+    resultId,
+  );
+}
+
+/**
+ * Publishes an event at all round tables. Call it last: people who have lost their admission must not receive it. The
+ * rows for the audit trail go with its copy in the topic of the conference, which never ends.
+ */
+export function publishToAll<Own extends Payload>(
+  { tx, conference, roundTables }: StructureChange,
+  Class: EventClass<{ conferenceId: string } & Own>,
+  payload: NoInfer<Own>,
+): void {
+  const topicIds = [conference.id, ...roundTables.map(({ id }) => id)];
+  const whole = { ...payload, conferenceId: conference.id };
+  tx.publish<Payload, Payload>(Class as unknown as EventClass<Payload>, topicIds, whole, { carriesAuditRows: true });
+}
+
+/** Names can be corrected after the close, but who takes part and the rules stay. */
+export function requireConferenceNotClosed({ conference }: StructureChange): void {
+  if (conference.state === ConferenceState.CLOSED)
+    refuseState("CONFERENCE_STATE", conference, "The conference is CLOSED. Use reopenConference first.");
+}
+
+/** Runs deletions. If other rows still refer to what they delete, undoes them and returns false. */
+export async function deleteIfUnused(tx: EntityManager, deletions: () => Promise<unknown>): Promise<boolean> {
+  await tx.query("SAVEPOINT deletion");
+  try {
+    await deletions();
+    return true;
+  } catch (error) {
+    if (sqlState(error) !== FOREIGN_KEY_VIOLATION) throw error;
+    await tx.query("ROLLBACK TO SAVEPOINT deletion");
+    return false;
+  }
+}
+
+const FOREIGN_KEY_VIOLATION = "23503";

@@ -1,0 +1,98 @@
+import type { EntityManager } from "typeorm";
+import { isTrailClosed } from "../../audit-trail/is-trail-closed.js";
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireId } from "../../platform/graphql/input.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import { readStructureContent } from "../audit-trail/read-imported-content.js";
+import { Conference } from "../conference/conference.entity.js";
+import type { Delegation } from "../conference/delegations/delegation.entity.js";
+import { holdStructure, lockConference } from "../conference/lock-conference.js";
+import { Participation } from "../conference/participation.entity.js";
+import type { Region } from "../conference/region.entity.js";
+import type { Hooks } from "../domain-module.js";
+import type { AccessCodeService } from "../identity/access-code.service.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
+import { findAdmission } from "../round-table/access.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { Consequences } from "./consequences.types.js";
+import type { StructureChange } from "./structure-change.js";
+import { StructureRecordedEvent } from "./structure.events.js";
+
+/** The object that a mutation names: its type and its id. */
+type Subject = readonly [
+  type: typeof Conference | typeof Region | typeof Delegation | typeof RoundTable | typeof Participation,
+  id: string,
+];
+
+/** Runs the changes of a conference's structure, one after the other, for its secretariat. */
+export class StructureService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly codes: AccessCodeService,
+    private readonly onProgrammeChange: Hooks["onProgrammeChange"],
+  ) {}
+
+  /** `work` must find its subject with `findOwn()`, because a retry can name one that was removed. */
+  change<Result>(
+    viewer: Viewer,
+    subject: Subject,
+    work: (change: StructureChange) => Promise<Result>,
+    dryRun = false,
+  ): Promise<Result> {
+    const { codes, onProgrammeChange } = this;
+    return this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
+      const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
+      await holdStructure(tx, conferenceId, "write");
+      const roundTables = await lockRoundTables(tx, conferenceId);
+      const conference = await lockConference(tx, viewer, conferenceId, ACTION); // also checks the viewer again
+      if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
+      if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
+      const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
+      const consequences = new Consequences();
+      return work({ tx, viewer, actor, conference, roundTables, consequences, codes, onProgrammeChange });
+    });
+  }
+}
+
+const ACTION = "Changing the structure of a conference";
+
+/** Throws `NotFound` if the viewer cannot see the subject, and `NotEntitled` for everybody else but the secretariat. */
+async function requireSecretariatFor(
+  tx: EntityManager,
+  viewer: Viewer,
+  [type, given]: Subject,
+): Promise<Participation> {
+  const id = requireId(given);
+  const actor = (await tx.findOneBy(Participation, { accountId: viewer.accountId })) ?? refuse(new NotFound());
+  const { conferenceId } = actor;
+  if (type === Conference && id !== conferenceId) refuse(new NotFound());
+  if (actor.isSecretariat) return actor;
+  const isVisible =
+    type === Conference ||
+    (type === RoundTable
+      ? await findAdmission(tx, viewer, id)
+      : await tx.existsBy<{ id: string; conferenceId: string }>(type, { id, conferenceId }));
+  return isVisible
+    ? refuseViewer("SECRETARIAT_ONLY", `${ACTION} is only for the secretariat.`)
+    : refuse(new NotFound());
+}
+
+/** Locks all round tables in ascending order, and then those that chairs have formed during the wait. */
+async function lockRoundTables(tx: EntityManager, conferenceId: string): Promise<RoundTable[]> {
+  for (;;) {
+    const locked: unknown[] = await tx.query(
+      `SELECT pg_advisory_xact_lock(hashtextextended(id::text, 0))
+       FROM (SELECT id FROM round_table WHERE conference_id = $1 ORDER BY id) t`,
+      [conferenceId],
+    );
+    const roundTables = await tx.find(RoundTable, { where: { conferenceId }, order: { position: "ASC", id: "ASC" } });
+    if (roundTables.length === locked.length) return roundTables;
+  }
+}
+
+async function recordStructure(tx: Transaction, id: string): Promise<void> {
+  tx.publish(StructureRecordedEvent, id, {}, { record: await readStructureContent(tx, id) });
+  await tx.update(Conference, { id }, { isStructureAudited: true });
+}
