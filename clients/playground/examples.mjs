@@ -27,6 +27,7 @@ const GROUPS = {
   files: "Files and records",
   "follow-up": "After the conference",
   webhooks: "Webhooks",
+  structure: "Regions, delegations and round tables",
   administration: "Setting up",
   "api-tokens": "API tokens",
   "personal-data": "Personal data",

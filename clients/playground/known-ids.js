@@ -2,6 +2,8 @@
 const SOURCES = {
   conferences: "conferenceId",
   conference: "conferenceId",
+  regions: "regionId",
+  region: "regionId",
   facilitates: "roundTableId",
   facilitatedRoundTables: "roundTableId",
   roundTables: "roundTableId",
@@ -62,6 +64,7 @@ const isInProgress = (entry) => IN_PROGRESS.has(entry?.state);
 /** The examples that return each id. */
 export const SOURCE_OF = {
   conferenceId: "Conferences",
+  regionId: "CreateRegion or Structure",
   roundTableId: "Me or Conferences",
   liveCursor: "Room",
   agendaItemId: "Room",

@@ -87,6 +87,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/single-sign-on/": "single-sign-on",
   "src/domain/speakers-list/": "speakers-list-model",
   "src/domain/straw-polls/": "straw-polls",
+  "src/domain/structure/": "random-structure closed-conference released-databases private-round-table",
   "src/domain/webhooks/": "webhook",
 
   "clients/examples/": "example-app integrators-guide",

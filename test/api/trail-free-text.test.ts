@@ -7,6 +7,7 @@ import { timeIn } from "../support/consultation.js";
 import { delegationsOf } from "../support/delegations.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward } from "../support/plenary.js";
+import { sendStructureTexts } from "../support/structure-texts.js";
 import { useServer } from "../support/server.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -16,6 +17,9 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
   /\.(accessCode|refreshToken|token|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
+
+/** Codes and names of a fixed format, which cannot hold a sentence. */
+const CODES = /\.(code|seriesCode|countryCode|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;
 
 /** In an input, each of these becomes a text that names its field, such as `Mark 7 of cancelBallot.reason;`. */
 const TEXT = "@text";
@@ -73,6 +77,7 @@ describe("free text and the audit trail", () => {
     conference = await buildConference(server, { africanDelegations: 3, credentialsOfficer: true, canary });
     secretariat = await conference.as("secretariat");
     await prepare();
+    await sendStructureTexts(server, conference, send, TEXT);
     africa = await openRoundTable(conference);
     [zambia, kenya] = africa.heads.values();
     await accredit();
@@ -267,7 +272,7 @@ describe("free text and the audit trail", () => {
     const mutations = Object.values(MUTATIONS).filter(({ deprecationReason }) => !deprecationReason);
     const fields = mutations.flatMap(({ name, args }) => args.flatMap(({ type }) => stringFields(type, name)));
     expect(fields.length).toBeGreaterThan(60);
-    expect(fields.filter((field) => !COMPARED.test(field) && !sent.has(field))).toEqual([]);
+    expect(fields.filter((field) => !COMPARED.test(field) && !CODES.test(field) && !sent.has(field))).toEqual([]);
   });
 
   it("is readable in the trail only for the fields that docs/trust/audit.md names, and the trail verifies", async () => {

@@ -39,6 +39,9 @@ const AFTER_TRAIL = {
     revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`
+    addAgendaItem addDelegations addStaff changeAgendaItem changeConference changeDelegation changeRegion changeRoundTable
+    changeRules changeSeats changeStaff createRegion createRoundTable removeRegion removeRoundTable removeStaff
+    reopenConference reopenRoundTable withdrawDelegation
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
@@ -52,6 +55,7 @@ const AFTER_TRAIL = {
     withdrawRequest`),
   /** Another check refuses them first, such as that for an open ballot. If you can, give a new one what it needs instead. */
   notReached: names(`
+    removeAgendaItem
     acceptAmendment admitToBallot answerBilateralRequest answerPoll callNextDelegation cancelBallot castSecretVote
     castVote changeAction changeAgenda changeProgramme changeVote closeBallot closeConference confirmReadIn
     continueAsSecretariat correctReferences createPriorityRow createWebhook deletePoll deletePriorityRow
@@ -63,7 +67,7 @@ const AFTER_TRAIL = {
     ruleOnPointOfOrder saveAnswerPart sendInvitations sendReminders showPollResults showPriorityTable showQuestion
     startSpeaking stopCountdown submitAnswer supportQuestion takeChair takeUpRecommendation undoAgreement
     undoRoundTableOpening withdrawAnnouncement withdrawQuestionSupport`),
-  notSent: names("importConference refreshSession signIn signOut startRehearsal stopRehearsal"),
+  notSent: names("createConference importConference refreshSession signIn signOut startRehearsal stopRehearsal"),
 };
 
 it("no mutation makes a closed audit trail fail, or changes a result", async () => {

@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { encodeCursor, parseCursor } from "../../src/event-log/cursor.js";
+import { expectChangeable } from "../support/change-release.js";
 import { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { emptyDatabase } from "../support/database.mjs";
@@ -40,6 +41,7 @@ describe.each(RELEASES)("the database of release %s", (version) => {
     const release = await restoreRelease(version, database.url);
     cleanups.push(() => rmSync(release.keyDir, { recursive: true }));
     await expectWhole(version, release);
+    if (create === emptyDatabase) await expectChangeable(release);
   });
 });
 

@@ -31,6 +31,13 @@ const FILLED_BY_STAFF = [
   "valid API tokens of a conference",
   "announcements of a conference, with withdrawn ones",
   "webhooks of a conference",
+  "regions of a conference",
+  "delegations of a conference, with those that have left",
+  "round tables of a conference, without the drafting groups of chairs",
+  "seats of a round table, with those that have ended",
+  "items of an agenda, for `addAgendaItem`",
+  "staff of a conference, with those who have left",
+  "versions of a rule set in a series",
 ];
 
 const limits = new Map(QUOTAS.map(({ what, limit }) => [what, limit]));

@@ -20,7 +20,7 @@ import { RoundTable, RoundTableState } from "../round-table/round-table.entity.j
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { admittedAt } from "./affected-round-tables.js";
-import { changeSeats, groupsOf, type Place } from "./change-seats.js";
+import { changeSeats, type Place } from "./change-seats.js";
 import { roundTableCodeFor } from "./derive-codes.rules.js";
 import { requireOwnRegion, requireRegion, requireSeatable } from "./require-seatable.js";
 import { requireCode, requireLine, requireLines } from "./require-values.js";
@@ -51,7 +51,7 @@ export async function createRoundTable(change: StructureChange, input: CreateRou
   const earlierId = await claimKey(change, "createRoundTable", input, id);
   if (earlierId) return findOwn(change, RoundTable, earlierId);
   requireConferenceNotClosed(change);
-  const count = roundTables.length - (await groupsOf(tx, conference.id)).length;
+  const count = roundTables.length - change.groups.length;
   requireRoom("QUOTA_REACHED", count, MOST.roundTables, "A conference can have {quota} round tables.");
   const title = requireLine("title", input.title, LENGTHS.title);
   const { kind, region } = await requireKind(change, input);

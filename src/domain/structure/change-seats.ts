@@ -1,4 +1,4 @@
-import { type EntityManager, In } from "typeorm";
+import { In } from "typeorm";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
@@ -58,13 +58,12 @@ export async function changeSeats(
 }
 
 /** A seat in a drafting group ends with that at the round table whose text the group has. */
-async function planSeats({ tx, conference }: StructureChange, begin: readonly Place[], end: readonly Place[]) {
+async function planSeats({ tx, groups }: StructureChange, begin: readonly Place[], end: readonly Place[]) {
   const delegationId = In([...new Set([...begin, ...end].map(({ delegation }) => delegation.id))]);
   const seats = new Map(
     (await tx.findBy(Seat, { delegationId })).map((seat) => [joinKey(seat.roundTableId, seat.delegationId), seat]),
   );
   const keyOf = ({ roundTableId, delegation }: Place): string => joinKey(roundTableId, delegation.id);
-  const groups = end.length > 0 ? await groupsOf(tx, conference.id) : [];
   const inGroups = end.flatMap(({ roundTableId, delegation }) =>
     groups.flatMap(({ id, parentId }) => (parentId === roundTableId ? { roundTableId: id, delegation } : [])),
   );
@@ -76,22 +75,6 @@ async function planSeats({ tx, conference }: StructureChange, begin: readonly Pl
   };
 }
 
-/** A drafting group that a chair has formed, with the round table whose text it has. */
-interface FormedGroup {
-  readonly id: string;
-  readonly parentId: string;
-  readonly isReturned: boolean;
-}
-
-export function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[]> {
-  return tx.query(
-    `SELECT g.round_table_id AS id, r.round_table_id AS "parentId", g.returned_at IS NOT NULL AS "isReturned"
-     FROM round_table t JOIN drafting_group g ON g.round_table_id = t.id JOIN recommendation r ON r.id = g.origin_id
-     WHERE t.conference_id = $1`,
-    [conferenceId],
-  );
-}
-
 async function beginSeats({ tx, roundTables }: StructureChange, places: readonly Place[]): Promise<void> {
   const byId = new Map(roundTables.map((roundTable) => [roundTable.id, roundTable]));
   for (const [roundTableId, own] of groupBy(places, (place) => place.roundTableId)) {
@@ -100,7 +83,7 @@ async function beginSeats({ tx, roundTables }: StructureChange, places: readonly
     requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);
     const rows = own.map(({ delegation }) => ({
       path: [],
-      row: { ...newSeat(byId.get(roundTableId)!, delegation), beganAt: () => "statement_timestamp()" },
+      row: { ...newSeat(byId.get(roundTableId)!, delegation), beganAt: () => "clock_timestamp()" },
     }));
     await insertInBatches(tx, Seat, rows);
   }
@@ -130,5 +113,5 @@ async function endSeats({ tx }: StructureChange, seats: readonly Seat[]): Promis
     `DELETE FROM seat s USING round_table t WHERE s.id = ANY($1) AND t.id = s.round_table_id AND NOT ${IS_USED}`,
     [ids],
   );
-  await tx.query("UPDATE seat SET ended_at = statement_timestamp() WHERE id = ANY($1)", [ids]);
+  await tx.query("UPDATE seat SET ended_at = clock_timestamp() WHERE id = ANY($1)", [ids]);
 }

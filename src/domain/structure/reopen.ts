@@ -5,7 +5,6 @@ import { refuseState } from "../refusals.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { areConclusionsPublished } from "./change-conference.js";
-import { groupsOf } from "./change-seats.js";
 import type { ReopenConferenceInput } from "./conference-details.inputs.js";
 import type { ReopenRoundTableInput } from "./round-tables.inputs.js";
 import {
@@ -43,7 +42,7 @@ export async function reopenConference(change: StructureChange, input: ReopenCon
 
 /** Makes a closed round table SUSPENDED. What its close has ended, such as a breakout or a poll, stays so. */
 export async function reopenRoundTable(change: StructureChange, input: ReopenRoundTableInput): Promise<RoundTable> {
-  const { tx, conference } = change;
+  const { tx, groups } = change;
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
   const { id } = roundTable;
   const reason = requireText("reason", input.reason, REASON_LENGTH);
@@ -52,7 +51,7 @@ export async function reopenRoundTable(change: StructureChange, input: ReopenRou
     refuseState("ROUND_TABLE_STATE", roundTable, `The round table is ${roundTable.state}. It must be CLOSED for this.`);
   await requireUnpublished(change);
   requireConferenceNotClosed(change);
-  if ((await groupsOf(tx, conference.id)).some((group) => group.id === id && group.isReturned))
+  if (groups.some((group) => group.id === id && group.isReturned))
     refuseState("NO_DRAFTING_GROUP", roundTable, "The drafting group has given its text back. Form a new one.");
   await tx.update(RoundTable, { id }, { state: RoundTableState.SUSPENDED, closedAt: null });
   // Officers who were appointed after the close now serve.

@@ -5,13 +5,12 @@ import { isFromOtherRegion } from "../conference/structure.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { groupsOf, type Place } from "./change-seats.js";
+import { type Place } from "./change-seats.js";
 import type { StructureChange } from "./structure-change.js";
 
 /** Throws unless the delegations may get seats at these round tables. `field` names them in the input. */
 export async function requireSeatable(change: StructureChange, field: string, places: readonly Place[]): Promise<void> {
-  const { tx, conference, roundTables } = change;
-  const groups = await groupsOf(tx, conference.id);
+  const { tx, roundTables, groups } = change;
   for (const [id, own] of groupBy(places, ({ roundTableId }) => roundTableId)) {
     const roundTable =
       roundTables.find((one) => one.id === id) ??

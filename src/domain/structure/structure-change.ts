@@ -26,11 +26,19 @@ export interface StructureChange {
   readonly conference: Conference;
   /** In their order. */
   readonly roundTables: readonly RoundTable[];
+  readonly groups: readonly FormedGroup[];
   /** The steps of the change add to it. */
   readonly consequences: Consequences;
   readonly codes: AccessCodeService;
   /** Adapts what depends on when and where people are expected. */
   readonly onProgrammeChange: Hooks["onProgrammeChange"];
+}
+
+/** A drafting group that a chair has formed, with the round table whose text it has. */
+export interface FormedGroup {
+  readonly id: string;
+  readonly parentId: string;
+  readonly isReturned: boolean;
 }
 
 /** Returns an object of the conference. Throws `NotFound` for all others. */

@@ -17,7 +17,7 @@ import { refuseViewer } from "../refusals.js";
 import { findAdmission } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Consequences } from "./consequences.types.js";
-import type { StructureChange } from "./structure-change.js";
+import type { FormedGroup, StructureChange } from "./structure-change.js";
 import { StructureRecordedEvent } from "./structure.events.js";
 
 /** The object that a mutation names: its type and its id. */
@@ -50,8 +50,9 @@ export class StructureService {
       if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
       if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
       const actor = await tx.findOneByOrFail(Participation, { accountId: viewer.accountId });
+      const groups = await groupsOf(tx, conferenceId);
       const consequences = new Consequences();
-      return work({ tx, viewer, actor, conference, roundTables, consequences, codes, onProgrammeChange });
+      return work({ tx, viewer, actor, conference, roundTables, groups, consequences, codes, onProgrammeChange });
     });
   }
 }
@@ -90,6 +91,15 @@ async function lockRoundTables(tx: EntityManager, conferenceId: string): Promise
     const roundTables = await tx.find(RoundTable, { where: { conferenceId }, order: { position: "ASC", id: "ASC" } });
     if (roundTables.length === locked.length) return roundTables;
   }
+}
+
+function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[]> {
+  return tx.query(
+    `SELECT g.round_table_id AS id, r.round_table_id AS "parentId", g.returned_at IS NOT NULL AS "isReturned"
+     FROM round_table t JOIN drafting_group g ON g.round_table_id = t.id JOIN recommendation r ON r.id = g.origin_id
+     WHERE t.conference_id = $1`,
+    [conferenceId],
+  );
 }
 
 async function recordStructure(tx: Transaction, id: string): Promise<void> {

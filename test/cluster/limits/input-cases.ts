@@ -43,6 +43,9 @@ const onOpenBallot: Preparation = async (scene) => {
 };
 
 const PREPARATIONS: Readonly<Record<string, Preparation>> = {
+  addAgendaItem: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
+  addDelegations: async () => ({ dryRun: true }),
+  addStaff: async () => ({ isCredentialsOfficer: true }),
   answerPoll: async ({ head, secretariat, presentationId }) => ({
     sender: head,
     pollId: await openPoll(secretariat, presentationId, { kind: "WORDS", options: null }),
@@ -50,6 +53,8 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   callAttendance: async ({ roundTable }) => ({ roundTableId: roundTable.id }),
   changeAgenda: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
   changeBreakout: inBreakout,
+  changeConference: async () => ({ dryRun: true }),
+  changeRules: async () => ({ dryRun: true }),
   changeProgramme: async ({ secretariat, conference: { id } }) => {
     const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
     return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };

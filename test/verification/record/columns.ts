@@ -7,19 +7,20 @@ import { readFileSync } from "node:fs";
 export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   series: { proved: "id code", unread: "title" },
   conference: {
-    proved: "id series_id number title",
-    unread: `theme working_languages state rule_set_id officials_attended countries_attended is_demo programme_version
-      requires_credentials`,
+    proved: `id series_id number title title_translations conclusions_title theme city starts_on ends_on time_zone
+      working_languages rule_set_id`,
+    unread: `state officials_attended countries_attended is_demo programme_version requires_credentials dates_changed_at
+      is_structure_audited`,
   },
   emblem: {},
   rule_set: { proved: "id code version rules", unread: "series_id title citation" },
   round_table: {
-    proved: "id conference_id",
-    unread: "kind region_id code position state last_recommendation presiding_id resumes_at agenda_version",
+    proved: "id conference_id kind region_id code title title_translations",
+    unread: "position state last_recommendation presiding_id resumes_at closed_at agenda_version",
   },
   delegation: {
-    proved: "id conference_id country_code organisation kind country_names",
-    unread: "region_id credentials voting_suspended bureau position",
+    proved: "id conference_id country_code organisation kind country_names region_id bureau withdrawn_at",
+    unread: "credentials voting_suspended position",
   },
   recommendation: {
     proved: "id round_table_id symbol title title_translations current_version entered_for_id",

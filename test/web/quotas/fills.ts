@@ -8,6 +8,7 @@ import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPresentation } from "../../support/presentation.js";
 import { copiedId, copyRows, fillWithTexts } from "../../support/quotas.js";
 import { BREAKOUT_FILLS } from "./breakout-fills.js";
+import { STRUCTURE_FILLS } from "./structure-fills.js";
 import type { Scene } from "./scene.js";
 
 /** Creates one more thing, and returns the result of the mutation. */
@@ -520,4 +521,5 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => report(`Report ${(n += 1)}.`);
     },
   },
+  ...STRUCTURE_FILLS,
 };
