@@ -245,6 +245,14 @@ describe("after the conference", () => {
     await agree(conference, "zm", "ke");
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(await count()).toBe(1);
+    // A mistyped year starts the days again.
+    const secretariat = await conference.as("secretariat");
+    await expectSuccess(secretariat.mutate("changeConference", { conferenceId: conference.id, endsOn: "2019-04-11" }));
+    await new Promise((resolve) => setTimeout(resolve, 300));
+    expect(await count()).toBe(1);
+    await server.sql("UPDATE conference SET dates_changed_at = now() - interval '31 days' WHERE id = $1", [
+      conference.id,
+    ]);
     await endAgo(31);
     await eventually(async () => (await count()) === 0);
   });

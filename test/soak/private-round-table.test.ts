@@ -58,6 +58,7 @@ const CONFERENCE_IDS = [
   "delegateId",
   "toDelegateId",
   "delegationId",
+  "regionId",
 ] as const;
 type ConferenceId = (typeof CONFERENCE_IDS)[number];
 /** These ids are only valid together with another id of the same input. */
@@ -78,6 +79,7 @@ const INNER_IDS = [
   "onBehalfOfId",
   "chairId",
   "movedById",
+  "sittingId",
 ];
 /** priorities.test.ts, notices.test.ts and personal-data.test.ts test who may use these ids. */
 const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId"];
@@ -89,16 +91,19 @@ const FOLLOW_UP_IDS = ["actionId", "conclusionId"];
 const PROGRAM_IDS = ["webhookId", "deliveryId", "apiTokenId"];
 
 /** The kind of id that each of these queries takes. */
-const QUERY_IDS: Readonly<Record<string, RoundTableId | "conferenceId">> = {
+const QUERY_IDS: Readonly<Record<string, RoundTableId | ConferenceId>> = {
+  agendaItem: "agendaItemId",
   amendment: "amendmentId",
   ballot: "ballotId",
   breakout: "breakoutId",
   conference: "conferenceId",
+  delegation: "delegationId",
   presentation: "presentationId",
   privateDraft: "draftId",
   privateDrafts: "roundTableId",
   recommendation: "recommendationId",
   recount: "conferenceId",
+  region: "regionId",
   roundTable: "roundTableId",
   search: "conferenceId",
   strawPoll: "strawPollId",
@@ -206,16 +211,14 @@ describe("a round table that does not admit the viewer", () => {
     for (const conference of [viewers.conference, viewers.other]) {
       for (const roundTableId of conference.roundTableIds.values()) {
         const after = visible.find(({ id }) => id === roundTableId)?.liveCursor;
-        // One socket may not run all subscriptions to several round tables at once.
-        const client = after ? newClient() : withoutAccess;
+        let client = after ? newClient() : withoutAccess;
         const sent = after
           ? events.map((one) => one.replace("(roundTableId:", `(after: "${after}", roundTableId:`))
           : events.slice(0, 1);
-        for (const document of sent)
-          subscribed.push({
-            hasAccess: after !== undefined,
-            watch: client.subscribe(document, { roundTableId }),
-          });
+        for (const [index, document] of sent.entries()) {
+          if (index % 20 === 19) client = newClient(); // the limit of a socket
+          subscribed.push({ hasAccess: after !== undefined, watch: client.subscribe(document, { roundTableId }) });
+        }
       }
     }
   }
@@ -334,7 +337,7 @@ describe("a round table that does not admit the viewer", () => {
   /** Returns the ids of the conference and of one of its delegates. */
   async function idsOfConference(): Promise<typeof conferenceIds> {
     const { data } = await viewers.as.secretariat.send(
-      "query($id: ID!) { roundTable(id: $id) { seats { delegation { id delegates { id participation { id } } } } } }",
+      "query($id: ID!) { roundTable(id: $id) { seats { delegation { id region { id } delegates { id participation { id } } } } } }",
       { id: roundTable.id },
     );
     const { delegation } = data.roundTable.seats[0];
@@ -346,6 +349,7 @@ describe("a round table that does not admit the viewer", () => {
       delegateId,
       toDelegateId: delegateId,
       delegationId: delegation.id,
+      regionId: delegation.region.id,
     };
   }
 
@@ -392,6 +396,9 @@ describe("a round table that does not admit the viewer", () => {
     /** Sends every document of every query, with each id that the query accepts. Returns the responses. */
     async function queryEverything(person: Person): Promise<string[]> {
       const known: Partial<Record<RoundTableId | "conferenceId", readonly string[]>> = {
+        agendaItemId: [ids.agendaItemId],
+        delegationId: [conferenceIds.delegationId],
+        regionId: [conferenceIds.regionId],
         amendmentId: [ids.amendmentId],
         breakoutId: [ids.breakoutId],
         strawPollId: [ids.strawPollId],
@@ -422,7 +429,7 @@ describe("a round table that does not admit the viewer", () => {
     }
 
     it.each(outsiders)("return to the %s the same bytes as for ids that do not exist", async (person) => {
-      const names = Object.keys(QUERY_IDS).filter((name) => QUERY_IDS[name] !== "conferenceId");
+      const names = Object.keys(QUERY_IDS).filter((name) => ROUND_TABLE_IDS.includes(QUERY_IDS[name] as RoundTableId));
       const declared = names.map((name) => `$${name}: ID!`);
       const argumentOf = (name: string) => queries.find((root) => root.name === name)!.field.args[0]!.name;
       const fields = names.map((name) => `${name}(${argumentOf(name)}: $${name}) { __typename id }`);
@@ -434,7 +441,7 @@ describe("a round table that does not admit the viewer", () => {
         );
       const answer = await queryWith((id) => ids[id]);
       expect(answer).toContain(
-        '{"data":{"amendment":null,"ballot":null,"breakout":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null,"strawPoll":null}}',
+        '{"data":{"agendaItem":null,"amendment":null,"ballot":null,"breakout":null,"presentation":null,"privateDraft":null,"privateDrafts":[],"recommendation":null,"roundTable":null,"strawPoll":null}}',
       );
       expect(await queryWith((id) => ids[id].toUpperCase())).toBe(answer);
       for (const unknown of [randomUUID(), SOME_UUID, "not-a-uuid"])
@@ -602,7 +609,7 @@ describe("a round table that does not admit the viewer", () => {
 
     it("to other round tables receive events, but none of its texts", async () => {
       for (const { hasAccess, watch } of subscribed) {
-        if (hasAccess) await watch.until(1);
+        if (hasAccess) expect(await Promise.race([watch.until(1), watch.ended])).toBeUndefined();
         else expect(JSON.stringify([watch.messages, await watch.ended])).toContain('"NOT_FOUND"');
       }
       const received = JSON.stringify(subscribed.map(({ watch }) => watch.messages));

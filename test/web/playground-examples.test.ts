@@ -253,6 +253,32 @@ describe("the examples of the playground, run in order", () => {
 });
 
 /** The access codes of the roles belong to the 15th conference. Enough delegations check in for a quorum. */
+describe("the examples of the structure, run in order", () => {
+  it("build a conference from nothing, and change it", async () => {
+    forgetIds();
+    let client = await server.administrator();
+    const refusals: Record<string, string> = {};
+    const names = exampleOperations.map(({ name }) => name);
+    for (const name of names.slice(names.indexOf("CreateConference"), names.indexOf("ReopenConference") + 1)) {
+      const { text, definition } = exampleOperations.find((one) => one.name === name)!;
+      if (definition.operation === "subscription") continue;
+      const { variables, missing } = fillIn(exampleVariables[name]);
+      const { data, errors } = await client.send(text, variables, name);
+      expect([name, missing, errors]).toEqual([name, [], undefined]);
+      rememberIds(data);
+      const [answer] = Object.values<any>(data);
+      if (answer.accessCode) client = await server.signIn(answer.accessCode);
+      if (answer.reason) refusals[name] = answer.reason;
+    }
+    // The region has a delegation, the round table is removed, and the conference is not closed.
+    expect(refusals).toEqual({
+      RemoveRegion: "REGION_IN_USE",
+      ReopenRoundTable: "NOT_FOUND",
+      ReopenConference: "CONFERENCE_STATE",
+    });
+  });
+});
+
 describe("the tabs of each role, run from left to right", () => {
   /** Runs the tabs of a role from `from` up to `to`. Returns the result type of each mutation. */
   const runTabs = async (id: string, { from = "", to = "" } = {}): Promise<Record<string, string>> => {

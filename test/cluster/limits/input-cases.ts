@@ -161,7 +161,7 @@ export function inputCase(section: string, field: string): Case {
       },
       farPast: (scene) =>
         attempt(scene, (list, values, bytes) =>
-          entries(list, values, Math.floor(bytes / (JSON.stringify(entries(list, values, 1)).length + 5))),
+          entries(list, values, Math.floor(bytes / (JSON.stringify(entries(list, values, 1)).length + 10))),
         ),
     };
   if (section === "Texts")

@@ -38,7 +38,7 @@ it(`${CONFERENCES} random conferences whose structure changes between ballots an
     for (const [country, { id }] of delegations) scene.heads.set(id, await conference.as(`head-${country}`));
     const tables = [];
     for (const name of ["africa", "americas", "plenary"]) tables.push(await openRoundTable(conference, name, []));
-    for (let ballot = 0; ballot < BALLOTS; ballot += 1) await holdBallot(scene, scene.random.pick(tables));
+    for (let ballot = 0; ballot < BALLOTS; ballot += 1) await holdBallot(scene, scene.random.pick(tables), ballot);
 
     const { findings, notes, ballots } = await recountAfter(server, conferenceId);
     expect([number, findings]).toEqual([number, []]);
@@ -52,9 +52,13 @@ it(`${CONFERENCES} random conferences whose structure changes between ballots an
   expect(server.logged.filter((line) => /deadlock|"level":50/.test(line))).toEqual([]);
 }, 900_000);
 
-async function holdBallot(scene: Scene, { id: roundTableId, agendaItemId }: { id: string; agendaItemId: string }) {
+async function holdBallot(
+  scene: Scene,
+  { id: roundTableId, agendaItemId }: { id: string; agendaItemId: string },
+  turn: number,
+) {
   const { secretariat, random, heads, outcomes } = scene;
-  await changeAtRandom(scene, roundTableId);
+  await changeAtRandom(scene, roundTableId, turn);
   await Promise.all(
     [...heads.values()].map((head) => head.mutate(random.maybe(0.8) ? "checkIn" : "checkOut", { roundTableId })),
   );
@@ -65,7 +69,7 @@ async function holdBallot(scene: Scene, { id: roundTableId, agendaItemId }: { id
     sleep(random.int(0, 40)).then(() =>
       secretariat.mutate("openBallot", { recommendationId: recommendation.id }, "ballot { id }"),
     ),
-    changeAtRandom(scene, roundTableId),
+    changeAtRandom(scene, roundTableId, random.int(0, 6)),
   ]);
   if (!ballot) return expect(reason).toBe("NO_ELIGIBLE_DELEGATION");
   const ballotId = ballot.id;
@@ -84,11 +88,11 @@ async function holdBallot(scene: Scene, { id: roundTableId, agendaItemId }: { id
   await change(secretariat, "declareDecision", { ballotId });
 }
 
-/** May be refused, for example because the ballot has opened first. */
-async function changeAtRandom(scene: Scene, roundTableId: string): Promise<void> {
+/** Each `turn` has another kind of change. It may be refused, for example because the ballot has opened first. */
+async function changeAtRandom(scene: Scene, roundTableId: string, turn: number): Promise<void> {
   const { conferenceId, secretariat, random, heads, regions, outcomes } = scene;
   const [delegationId, regionId] = [random.pick([...heads.keys()]), random.pick(Object.values(regions))];
-  const [mutation, input] = random.pick<[string, object]>([
+  const changes: [string, object][] = [
     ["addDelegations", { conferenceId, delegations: [{ countryCode: random.pick(COUNTRIES), regionId }] }],
     ["addDelegations", { conferenceId, delegations: [{ countryCode: random.pick(COUNTRIES.slice(-4)), regionId }] }],
     ["changeDelegation", { delegationId, regionId }],
@@ -103,7 +107,8 @@ async function changeAtRandom(scene: Scene, roundTableId: string): Promise<void>
       },
     ],
     ["withdrawDelegation", { delegationId, dryRun: heads.size < 4 }],
-  ]);
+  ];
+  const [mutation, input] = changes[turn % changes.length]!;
   const result = await secretariat.mutate(
     mutation,
     input,
