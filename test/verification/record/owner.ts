@@ -109,6 +109,7 @@ export class Owner {
       ],
       text: [...(checks?.match(/'[A-Z_]+'/g) ?? []), `coalesce(${column}, '') || 'x'`, "'AQ'", "repeat('0', 64)"],
       integer: [`coalesce(${column}, 0) + 1`, `${column} - 1`, `${column} + 10`],
+      date: [`${column} - 1`, `${column} + 1`],
       bytea: ["sha256('')"],
       boolean: [`${column} IS NOT TRUE`],
       jsonb: [`coalesce(${column}, '[]') || '{"fr": "Autre"}'`],
