@@ -16,27 +16,33 @@ import { CommandRefused, withInfrastructure } from "./command.js";
 /** The reader accepts up to 16 million UTF-16 code units, which are at most three bytes each. */
 const MAX_BYTES = 48_000_000;
 
-export async function importFile(path: string, { dryRun }: { dryRun?: true }): Promise<void> {
+export async function importFile(
+  path: string,
+  { dryRun, asPracticeCopy = false }: { dryRun?: true; asPracticeCopy?: boolean },
+): Promise<void> {
   const config = readConfig(process.env);
   const file = await readValid(path);
-  const edition = `${file.series.code} ${file.conference.number}, ${file.conference.title}`;
-  const options = { expiresAt: accessCodeExpiry(file, Date.now()) };
+  const options = { asPracticeCopy, expiresAt: accessCodeExpiry(file, Date.now()) };
   if (dryRun) {
     const { withInfrastructureForDryRun } = await import("./dry-run.js");
-    const isEmpty = await withInfrastructureForDryRun(config, async (infrastructure, isEmpty) => {
-      await withLoader(infrastructure, path, (loader) => loader.tryLoad(file, options));
-      return isEmpty;
+    const { tried, isEmpty } = await withInfrastructureForDryRun(config, async (infrastructure, isEmpty) => {
+      const tried = await withLoader(infrastructure, path, (loader) => loader.tryLoad(file, options));
+      return { tried, isEmpty };
     });
-    showWarnings(file);
+    showWarnings(tried);
     const where = isEmpty ? " It was tried in an empty database, because the server has not prepared its own yet." : "";
-    return void process.stdout.write(`${path} is valid: ${edition}.${where} Nothing was loaded.\n`);
+    return void process.stdout.write(`${path} is valid: ${editionOf(tried)}.${where} Nothing was loaded.\n`);
   }
   const loaded = await withInfrastructure(config, (infrastructure) =>
     withLoader(infrastructure, path, (loader) => loader.load(file, options)),
   );
   for (const { code } of loaded.access) process.stdout.write(`${code}\n`);
-  process.stderr.write(summaryOf(edition, file, loaded));
-  showWarnings(file);
+  process.stderr.write(summaryOf(loaded));
+  showWarnings(loaded.file);
+}
+
+function editionOf({ series, conference }: ConferenceFile): string {
+  return `${series.code} ${conference.number}, ${conference.title}`;
 }
 
 function showWarnings(file: ConferenceFile): void {
@@ -88,7 +94,8 @@ function reasonOf(code: string | undefined): string {
   return `cannot be read (${code ?? "unknown reason"})`;
 }
 
-function summaryOf(edition: string, file: ConferenceFile, { conferenceId, access }: LoadedConference): string {
+function summaryOf({ conferenceId, file, access }: LoadedConference): string {
+  const edition = editionOf(file);
   const [secretariat] = access;
   if (!secretariat)
     return `${edition}, was loaded. Its id is ${conferenceId}. The file has no staff with the role SECRETARIAT, so nobody can issue access codes or open the conference.\n`;

@@ -69,6 +69,7 @@ program
   )
   .argument("<file>", `a conference file (${packageFile("docs/reference/conference-file.md")})`, path)
   .option("--dry-run", "try the import and change nothing")
+  .option("--as-practice-copy", "load it into a new series of its own, with a title that says so")
   .action(lazy(() => import("./import.js"), "importFile"));
 
 const admin = program.command("admin").description("manages keys, administrators and access codes");

@@ -11,4 +11,11 @@ export class ImportConferenceInput extends RetryableInput {
     description: "If true, the import is tried and rolled back. The result then has only a preview.",
   })
   dryRun!: boolean;
+
+  @Field(() => Boolean, {
+    defaultValue: false,
+    description:
+      "If true, the conference gets a new series of its own, and its title begins with “Practice copy”. This can be repeated, and never changes the series of the file. Agenda items lose their earlier conclusions, and a CLOSED conference is IN_SESSION.",
+  })
+  asPracticeCopy!: boolean;
 }

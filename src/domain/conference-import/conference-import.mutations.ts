@@ -73,7 +73,7 @@ export class ConferenceImportMutations {
   )
   async importConference(@input(ImportConferenceInput) input: ImportConferenceInput, @currentViewer viewer: Viewer) {
     if (input.dryRun) {
-      const preview = await this.imports.preview(viewer, input.file);
+      const preview = await this.imports.preview(viewer, input);
       return ImportConference.success({ conference: null, access: [], preview });
     }
     const { conference, access } = await this.imports.import(viewer, input);

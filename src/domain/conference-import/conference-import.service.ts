@@ -31,12 +31,17 @@ export class ConferenceImportService {
   ) {}
 
   /** Tries the import without changing anything, and returns a summary of the conference that it would create. */
-  async preview(viewer: Viewer, text: string): Promise<ConferencePreview> {
+  async preview(viewer: Viewer, { file: text, asPracticeCopy }: ImportConferenceInput): Promise<ConferencePreview> {
     requireAdmin(viewer);
     const file = readValid(text);
+    const options = { asPracticeCopy, expiresAt: accessCodeExpiry(file, Date.now()) };
+    if (asPracticeCopy) {
+      const copy = await this.loader.tryLoad(file, options).catch(refuseRejected);
+      return new ConferencePreview(copy, { series: false, edition: false, formerTitle: null });
+    }
     const series = await this.transactions.read((tx) => tx.existsBy(Series, { code: file.series.code }));
     const renamed = await this.transactions.read((tx) => renamedSeries(tx, file));
-    const edition = await this.loader.tryLoad(file, { expiresAt: accessCodeExpiry(file, Date.now()) }).then(
+    const edition = await this.loader.tryLoad(file, options).then(
       () => false,
       (error: unknown) => error instanceof ConferenceExists || refuseRejected(error),
     );
@@ -48,6 +53,7 @@ export class ConferenceImportService {
     requireAdmin(viewer);
     const key = requireIdempotencyKey(input.idempotencyKey);
     const file = readValid(input.file);
+    const { asPracticeCopy } = input;
     return this.transactions
       .run(viewer, async (tx) => {
         const conferenceId = uuidv7();
@@ -56,11 +62,13 @@ export class ConferenceImportService {
           viewer,
           "importConference",
           key,
-          { file: input.file },
+          { file: input.file, ...(asPracticeCopy && { asPracticeCopy }) },
           conferenceId,
         );
         const expiresAt = accessCodeExpiry(file, Date.now());
-        const loaded = earlier ? null : await this.loader.loadInto(tx, file, { conferenceId, expiresAt });
+        const loaded = earlier
+          ? null
+          : await this.loader.loadInto(tx, file, { conferenceId, expiresAt, asPracticeCopy });
         const conference = await tx.findOneByOrFail(Conference, { id: earlier ?? conferenceId });
         return { conference, access: loaded?.access ?? [] };
       })

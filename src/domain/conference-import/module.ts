@@ -8,6 +8,8 @@ import { ConferenceLoader } from "./conference-loader.service.js";
 import { EditionsResolver } from "./editions/editions.fields.js";
 import { HandoverResolver } from "./handover.resolver.js";
 import { HandoverService } from "./handover.service.js";
+import { jsonSchemaRoute } from "./json-schema.route.js";
+import { SetUpFileResolver } from "./writing/set-up-file.fields.js";
 
 /** A file is imported completely or not at all. */
 export const conferenceImportModule: DomainModule = {
@@ -17,9 +19,11 @@ export const conferenceImportModule: DomainModule = {
       new HandoverResolver(new HandoverService(transactions, codes)),
       new ConferenceImportResolver(),
       new EditionsResolver(transactions),
+      new SetUpFileResolver(transactions),
       new ConferenceImportMutations(
         new ConferenceImportService(transactions, new ConferenceLoader(transactions, codes)),
       ),
     ],
+    routes: () => [jsonSchemaRoute()],
   }),
 };

@@ -5,6 +5,7 @@ export const MOST = {
   staff: 500,
   roundTables: 60,
   agendaItems: 100,
+  sittings: 500,
   number: 9999,
 } as const;
 

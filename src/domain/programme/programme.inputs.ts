@@ -3,10 +3,11 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { TranslationInput } from "../../platform/graphql/translations.js";
 import { AgendaItemKind } from "../round-table/agenda-item.entity.js";
+import { MOST } from "../conference/structure.rules.js";
 import { SittingKind } from "./sitting.entity.js";
 
 /** Maximum number of sittings of a conference, with the cancelled ones. */
-export const MAXIMUM_SITTINGS = 500;
+export const MAXIMUM_SITTINGS = MOST.sittings;
 /** Maximum number of tables for bilateral meetings in a sitting. */
 export const MAXIMUM_TABLES = 200;
 

@@ -5,7 +5,7 @@ import { Conclusions } from "../conclusions/conclusions.entity.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import { Conference } from "../conference/conference.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
-import { lockSeriesCodes } from "./lock-series-codes.js";
+import { lockSeriesCodes } from "../conference/lock-series-codes.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { rulesOf } from "../conference/rule-set.rules.js";
 import { Series } from "../conference/series.entity.js";

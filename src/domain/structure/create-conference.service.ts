@@ -12,7 +12,7 @@ import { ConferenceExists } from "../conference-import/loading/import-conference
 import { GENERIC_RULE_SET } from "../conference/checks/shipped-rule-sets.rules.js";
 import { dayOf } from "../conference/clock-times.rules.js";
 import { Conference } from "../conference/conference.entity.js";
-import { lockSeriesCodes } from "./lock-series-codes.js";
+import { lockSeriesCodes } from "../conference/lock-series-codes.js";
 import { Series } from "../conference/series.entity.js";
 import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
 import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";

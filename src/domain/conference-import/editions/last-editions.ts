@@ -1,14 +1,10 @@
 import { type EntityManager, In } from "typeorm";
 import { addDays, dayOf, sameTimeLater } from "../../conference/clock-times.rules.js";
 import { Conference } from "../../conference/conference.entity.js";
-import { countryName } from "../../conference/country-names.rules.js";
-import { Delegation, TAKING_PART } from "../../conference/delegations/delegation.entity.js";
-import { Region } from "../../conference/region.entity.js";
-import { Series } from "../../conference/series.entity.js";
-import { readWrittenRuleSet } from "../../conference/store-rule-set.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
-import { Seat } from "../../round-table/seat.entity.js";
-import { nextAgendas, titlesIn, toLine } from "./next-agendas.js";
+import { delegationOf, headOf, readStructure, roundTableOf, type Structure } from "../writing/file-parts.js";
+import { toLine } from "../writing/lines.rules.js";
+import { nextAgendas } from "./next-agendas.js";
 import { nextTitle } from "./next-edition.rules.js";
 
 /** Maximum number of series. A server has one, or a few. */
@@ -34,33 +30,22 @@ export async function lastEditions(tx: EntityManager): Promise<string[]> {
 
 async function fileOf(tx: EntityManager, conferenceId: string, number: number): Promise<object> {
   const conference = await tx.findOneByOrFail(Conference, { id: conferenceId });
-  const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });
+  const kind = In([RoundTableKind.REGIONAL, RoundTableKind.PLENARY]);
+  const roundTables = await tx.find(RoundTable, { where: { conferenceId, kind }, order: { position: "ASC" } });
+  const structure = await readStructure(tx, conference, roundTables);
   const days = await daysToNext(tx, conference);
-  const regions = await tx.find(Region, { where: { conferenceId }, order: { id: "ASC" } });
-  const regionCodes = new Map(regions.map(({ id, code }) => [id, code]));
-  const delegations = await tx.find(Delegation, {
-    where: { conferenceId, ...TAKING_PART },
-    order: { position: "ASC" },
-  });
+  const details = {
+    number,
+    title: nextTitle(conference.title, conference.number, number),
+    startsOn: addDays(conference.startsOn, days),
+    endsOn: addDays(conference.endsOn, days),
+  };
   return {
-    format: "rotunda-conference/1",
-    series: { code: series.code, title: series.title },
-    conference: {
-      number,
-      title: nextTitle(conference.title, conference.number, number),
-      ...(conference.city !== "" && { city: conference.city }),
-      startsOn: addDays(conference.startsOn, days),
-      endsOn: addDays(conference.endsOn, days),
-      timeZone: conference.timeZone,
-      workingLanguages: conference.workingLanguages.map((locale) => locale.toLowerCase()),
-      ...(!conference.requiresCredentials && { requiresCredentials: false }),
-    },
-    ruleSet: await readWrittenRuleSet(tx, conference.ruleSetId),
-    regions: regions.map(({ code, names }) => ({ code, names })),
-    delegations: delegations.map((one) => delegationOf(one, regionCodes)),
+    ...(await headOf(tx, structure, details)),
+    delegations: structure.delegations.map((one) => ({ ...delegationOf(structure, one), delegates: [] })),
     // Without a secretariat, nobody could issue access codes.
     staff: [{ ref: "secretariat", name: "Secretariat", roles: [{ role: "SECRETARIAT" }] }],
-    roundTables: await roundTablesOf(tx, conference, days, delegations, regionCodes),
+    roundTables: await roundTablesOf(tx, structure, days),
   };
 }
 
@@ -73,49 +58,16 @@ async function daysToNext(tx: EntityManager, { startsOn }: Conference): Promise<
   return row!.days;
 }
 
-/** Returns the ref of a delegation in the file. */
-const refOf = ({ countryCode, position }: Delegation): string =>
-  countryCode?.toLowerCase() ?? `organisation-${position}`;
-
-function delegationOf(delegation: Delegation, regionCodes: ReadonlyMap<string, string>): object {
-  const { countryCode, countryNames, organisation, kind, regionId, bureau } = delegation;
-  const ownNames = Object.entries(countryNames ?? {}).filter(([tag, name]) => name !== countryName(countryCode!, tag));
-  return {
-    ref: refOf(delegation),
-    ...(countryCode === null ? { organisation } : { country: countryCode }),
-    ...(ownNames.length > 0 && { names: Object.fromEntries(ownNames) }),
-    kind,
-    ...(regionId !== null && { region: regionCodes.get(regionId) }),
-    ...(bureau !== null && { bureau }),
-    delegates: [],
-  };
-}
-
-async function roundTablesOf(
-  tx: EntityManager,
-  conference: Conference,
-  days: number,
-  delegations: readonly Delegation[],
-  regionCodes: ReadonlyMap<string, string>,
-): Promise<object[]> {
-  const { id: conferenceId } = conference;
-  const kind = In([RoundTableKind.REGIONAL, RoundTableKind.PLENARY]);
-  const roundTables = await tx.find(RoundTable, { where: { conferenceId, kind }, order: { position: "ASC" } });
-  const seats = await tx.find(Seat, { where: { roundTableId: In(roundTables.map(({ id }) => id)) } });
+async function roundTablesOf(tx: EntityManager, structure: Structure, days: number): Promise<object[]> {
+  const { conference, roundTables } = structure;
   const sittings = await firstSittings(tx, conference, days);
   const agendas = await nextAgendas(tx, conference, roundTables);
   return roundTables.map((roundTable) => {
     const { room = null, startsAt = null } = sittings.get(roundTable.id) ?? {};
-    const seated = new Set(seats.flatMap((seat) => (seat.roundTableId === roundTable.id ? [seat.delegationId] : [])));
     return {
-      ref: roundTable.code.toLowerCase(),
-      code: roundTable.code,
-      kind: roundTable.kind,
-      ...(roundTable.regionId !== null && { region: regionCodes.get(roundTable.regionId) }),
-      ...titlesIn(conference, roundTable),
-      ...(room !== null && { room: toLine(room) }),
+      ...roundTableOf(structure, roundTable),
+      ...(room !== null && { room: toLine(room, 100) }),
       ...(startsAt !== null && { startsAt: startsAt.toISOString() }),
-      seats: delegations.filter(({ id }) => seated.has(id)).map(refOf),
       agenda: agendas.get(roundTable.id) ?? [],
     };
   });

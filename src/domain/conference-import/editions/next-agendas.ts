@@ -1,5 +1,4 @@
 import { type EntityManager, In, IsNull, Not } from "typeorm";
-import type { Translations } from "../../../platform/graphql/locale.js";
 import type { Conference } from "../../conference/conference.entity.js";
 import { Consultation } from "../../consultation/consultation.entity.js";
 import { AgendaSource, Theme } from "../../consultation/theme.entity.js";
@@ -9,6 +8,7 @@ import { Presentation } from "../../presentations/presentation.entity.js";
 import { lineageOf } from "../../forwarding/lineage.loaders.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
+import { titlesIn } from "../writing/lines.rules.js";
 
 /** Maximum number of agenda items of a round table in a conference file. */
 const MAX_ITEMS = 100;
@@ -41,21 +41,6 @@ export async function nextAgendas(
     }),
   );
 }
-
-/** Returns a title with its translations as a conference file can contain them: on one line, and in working languages. */
-export function titlesIn(
-  { workingLanguages }: Conference,
-  { title, titleTranslations }: { readonly title: string; readonly titleTranslations: Translations },
-): { readonly title: string; readonly titles: Translations } {
-  const languages: readonly string[] = workingLanguages.map((locale) => locale.toLowerCase());
-  const translations = Object.entries(titleTranslations).filter(([language]) => languages.includes(language));
-  return {
-    title: toLine(title),
-    titles: Object.fromEntries(translations.map(([language, text]) => [language, toLine(text)])),
-  };
-}
-
-export const toLine = (text: string): string => text.replace(/\s+/g, " ");
 
 /** Returns the items of the last edition, except those that originate from a theme or an earlier conclusion. */
 async function keptItems(

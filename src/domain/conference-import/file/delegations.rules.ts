@@ -64,8 +64,7 @@ function checkRegion(
   const { region } = delegation;
   const member = isMember(delegation) && !("organisation" in delegation);
   const path = ["delegations", index, "region"];
-  if (region !== undefined && regions && !regions.has(region))
-    found.add(path, "The file has no region with this code.");
+  if (region != null && regions && !regions.has(region)) found.add(path, "The file has no region with this code.");
   if (!("region" in delegation) && hasRegionalRoundTables && member) {
     found.add(path, "A member delegation needs a region, because the conference has regional round tables.");
   }

@@ -11,6 +11,7 @@ import {
   SERIES_CODE,
 } from "../../conference/structure.rules.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, MAX_THEMES } from "../../consultation/consultation.rules.js";
+import { QUOTAS } from "../../quotas.rules.js";
 import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { MAX_PARAGRAPHS, MAX_TEXT_LENGTH } from "../../recommendation/paragraphs.rules.js";
 import { list } from "../../conference/checks/list.rules.js";
@@ -33,7 +34,8 @@ const moment = z.iso.datetime({
 const timeZone = z.string().refine(isTimeZone, "This is not an IANA time zone such as Europe/Paris.");
 const country = z
   .string()
-  .refine((value) => COUNTRY_CODES.includes(value), "This is not an ISO 3166-1 alpha-2 code such as ZM.");
+  .refine((value) => COUNTRY_CODES.includes(value), "This is not an ISO 3166-1 alpha-2 code such as ZM.")
+  .meta({ enum: [...COUNTRY_CODES] });
 const headcount = z.int().min(0).max(1_000_000);
 
 /**
@@ -63,11 +65,20 @@ const conference = z.strictObject({
   attendance: z.exactOptional(z.strictObject({ officials: headcount, countries: headcount })),
 });
 
+const role = z.discriminatedUnion("role", [
+  z.strictObject({ role: z.enum(["SECRETARIAT", "CREDENTIALS_OFFICER"]) }),
+  z.strictObject({ role: z.enum(["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"]), roundTable: ref }),
+]);
+
+/** The appointments of a person, and the two roles in the conference. */
+const MAX_ROLES = QUOTAS.appointmentsOfPerson + 2;
+
 const delegate = z.strictObject({
   ref: z.exactOptional(ref),
   name: line(LENGTHS.name),
   function: z.enum(["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"]),
   languages: z.exactOptional(list(language, LANGUAGES.length)),
+  roles: z.exactOptional(list(role, MAX_ROLES)),
 });
 
 const delegation = z.strictObject({
@@ -76,16 +87,11 @@ const delegation = z.strictObject({
   names: z.exactOptional(perLanguage(line(LENGTHS.name))),
   organisation: z.exactOptional(line(LENGTHS.name)),
   kind: z.enum(["MEMBER", "OBSERVER"]).default("MEMBER"),
-  region: z.exactOptional(regionCode),
+  region: z.exactOptional(regionCode.nullable()),
   credentials: z.enum(["PENDING", "ACCEPTED", "PROVISIONAL", "REJECTED"]).default("PENDING"),
   bureau: z.exactOptional(line(LENGTHS.name)),
   delegates: list(delegate, 50),
 });
-
-const role = z.discriminatedUnion("role", [
-  z.strictObject({ role: z.enum(["SECRETARIAT", "CREDENTIALS_OFFICER"]) }),
-  z.strictObject({ role: z.enum(["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"]), roundTable: ref }),
-]);
 
 const amendment = z.strictObject({
   proposedBy: ref,
@@ -149,7 +155,8 @@ const sitting = z.strictObject({
   title: z.exactOptional(line(LENGTHS.title)),
   titles: z.exactOptional(perLanguage(line(LENGTHS.title))),
   room: z.exactOptional(line(100)),
-  startsAt: moment,
+  startsAt: moment.nullable(),
+  outsideDays: z.exactOptional(z.boolean()),
   endsAt: z.exactOptional(moment),
   interpretation: list(language, LANGUAGES.length).default([]),
   bilateralTables: z.int().min(0).max(200).default(0),
@@ -195,6 +202,7 @@ const consultation = z.strictObject({
  * The format of a conference file. The other conference-file.*.rules.ts files check rules that concern several values.
  */
 export const conferenceFile = z.strictObject({
+  $schema: z.exactOptional(z.string()),
   format: z.literal(FORMAT),
   note: z.exactOptional(prose(4000)),
   series: z.strictObject({
@@ -205,9 +213,9 @@ export const conferenceFile = z.strictObject({
   ruleSet: ruleSet.default(GENERIC_RULE_SET),
   regions: list(z.strictObject({ code: regionCode, names: perLanguage(line(LENGTHS.region)) }), MOST.regions),
   delegations: list(delegation, MOST.delegations),
-  staff: list(z.strictObject({ ref, name: line(LENGTHS.name), roles: list(role, 50, 1) }), MOST.staff),
+  staff: list(z.strictObject({ ref, name: line(LENGTHS.name), roles: list(role, MAX_ROLES, 1) }), MOST.staff),
   roundTables: list(roundTable, MOST.roundTables),
-  sittings: list(sitting, 300).default([]),
+  sittings: list(sitting, MOST.sittings).default([]),
   consultations: list(consultation, MAX_CONSULTATIONS).default([]),
   state: z.enum(["PLANNED", "IN_SESSION", "CLOSED"]).default("PLANNED"),
 });

@@ -24,7 +24,9 @@ export function importWarnings(file: ConferenceFile, formerTitle: string | null)
   const warnings: Warning[] = [];
   const warn = (kind: keyof typeof ImportWarningKind, path: string, message: string, subjects: string[] = []): void =>
     void warnings.push({ kind: ImportWarningKind[kind], path, subjects, message });
-  const roles = file.staff.flatMap((one) => one.roles);
+  const roles = [...file.staff, ...file.delegations.flatMap(({ delegates }) => delegates)].flatMap(
+    (one) => one.roles ?? [],
+  );
   if (!roles.some(({ role }) => role === "SECRETARIAT")) {
     const consequence =
       file.state === "PLANNED"
@@ -33,9 +35,9 @@ export function importWarnings(file: ConferenceFile, formerTitle: string | null)
     warn("NO_SECRETARIAT", "/staff", `The file names no SECRETARIAT, ${consequence}.`);
   }
   if (!file.delegations.some(({ kind }) => kind === "MEMBER"))
-    warn("NO_MEMBERS", "/delegations", "The file has no member delegation, and none can be added later.");
+    warn("NO_MEMBERS", "/delegations", "The file has no member delegation. Add them later with addDelegations.");
   if (file.roundTables.length === 0)
-    warn("NO_ROUND_TABLES", "/roundTables", "The file has no round table, and none can be added later.");
+    warn("NO_ROUND_TABLES", "/roundTables", "The file has no round table. Add them later with createRoundTable.");
   const chaired = new Set(roles.flatMap((one) => (one.role === "FACILITATOR" ? [one.roundTable] : [])));
   for (const [index, { ref, code, title, agenda }] of file.roundTables.entries()) {
     const path = `/roundTables/${index}`;

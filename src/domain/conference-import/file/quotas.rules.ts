@@ -1,3 +1,4 @@
+import { MOST } from "../../conference/structure.rules.js";
 import { QUOTAS } from "../../quotas.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { type Findings, readableItems } from "../../conference/checks/problem.rules.js";
@@ -7,6 +8,13 @@ export function checkQuotas(found: Findings, file: LooseFile): void {
   const delegates = readableItems(file.delegations).flatMap(([, one]) => one.delegates ?? []);
   if (delegates.length > QUOTAS.delegatesOfConference)
     found.add(["delegations"], `A conference can have ${QUOTAS.delegatesOfConference} delegates.`);
+  const single = readableItems(file.roundTables).filter(([, { room, startsAt }]) => room ?? startsAt);
+  const listed = file.sittings?.length ?? 0;
+  if (listed <= MOST.sittings && listed + single.length > MOST.sittings)
+    found.add(
+      ["sittings"],
+      `A file can have ${MOST.sittings} sittings, with those that its round tables have themselves.`,
+    );
   for (const [index, { agenda }] of readableItems(file.roundTables)) {
     const texts = readableItems(agenda).flatMap(([, item]) => item.recommendations ?? []);
     if (texts.length > QUOTAS.textsOfRoundTable)

@@ -17,7 +17,7 @@ export function checkSittings(found: Findings, file: LooseFile): void {
   for (const [index, sitting] of sittings) {
     const path = ["sittings", index];
     checkLanguages(found, [...path, "titles"], sitting.titles ?? {}, file);
-    checkDay(found, [...path, "startsAt"], sitting.startsAt, file);
+    if (!sitting.outsideDays) checkDay(found, [...path, "startsAt"], sitting.startsAt ?? undefined, file);
     const { roundTable, kind, startsAt, endsAt } = sitting;
     if (roundTable !== undefined && roundTables && !roundTables.has(roundTable))
       found.add([...path, "roundTable"], "The file has no round table with this ref.");
@@ -27,6 +27,7 @@ export function checkSittings(found: Findings, file: LooseFile): void {
       found.add([...path, "bilateralTables"], "A sitting of a round table has no bilateral meetings.");
     if (!("roundTable" in sitting) && !("title" in sitting))
       found.add([...path, "title"], "A sitting without a round table needs a title.");
+    if (startsAt === null && endsAt) found.add([...path, "endsAt"], "A sitting without a start has no end.");
     if (startsAt && endsAt && Date.parse(endsAt) <= Date.parse(startsAt))
       found.add([...path, "endsAt"], "This must be later than startsAt.");
   }

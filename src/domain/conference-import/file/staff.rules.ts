@@ -1,3 +1,4 @@
+import { QUOTAS } from "../../quotas.rules.js";
 import type { LooseFile } from "./format.rules.js";
 import { namesIn } from "./references.rules.js";
 import { checkUnique, type Findings, readableItems } from "../../conference/checks/problem.rules.js";
@@ -8,14 +9,23 @@ import { checkUnique, type Findings, readableItems } from "../../conference/chec
  */
 export function checkStaff(found: Findings, file: LooseFile): void {
   const roundTables = namesIn(file.roundTables?.map((roundTable) => roundTable?.ref));
-  const roles = readableItems(file.staff).flatMap(([member, one]) =>
-    readableItems(one.roles).map(([index, { role, ...at }]) => ({
+  const people = [
+    ...readableItems(file.staff).map(([index, one]) => [["staff", index], one.roles] as const),
+    ...readableItems(file.delegations).flatMap(([at, { delegates }]) =>
+      readableItems(delegates).map(([index, one]) => [["delegations", at, "delegates", index], one.roles] as const),
+    ),
+  ];
+  const roles = people.flatMap(([place, own], member) =>
+    readableItems(own).map(([index, { role, ...at }]) => ({
       member,
-      path: ["staff", member, "roles", index],
+      path: [...place, "roles", index],
       role,
       roundTable: "roundTable" in at ? at.roundTable : undefined,
     })),
   );
+  for (const [place, own] of people)
+    if (readableItems(own).filter(([, role]) => "roundTable" in role).length > QUOTAS.appointmentsOfPerson)
+      found.add([...place, "roles"], `A person can have ${QUOTAS.appointmentsOfPerson} roles at round tables.`);
   for (const { path, roundTable } of roles) {
     if (roundTable === undefined || !roundTables || roundTables.has(roundTable)) continue;
     found.add([...path, "roundTable"], "The file has no round table with this ref.");

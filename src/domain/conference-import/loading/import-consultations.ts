@@ -119,7 +119,7 @@ function themeRows(
 ) {
   const members = file.delegations.filter(({ kind }) => kind === "MEMBER");
   const bureaus = new Map(
-    members.map(({ ref, region = "" }) => [delegations.get(ref)!, { regionId: regions.get(region) ?? null }]),
+    members.map(({ ref, region }) => [delegations.get(ref)!, { regionId: regions.get(region ?? "") ?? null }]),
   );
   return consultation.themes.map(({ title, titles = {}, delegations: refs }, index) => {
     const id = uuidv7();

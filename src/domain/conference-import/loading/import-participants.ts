@@ -22,6 +22,7 @@ export type Person = {
   readonly name: string;
   /** For example "Head of delegation, Zambia". */
   readonly role: string;
+  readonly roles: Staff["roles"];
   /** Where the file describes the person. */
   readonly path: Path;
 } & (
@@ -52,8 +53,8 @@ export async function importParticipants(
     participationId: uuidv7(),
   }));
   const { conferenceId } = imported;
-  const participationRows = people.map(({ path, participationId: id, accountId, name: displayName, staff }) => {
-    const hasRole = (wanted: string): boolean => staff?.roles.some(({ role }) => role === wanted) ?? false;
+  const participationRows = people.map(({ path, participationId: id, accountId, name: displayName, roles }) => {
+    const hasRole = (wanted: string): boolean => roles.some(({ role }) => role === wanted);
     const [isSecretariat, isCredentialsOfficer] = [hasRole("SECRETARIAT"), hasRole("CREDENTIALS_OFFICER")];
     return { path, row: { id, accountId, displayName, isSecretariat, isCredentialsOfficer } };
   });
@@ -77,7 +78,7 @@ async function importDelegations(
       bureau: (one.country && one.bureau) ?? null,
       organisation: one.organisation ?? null,
       kind: DelegationKind[one.kind],
-      regionId: one.region === undefined ? null : regions.get(one.region)!,
+      regionId: one.region == null ? null : regions.get(one.region)!,
       credentials: file.conference.requiresCredentials ? Credentials[one.credentials] : Credentials.ACCEPTED,
     },
   }));
@@ -102,22 +103,25 @@ function delegateRows(
 
 function peopleOf(file: ConferenceFile): Person[] {
   const codesByRef = new Map(file.roundTables.map(({ ref, code }) => [ref, code]));
-  const delegates = file.delegations.flatMap((delegation, at) => {
-    const { country, names, organisation } = delegation;
-    const represented = country ? countryNames(country, names)["en"]! : organisation!;
-    return delegation.delegates.map((delegate, index): Person => {
-      const { ref = null, name } = delegate;
-      const path = ["delegations", at, "delegates", index];
-      return { ref, name, role: delegateRole(delegate.function, represented), path, delegation, delegate };
-    });
-  });
-  const staff = file.staff.map((one, index): Person => {
-    const roles = one.roles.map((place) =>
+  const namesOf = (roles: Staff["roles"]): string[] =>
+    roles.map((place) =>
       "roundTable" in place
         ? appointmentRole(place.role, codesByRef.get(place.roundTable)!)
         : CONFERENCE_ROLES[place.role],
     );
-    return { ref: one.ref, name: one.name, role: roles.join("; "), path: ["staff", index], staff: one };
+  const delegates = file.delegations.flatMap((delegation, at) => {
+    const { country, names, organisation } = delegation;
+    const represented = country ? countryNames(country, names)["en"]! : organisation!;
+    return delegation.delegates.map((delegate, index): Person => {
+      const { ref = null, name, roles = [] } = delegate;
+      const path = ["delegations", at, "delegates", index];
+      const role = [delegateRole(delegate.function, represented), ...namesOf(roles)].join("; ");
+      return { ref, name, role, roles, path, delegation, delegate };
+    });
+  });
+  const staff = file.staff.map((one, index): Person => {
+    const { ref, name, roles } = one;
+    return { ref, name, role: namesOf(roles).join("; "), roles, path: ["staff", index], staff: one };
   });
   return [...delegates, ...staff];
 }

@@ -86,8 +86,8 @@ function appointmentRows(
   roundTables: readonly RoundTableToImport[],
 ): SourcedRow<Partial<Appointment>>[] {
   const idsByRef = new Map(roundTables.map(({ id, roundTable }) => [roundTable.ref, id]));
-  return people.flatMap(({ path, participationId, staff }) =>
-    (staff?.roles ?? []).flatMap((place, index) => {
+  return people.flatMap(({ path, participationId, roles }) =>
+    roles.flatMap((place, index) => {
       if (!("roundTable" in place)) return [];
       const [id, roundTableId] = [uuidv7(), idsByRef.get(place.roundTable)!];
       const row = { id, roundTableId, participationId, conferenceId, role: AppointmentRole[place.role] };
@@ -100,17 +100,22 @@ function appointmentRows(
 function sittingsToImport({ conferenceId, file }: ImportedConference, roundTables: readonly RoundTableToImport[]) {
   const idsByRef = new Map(roundTables.map(({ id, roundTable }) => [roundTable.ref, id]));
   const listed = file.sittings.map(
-    ({ ref, roundTable, titles, interpretation, startsAt, endsAt, ...sitting }, index) => ({
+    (
+      { ref, roundTable, titles, interpretation, startsAt, endsAt, kind, title = null, room = null, bilateralTables },
+      index,
+    ) => ({
       path: ["sittings", index],
       ref,
       row: {
-        ...sitting,
         id: uuidv7(),
         conferenceId,
         roundTableId: roundTable === undefined ? null : idsByRef.get(roundTable)!,
-        kind: SittingKind[sitting.kind],
+        kind: SittingKind[kind],
+        title,
+        room,
+        bilateralTables,
         titleTranslations: titles ?? {},
-        startsAt: new Date(startsAt),
+        startsAt: startsAt === null ? null : new Date(startsAt),
         endsAt: endsAt === undefined ? null : new Date(endsAt),
         interpretation: interpretation.map(localeOf),
       },

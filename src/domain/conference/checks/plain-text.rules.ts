@@ -36,5 +36,6 @@ function readable(maximum: number, forbidden: RegExp, forbiddenMessage: string) 
         (VISIBLE.test(context.value) ? null : "The text is empty.") ??
         (forbidden.test(context.value) ? `${forbiddenMessage} It has ${placeOf(context.value, forbidden)}.` : null);
       if (message !== null) context.issues.push({ code: "custom", message, input: context.value });
-    });
+    })
+    .meta({ minLength: 1, maxLength: maximum });
 }

@@ -1,5 +1,5 @@
 import type { EntityManager } from "typeorm";
-import { Series } from "../conference/series.entity.js";
+import { Series } from "./series.entity.js";
 
 /** Returns the codes of all series. Until the commit, no other request derives or changes one. */
 export async function lockSeriesCodes(tx: EntityManager): Promise<string[]> {
