@@ -1,5 +1,6 @@
 import type { GraphQLSchema } from "graphql";
 import { buildSchemaSync, type NonEmptyArray } from "type-graphql";
+import { explainNotFound } from "../domain/conference-import/explain-not-found.js";
 import { EVENTS } from "../domain/modules.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
@@ -40,6 +41,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);
   enforceRowBudget(schema);
+  explainNotFound(schema);
   recordDomainErrors(schema);
   return withFormerNames(schema);
 }

@@ -5,6 +5,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, importConference, seriesCode } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
+import { idsByCode, participationIdOf, succeed } from "../support/structure-changes.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
@@ -40,15 +41,6 @@ async function expectRoundTrip(secretariat: Client, id: string): Promise<any> {
 }
 let copies = 0;
 
-async function succeed(client: Client, name: string, input: object, fields?: string): Promise<any> {
-  const result = await client.mutate(name, input, fields);
-  expect(result.message).toBeUndefined();
-  return result;
-}
-
-const personOf = async (client: Client): Promise<string> =>
-  (await client.send("{ viewer { participations { id } } }")).data.viewer.participations[0].id as string;
-
 describe("the set-up file", () => {
   it("is only for people of the secretariat", async () => {
     const conference = await buildConference(server);
@@ -66,13 +58,14 @@ describe("the set-up file", () => {
     const conference = await buildConference(server, { organisation: "Customs Union" });
     const secretariat = await conference.as("secretariat");
     const africa = await openRoundTable(conference, "africa", ["head-zm"]);
-    const ids = await server.sql("SELECT id, country_code FROM delegation WHERE conference_id = $1", [conference.id]);
-    const idOf = (code: string): string => ids.find((one) => one.country_code === code).id as string;
-    const participationId = await personOf(await conference.as("head-ke"));
+    const idOf = await idsByCode(server, conference.id);
+    const participationId = await participationIdOf(await conference.as("head-ke"));
     await succeed(secretariat, "appoint", { roundTableId: africa.id, participationId, role: "VICE_CHAIR" });
     await succeed(secretariat, "changeStaff", { participationId, isSecretariat: true });
     await succeed(secretariat, "correctName", { participationId, name: "Amani\nOtieno" });
-    await succeed(secretariat, "anonymisePerson", { participationId: await personOf(await conference.as("head-gh")) });
+    await succeed(secretariat, "anonymisePerson", {
+      participationId: await participationIdOf(await conference.as("head-gh")),
+    });
     await succeed(secretariat, "withdrawDelegation", { delegationId: idOf("NG") });
     await succeed(secretariat, "cancelRoundTable", {
       roundTableId: conference.roundTableIds.get("americas"),

@@ -1,4 +1,5 @@
 import { refuse } from "../../platform/kernel/refusal.js";
+import type { Rules } from "../conference/rule-set.rules.js";
 import { refuseViewer } from "../refusals.js";
 import { requireOpenState } from "../round-table/access.js";
 import { NotPresent } from "../round-table/round-table.errors.js";
@@ -6,11 +7,16 @@ import type { Ballot } from "./ballot.entity.js";
 import { mayCast } from "./ballot.policy.js";
 import { BallotClosed, NotCalled, VotesNotTaken } from "./ballot.errors.js";
 import { BallotMode } from "./ballot.enums.js";
-import type { BallotForVoting, VoterStatus } from "./voter-status.js";
+import type { VoterStatus } from "./voter-status.js";
 
 /** Throws `NotEntitled` unless the person may vote for a delegation at this round table. */
-export function requireMayVote({ admission }: VoterStatus, rules: BallotForVoting["rules"]): void {
+export function requireMayVote({ admission }: Pick<VoterStatus, "admission">, rules: Pick<Rules, "mayCast">): void {
   if (mayCast(admission, rules)) return;
+  if (!admission.seat)
+    refuseViewer(
+      "MAY_NOT_VOTE",
+      "Votes belong to delegations, and you are in none with a seat here. Sign in with the access code of a delegate; the secretariat gets one from issueAccessCode.",
+    );
   refuseViewer(
     "MAY_NOT_VOTE",
     "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",

@@ -21,6 +21,7 @@ import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
+import { PersonRenamedEvent } from "./personal-data.events.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
 
 /** The name of an anonymised person. Names have no translations. */
@@ -43,6 +44,7 @@ export class PersonService {
 
       await rename(tx, person, displayName);
       await recordStep(tx, actor, PersonalDataRecordKind.NAME_CORRECTED, id);
+      tx.publish(PersonRenamedEvent, await roundTablesShowing(tx, id), { participationId: id });
       return tx.findOneByOrFail(Participation, { id });
     });
   }
@@ -114,6 +116,21 @@ async function lockPerson(
   await holdStructure(tx, seen.conferenceId);
   const actor = await lockAsSecretariat(tx, viewer);
   return { actor, person: await tx.findOneByOrFail(Participation, { id }) };
+}
+
+/** Where the person is or was admitted, has written, or is named as a speaker. The plenary also has the texts of the regions. */
+async function roundTablesShowing(tx: Transaction, participationId: string): Promise<string[]> {
+  const rows: { id: string }[] = await tx.query(
+    `SELECT t.id FROM participation p JOIN round_table t ON t.conference_id = p.conference_id
+     WHERE p.id = $1 AND (p.is_secretariat OR p.is_credentials_officer OR t.kind = 'PLENARY' OR t.id IN (
+       SELECT s.round_table_id FROM delegate d JOIN seat s ON s.delegation_id = d.delegation_id WHERE d.participation_id = $1
+       UNION SELECT round_table_id FROM appointment WHERE participation_id = $1
+       UNION SELECT round_table_id FROM comment WHERE author_id = $1
+       UNION SELECT x.round_table_id FROM presentation_speaker k JOIN presentation x ON x.id = k.presentation_id
+             WHERE k.participation_id = $1))`,
+    [participationId],
+  );
+  return rows.map(({ id }) => id);
 }
 
 async function rename(tx: Transaction, { id, accountId }: Participation, displayName: string): Promise<void> {

@@ -170,6 +170,11 @@ async function requireAuthor(
     if (onBehalfOfId) refuseInput("VALUES_CONFLICT", "onBehalfOfId", "A chair's text belongs to no delegation.");
     return { delegationId: null, isEnteredByStaff: false };
   }
+  if (!onBehalfOfId && !maySpeakForDelegation(admission) && viewerRoleOf(admission) === "STAFF")
+    refuseViewer(
+      "DELEGATIONS_ONLY",
+      "You speak for no delegation here. Send isChairsText: true for a text of the chair, or onBehalfOfId for that of a delegation.",
+    );
   const { delegationId, isByStaff } = await requireActingDelegation(
     tx,
     admission,

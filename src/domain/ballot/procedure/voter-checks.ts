@@ -3,7 +3,7 @@ import { RuleSet } from "../../conference/rule-set.entity.js";
 import { refuseViewer } from "../../refusals.js";
 import type { Admission } from "../../round-table/admission.policy.js";
 import type { Ballot } from "../ballot.entity.js";
-import { mayCast } from "../ballot.policy.js";
+import { requireMayVote } from "../voting-checks.js";
 
 /** Returns the seat of a person who may vote for an eligible delegation. Throws `NotEntitled` for everyone else. */
 export async function requireVoterOf(
@@ -12,11 +12,7 @@ export async function requireVoterOf(
   admission: Admission,
 ): Promise<NonNullable<Admission["seat"]>> {
   const { rules } = await tx.findOneByOrFail(RuleSet, { id: ballot.ruleSetId });
-  if (!mayCast(admission, rules))
-    refuseViewer(
-      "MAY_NOT_VOTE",
-      "Only delegates who may cast the vote of their delegation can do this. Advisers, observers and the person who presides cannot.",
-    );
+  requireMayVote({ admission }, rules);
   const seat = admission.seat!;
   if (!(await isEligible(tx, ballot.id, seat.delegationId)))
     refuseViewer(
