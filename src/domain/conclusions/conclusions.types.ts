@@ -89,7 +89,9 @@ export class ConclusionsObject {
     description: "The version of the draft. Send it as `expectedVersion` when you change the draft.",
   })
   readonly version: number;
-  @Field(() => String, { description: "The title of the conference." })
+  @Field(() => String, {
+    description: "The title of the conference. A published document keeps the one that its hash covers.",
+  })
   readonly title: string;
   @Field(() => [ConclusionsText], {
     description: "The preamble in all its languages, sorted by language code.",

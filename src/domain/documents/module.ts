@@ -1,4 +1,5 @@
 import type { DomainModule } from "../domain-module.js";
+import { RecordedSeatResolver, RoundTableAttendanceResolver } from "./attendance/attendance-record.fields.js";
 import {
   BallotFilesResolver,
   ConferenceFilesResolver,
@@ -38,6 +39,8 @@ export const documentsModule: DomainModule = {
         new BallotFilesResolver(),
         new RecommendationFilesResolver(),
         new ConsultationFilesResolver(),
+        new RoundTableAttendanceResolver(),
+        new RecordedSeatResolver(),
         new RoundTableRecordResolver(),
         new SummaryRecordResolver(),
         new SummarySectionResolver(),

@@ -74,7 +74,7 @@ async function fileFor(tx: EntityManager, accountId: string, locale: Locale): Pr
     .getOneOrFail();
   const rows: (Omit<CalendarEntry, "title"> & TitleRow)[] = await tx.query(OWN_SITTINGS, [accountId, REPRESENTATIVES]);
   const entries = rows.map((row) => ({ ...row, title: titleOf(row, locale) }));
-  return calendarFile(conference.title, entries);
+  return calendarFile(textIn(locale, conference.title, conference.titleTranslations), entries);
 }
 
 interface TitleRow {

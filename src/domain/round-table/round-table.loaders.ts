@@ -46,6 +46,9 @@ export const seatsOf = rowsBy(Seat, "roundTableId", {
   orderBy: byDelegation("seat"),
 });
 
+/** The same with the seats that have ended. */
+export const allSeatsOf = rowsBy(Seat, "roundTableId", { orderBy: `${byDelegation("seat")}, id` });
+
 export const seatById = rowBy(Seat, "id");
 
 /** The earliest check-in at each seat. Of several rows, the last one counts. */

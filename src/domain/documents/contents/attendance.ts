@@ -19,10 +19,11 @@ import {
 export async function readAttendance(query: Query, locale: Locale): Promise<Document> {
   const roundTable = await query<RoundTable>(ATTENDANCE);
   const wording = new Wording(locale, roundTable.conference.timeZone);
-  const seats = sortByName(roundTable.seats, wording);
-  const members = seats.filter(({ delegation }) => delegation.kind === "MEMBER");
-  const observers = seats.filter(({ delegation }) => delegation.kind !== "MEMBER");
-  const attended = members.filter((seat) => seat.firstCheckedInAt).length;
+  const seats = sortByName(roundTable.attendanceRecord.seats, wording);
+  const counted = seats.filter(({ isCounted }) => isCounted);
+  const members = counted.filter(({ delegation }) => delegation.kind === "MEMBER");
+  const observers = counted.filter(({ delegation }) => delegation.kind !== "MEMBER");
+  const { attended } = roundTable.attendanceRecord;
   // A past conference that was imported has no check-ins, which does not mean that nobody attended.
   const isRecorded = seats.some((seat) => seat.firstCheckedInAt);
   const reference = roundTableReferenceOf(roundTable);
@@ -43,9 +44,10 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
       })),
       ...listOf(wording.text("attendance.MEMBER"), members, wording, isRecorded),
       ...listOf(wording.text("attendance.OBSERVER"), observers, wording, isRecorded),
+      ...changesOf(seats, wording),
     ]),
     data: {
-      columns: ["round_table", "country_code", "delegation", "kind", "attended", "first_checked_in_at", "is_present"],
+      columns: COLUMNS,
       rows: seats.map((seat) => ({
         round_table: roundTable.code,
         ...delegationCells(seat),
@@ -53,12 +55,28 @@ export async function readAttendance(query: Query, locale: Locale): Promise<Docu
         attended: isRecorded ? seat.firstCheckedInAt !== null : null,
         first_checked_in_at: seat.firstCheckedInAt,
         is_present: seat.isPresent,
+        is_counted: seat.isCounted,
+        seat_began_at: seat.beganAt,
+        seat_ended_at: seat.endedAt,
       })),
     },
   };
 }
 
-function listOf(heading: string, seats: RoundTable["seats"], wording: Wording, isRecorded: boolean): Block[] {
+const COLUMNS = [
+  "round_table",
+  "country_code",
+  "delegation",
+  "kind",
+  "attended",
+  "first_checked_in_at",
+  "is_present",
+  "is_counted",
+  "seat_began_at",
+  "seat_ended_at",
+];
+
+function listOf(heading: string, seats: readonly Seat[], wording: Wording, isRecorded: boolean): Block[] {
   if (seats.length === 0) return [];
   const header = [
     wording.text("delegation"),
@@ -76,15 +94,39 @@ function listOf(heading: string, seats: RoundTable["seats"], wording: Wording, i
   ];
 }
 
+/** Lists the seats that began or ended after the moment of the count. */
+function changesOf(seats: readonly Seat[], wording: Wording): Block[] {
+  const rows = seats
+    .filter(({ beganAt, endedAt }) => beganAt ?? endedAt)
+    .map((seat) => [
+      nameOf(seat),
+      ...[seat.beganAt, seat.endedAt, seat.firstCheckedInAt].map((at) => (at ? wording.time(at) : "")),
+    ]);
+  if (rows.length === 0) return [];
+  const keys = ["delegation", "attendance.from", "attendance.until", "attendance.firstCheckIn"] as const;
+  return [
+    { kind: "heading", text: wording.text("attendance.changes") },
+    { kind: "table", widths: [28, 24, 24, 24], header: keys.map((key) => wording.text(key)), rows },
+  ];
+}
+
 const ATTENDANCE = parse(`query ($id: ID!, $locale: Locale!) {
   roundTable(id: $id) {
     ${ROUND_TABLE}
-    seats { isPresent firstCheckedInAt ${DELEGATION} }
+    attendanceRecord { attended: attendedCount seats { isCounted beganAt endedAt isPresent firstCheckedInAt ${DELEGATION} } }
     attendanceCalls { at present: presentCount members: memberCount }
   }
 }`);
 
+interface Seat extends WithDelegation {
+  isCounted: boolean;
+  beganAt: string | null;
+  endedAt: string | null;
+  isPresent: boolean;
+  firstCheckedInAt: string | null;
+}
+
 interface RoundTable extends RoundTableData {
-  seats: (WithDelegation & { isPresent: boolean; firstCheckedInAt: string | null })[];
+  attendanceRecord: { attended: number; seats: Seat[] };
   attendanceCalls: { at: string; present: number; members: number }[];
 }

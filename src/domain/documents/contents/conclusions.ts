@@ -12,6 +12,7 @@ import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } fro
 export async function readConclusions(query: Query, locale: Locale): Promise<Document> {
   const conference = await query<Conference>(CONCLUSIONS);
   const {
+    title,
     publishedAt,
     hash,
     paragraphsHash,
@@ -26,9 +27,11 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
   if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
+  // The hash covers this title, but none of its translations.
+  const titled = publishedAt ? { ...conference, title } : conference;
   return {
     reference: referenceOf(conference),
-    pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference }, [
+    pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
       ...optionalBlock("strong", !publishedAt && wording.text("conclusions.draft")),
       ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
@@ -91,7 +94,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
   conference(id: $id) {
     ${CONFERENCE}
     conclusionsDocument {
-      publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
+      title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
       items {
         number symbol title(locale: $locale) origins
         original: paragraphs { kind level number label text }
@@ -103,6 +106,7 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
 
 interface Conference extends ConferenceData {
   conclusionsDocument: {
+    title: string;
     publishedAt: string | null;
     hash: string | null;
     paragraphsHash: string | null;

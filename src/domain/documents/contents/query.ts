@@ -10,12 +10,13 @@ import type { Wording } from "../wording.js";
 export type Query = <Root>(document: DocumentNode, variables?: object) => Promise<Root>;
 
 export const CONFERENCE =
-  "id number title city startsOn endsOn timeZone organisationName(locale: $locale) seriesTitle series { code }";
+  "id number title(locale: $locale) originalTitle: title city startsOn endsOn timeZone organisationName(locale: $locale) seriesTitle series { code }";
 
 export interface ConferenceData {
   readonly id: string;
   readonly number: number;
   readonly title: string;
+  readonly originalTitle: string;
   readonly city: string;
   readonly startsOn: string;
   readonly endsOn: string;
@@ -71,13 +72,16 @@ export function pagesOf(
   blocks: readonly Block[],
 ): Pages {
   const { language } = wording;
-  const { id, city, startsOn, endsOn, timeZone, organisationName, seriesTitle } = conference;
+  const { id, originalTitle, city, startsOn, endsOn, timeZone, organisationName, seriesTitle } = conference;
+  const isSeriesNamedAlike = [conference.title, originalTitle].includes(seriesTitle);
   const masthead: Masthead = {
     conferenceId: id,
-    organisation: organisationName ?? (seriesTitle === conference.title ? "" : seriesTitle),
+    organisation: organisationName ?? (isSeriesNamedAlike ? "" : seriesTitle),
     conference: conference.title,
     symbol,
-    details: [city, wording.days(startsOn, endsOn), wording.text("timeZone", { timeZone })],
+    details: [city, wording.days(startsOn, endsOn), wording.text("timeZone", { timeZone })].filter(
+      (line) => line !== "",
+    ),
     emblem: null,
   };
   const body = optionalBlock("strong", roundTable && isolate(roundTable, language));

@@ -6,7 +6,7 @@ import { AmendmentState } from "../../recommendation/amendments/amendment.enums.
 import { amendmentsOf, disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
 import { isInText } from "../../recommendation/amendments/amendment.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
-import { seatsOf } from "../../round-table/round-table.loaders.js";
+import { allSeatsOf } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 
@@ -26,7 +26,7 @@ export async function proposalSentences(
   return [entered, { source, at: disowned.disownedAt, text: wording.text("record.disowned", { symbol, name }) }];
 }
 
-/** Says to whom a text was given, and how it came back. */
+/** Says to whom a text was given, who joined them, and how it came back. */
 export async function groupSentences(
   context: Context,
   wording: Wording,
@@ -35,10 +35,16 @@ export async function groupSentences(
   const { id, symbol } = source;
   const sentences: TimedSentence[] = [];
   for (const { roundTableId, formedAt, returnedAt, returnedVersion } of await context.load(groupsOfOrigin, id)) {
-    const seats = await context.load(seatsOf, roundTableId);
-    const names = await Promise.all(seats.map(({ delegationId }) => delegationName(context, wording, delegationId)));
+    const seats = await context.load(allSeatsOf, roundTableId);
+    const first = seats.filter(({ beganAt }) => beganAt === null);
+    const names = await Promise.all(first.map(({ delegationId }) => delegationName(context, wording, delegationId)));
     const text = wording.text("record.groupFormed", { symbol, names: wording.list(names) });
     sentences.push({ source, at: formedAt, text });
+    for (const { delegationId, beganAt: at } of seats) {
+      if (at === null) continue;
+      const values = { symbol, name: await delegationName(context, wording, delegationId), at: wording.time(at) };
+      sentences.push({ source, at, text: wording.text("record.groupJoined", values) });
+    }
     if (returnedAt === null) continue;
     const key = returnedVersion === null ? "record.groupUnchanged" : "record.groupReturned";
     sentences.push({ source, at: returnedAt, text: wording.text(key, { symbol, number: returnedVersion ?? "" }) });

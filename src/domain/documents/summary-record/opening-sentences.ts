@@ -1,12 +1,11 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { participationById } from "../../conference/conference.loaders.js";
-import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
-import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { sittingsOf } from "../../programme/programme.loaders.js";
 import type { AppointmentRole } from "../../round-table/appointment.entity.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
-import { firstCheckInOf, seatsOf } from "../../round-table/round-table.loaders.js";
-import type { Wording } from "../wording.js";
+import { loadAttendanceRecord } from "../attendance/attendance-record.loaders.js";
+import type { MessageKey, Wording } from "../wording.js";
+import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { chairChangesOf, officersOf } from "./summary-record.loaders.js";
 import type { SummarySentence } from "./summary-record.types.js";
 
@@ -33,20 +32,24 @@ export async function openingSentences(
     const values = { name: await nameOf(participationId!), at: wording.time(at) };
     sentences.push({ source: roundTable, text: wording.text("record.chair", values) });
   }
-  const attendance = await countAttendance(context, roundTable.id);
-  return [
-    ...sentences,
-    {
-      source: roundTable,
-      text: wording.text(attendance.attended > 0 ? "attendance.count" : "attendance.none", attendance),
-    },
-  ];
+  return [...sentences, ...(await attendanceSentences(context, wording, roundTable))];
 }
 
-async function countAttendance(context: Context, roundTableId: string): Promise<{ attended: number; members: number }> {
-  const seats = await context.load(seatsOf, roundTableId);
-  const delegations = await Promise.all(seats.map(({ delegationId }) => context.load(delegationById, delegationId)));
-  const members = seats.filter((_, index) => delegations[index]!.kind === DelegationKind.MEMBER);
-  const checkIns = await Promise.all(members.map(({ id }) => context.load(firstCheckInOf, id)));
-  return { attended: checkIns.filter(Boolean).length, members: members.length };
+/** Returns the count, and then the seats that began or ended after its moment. */
+async function attendanceSentences(context: Context, wording: Wording, source: RoundTable): Promise<SummarySentence[]> {
+  const { attendedCount: attended, memberCount: members, seats } = await loadAttendanceRecord(context, source.id);
+  const count = wording.text(attended > 0 ? "attendance.count" : "attendance.none", { attended, members });
+  const changes: TimedSentence[] = [];
+  for (const { delegationId, beganAt, endedAt, firstCheckedInAt } of seats) {
+    if (!beganAt && !endedAt) continue;
+    const name = await delegationName(context, wording, delegationId);
+    const sentence = (key: MessageKey, at: Date): TimedSentence => ({
+      source,
+      at,
+      text: wording.text(key, { name, at: wording.time(at) }),
+    });
+    if (beganAt) changes.push(sentence(firstCheckedInAt ? "record.seatTaken" : "record.seatBegan", beganAt));
+    if (endedAt) changes.push(sentence("record.seatEnded", endedAt));
+  }
+  return [{ source, text: count }, ...changes.sort((a, b) => a.at.getTime() - b.at.getTime())];
 }

@@ -15,7 +15,7 @@ import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { recommendationById, shownRecommendationById } from "../../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../../round-table/admission.policy.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
-import { roundTableById, seatsOf } from "../../round-table/round-table.loaders.js";
+import { roundTableById, allSeatsOf } from "../../round-table/round-table.loaders.js";
 import { DraftingGroup } from "./drafting-group.entity.js";
 import { groupByCopy, groupsOfOrigin } from "./drafting-group.loaders.js";
 
@@ -89,9 +89,11 @@ export class DraftingGroupResolver {
   }
 
   @shareable
-  @FieldResolver(() => [Delegation], { description: "Its members." })
+  @FieldResolver(() => [Delegation], { description: "Its members, or those that it had when it gave its text back." })
   async delegations(@Root() group: DraftingGroup, @Ctx() context: Context): Promise<Delegation[]> {
-    const seats = await context.load(seatsOf, group.roundTableId);
+    const { roundTableId, returnedAt } = group;
+    const all = await context.load(allSeatsOf, roundTableId);
+    const seats = all.filter(({ endedAt }) => endedAt === null || (returnedAt !== null && endedAt > returnedAt));
     return Promise.all(seats.map(async ({ delegationId }) => (await context.load(delegationById, delegationId))!));
   }
 

@@ -1,0 +1,40 @@
+import type { Reader } from "../../../platform/database/database.js";
+import { type Context, groupByKey } from "../../../platform/graphql/context.js";
+import { DelegationKind } from "../../conference/delegations/delegation.entity.js";
+import { PRESENT_SEAT } from "../../round-table/quorum-status.js";
+import type { AttendanceRecord, RecordedSeat } from "./attendance-record.types.js";
+
+export async function loadAttendanceRecord(context: Context, roundTableId: string): Promise<AttendanceRecord> {
+  const seats = await context.load(recordedSeatsOf, roundTableId);
+  const members = seats.filter(
+    ({ isCounted, delegationKind }) => isCounted && delegationKind === DelegationKind.MEMBER,
+  );
+  return {
+    memberCount: members.length,
+    attendedCount: members.filter(({ firstCheckedInAt }) => firstCheckedInAt).length,
+    seats,
+  };
+}
+
+/** A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then. */
+const RECORDED_SEATS = `
+  SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
+    is_counted AS "isCounted", CASE WHEN NOT is_counted THEN s.began_at END AS "beganAt",
+    CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
+    (SELECT min(p.at) FROM seat o JOIN presence_record p ON p.seat_id = o.id AND p.number = 1
+     WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
+  FROM round_table t
+  CROSS JOIN LATERAL (
+    SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at) c
+  CROSS JOIN LATERAL (SELECT coalesce(min(opened_at), c.closes_at) AS counts_at FROM ballot WHERE round_table_id = t.id) m
+  JOIN seat s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
+  CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AS is_counted) k
+  WHERE t.id = ANY($1) AND coalesce(s.ended_at > counts_at, true) AND (is_counted OR s.began_at < closes_at)
+  ORDER BY d.position, s.began_at NULLS FIRST`;
+
+async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<RecordedSeat[][]> {
+  const rows: (RecordedSeat & { roundTableId: string })[] = await reader.read((tx) =>
+    tx.query(RECORDED_SEATS, [roundTableIds]),
+  );
+  return groupByKey(roundTableIds, rows, ({ roundTableId }) => roundTableId);
+}

@@ -1,0 +1,56 @@
+import { Field, Int, ObjectType } from "type-graphql";
+import { guard, inherited } from "../../../platform/graphql/policy.js";
+import { shareable } from "../../../platform/graphql/sharing.js";
+import type { DelegationKind } from "../../conference/delegations/delegation.entity.js";
+
+@ObjectType({
+  description:
+    "A seat as the records of a round table have it. A delegation that lost its seat and received another one has two.",
+})
+@guard(inherited)
+@shareable
+export class RecordedSeat {
+  delegationId!: string;
+  delegationKind!: DelegationKind;
+
+  @Field(() => Boolean, { description: "False if the seat began after the moment at which the record counts." })
+  isCounted!: boolean;
+
+  @Field(() => Date, { nullable: true, description: "When the seat began; null if it is counted." })
+  beganAt!: Date | null;
+
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the seat ended; null if it lasts, or lasted until the close.",
+  })
+  endedAt!: Date | null;
+
+  @Field(() => Date, {
+    nullable: true,
+    description:
+      "The first check-in at this seat or, if it is counted, at any seat of the delegation at this round table; null if there was none.",
+  })
+  firstCheckedInAt!: Date | null;
+
+  @Field(() => Boolean, { description: "Whether a delegate is checked in at this seat." })
+  isPresent!: boolean;
+}
+
+@ObjectType({
+  description:
+    "Who attended a round table. It counts the seats at the opening of the first ballot, without a ballot those at the close, and until then the current ones. Changes after the close are left out.",
+})
+@guard(inherited)
+@shareable
+export class AttendanceRecord {
+  @Field(() => Int, { description: "The number of member delegations whose seats are counted." })
+  memberCount!: number;
+
+  @Field(() => Int, { description: "How many of them have checked in at least once." })
+  attendedCount!: number;
+
+  @Field(() => [RecordedSeat], {
+    description: "The counted seats and those that began later, in the order of the delegations.",
+  })
+  seats!: RecordedSeat[];
+}
