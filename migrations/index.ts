@@ -86,6 +86,7 @@ import { GuardWhatPeopleRead1764000280100 } from "./1764000280100-GuardWhatPeopl
 import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js";
 import { IndexForeignKeys1764000280300 } from "./1764000280300-IndexForeignKeys.js";
 import { ChangeStructure1764000290000 } from "./1764000290000-ChangeStructure.js";
+import { RecordConsultedBureaus1764000290100 } from "./1764000290100-RecordConsultedBureaus.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -177,4 +178,5 @@ export const MIGRATIONS = [
   EraseAmendments1764000280200,
   IndexForeignKeys1764000280300,
   ChangeStructure1764000290000,
+  RecordConsultedBureaus1764000290100,
 ];

@@ -5,6 +5,7 @@ import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import { AnswerPart, BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationQuestion, type ConsultationState } from "./consultation.entity.js";
+import { BUREAUS } from "./record-bureaus.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
 
 export const consultationById = rowBy(Consultation, "id");
@@ -51,16 +52,15 @@ export interface FirstChoices {
 
 /**
  * Returns the first choices of all bureaus, by question and region. They never change after the close, because answers are fixed
- * then and delegations keep their regions.
+ * then, and `recordBureaus()` keeps the bureaus and their regions.
  */
 export async function firstChoicesOf(reader: Reader, ids: readonly string[]): Promise<FirstChoices[][]> {
   const rows: FirstChoices[] = await reader.read((tx) =>
     tx.query(
-      `SELECT c.id, q.number AS "questionNumber", d.region_id AS "regionId", p.choices[1] AS option, count(*)::int AS bureaus
+      `SELECT c.id, q.number AS "questionNumber", b.region_id AS "regionId", p.choices[1] AS option, count(*)::int AS bureaus
        FROM consultation c JOIN consultation_question q ON q.consultation_id = c.id
-       JOIN delegation d ON d.conference_id = c.conference_id AND d.kind = 'MEMBER'
-       LEFT JOIN bureau_answer a ON a.consultation_id = c.id AND a.delegation_id = d.id AND a.submitted_at IS NOT NULL
-       LEFT JOIN answer_part p ON p.answer_id = a.id AND p.question_number = q.number
+       CROSS JOIN ${BUREAUS} b
+       LEFT JOIN answer_part p ON p.answer_id = b.answer_id AND p.question_number = q.number
        WHERE c.id = ANY($1) AND q.kind <> 'TEXT' GROUP BY 1, 2, 3, 4 ORDER BY 3`,
       [ids],
     ),

@@ -23,6 +23,7 @@ import {
 } from "./consultation.events.js";
 import type { ConsultationQuestionInput, PrepareConsultationInput } from "./consultation.inputs.js";
 import { MAX_CONSULTATIONS, MAX_QUESTIONS, optionsProblem } from "./consultation.rules.js";
+import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
 
 const { PREPARED, OPEN, CLOSED, PUBLISHED } = ConsultationState;
@@ -97,6 +98,7 @@ export class ConsultationService {
       if (closesAt < consultation.closesAt)
         refuse(outOfRange("closesAt", "closesAt must be later than the present closing time."));
       await tx.update(Consultation, { id: consultation.id }, { closesAt, version: expectedVersion + 1 });
+      await tx.delete(ConsultedBureau, { consultationId: consultation.id });
       return publishStep(tx, consultation, ConsultationExtendedEvent);
     });
   }

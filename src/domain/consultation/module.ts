@@ -14,6 +14,7 @@ import {
 import { ConsultationTotalsResolver, OptionTotalResolver } from "./consultation-totals.fields.js";
 import { ConsultationMutations } from "./consultation.mutations.js";
 import { ConsultationService } from "./consultation.service.js";
+import { ConsultedBureau } from "./consulted-bureau.entity.js";
 import { AgendaSource, Theme, ThemeMention } from "./theme.entity.js";
 import { ThemeMutations } from "./theme.mutations.js";
 import { ThemeService } from "./theme.service.js";
@@ -24,7 +25,16 @@ import * as consultationEvents from "./consultation.events.js";
  * secretariat see it. Nothing shown to others is about fewer than 5 bureaus.
  */
 export const consultationModule: DomainModule = {
-  entities: [Consultation, ConsultationQuestion, BureauAnswer, AnswerPart, Theme, ThemeMention, AgendaSource],
+  entities: [
+    Consultation,
+    ConsultationQuestion,
+    BureauAnswer,
+    AnswerPart,
+    Theme,
+    ThemeMention,
+    AgendaSource,
+    ConsultedBureau,
+  ],
   events: [consultationEvents],
   create: ({ transactions }) => ({
     resolvers: [

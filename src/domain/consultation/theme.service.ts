@@ -5,15 +5,14 @@ import { requireDistinct, requireId, requireText } from "../../platform/graphql/
 import { requireTranslations } from "../../platform/graphql/translations.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { Delegation, DelegationKind } from "../conference/delegations/delegation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput } from "../refusals.js";
-import { BureauAnswer } from "./bureau-answer.entity.js";
 import { Consultation, ConsultationState } from "./consultation.entity.js";
 import { ThemesFiledEvent } from "./consultation.events.js";
 import { MAX_THEMES } from "./consultation.rules.js";
 import { publishStep, requireVersion } from "./consultation.service.js";
 import { lockAsSecretariat, requireState } from "./lock-consultation.js";
+import { BUREAUS } from "./record-bureaus.js";
 import { countByRegion, themeGroups } from "./theme-groups.rules.js";
 import { Theme, ThemeMention } from "./theme.entity.js";
 import type { FileThemesInput, ThemeInput } from "./theme.inputs.js";
@@ -57,14 +56,13 @@ interface Bureau {
   readonly hasAnswered: boolean;
 }
 
-async function bureausOf(
-  tx: EntityManager,
-  { id: consultationId, conferenceId }: Consultation,
-): Promise<ReadonlyMap<string, Bureau>> {
-  const answers = await tx.findBy(BureauAnswer, { consultationId });
-  const answered = new Set(answers.flatMap(({ submittedAt, delegationId }) => (submittedAt ? [delegationId] : [])));
-  const members = await tx.findBy(Delegation, { conferenceId, kind: DelegationKind.MEMBER });
-  return new Map(members.map(({ id, regionId }) => [id, { regionId, hasAnswered: answered.has(id) }]));
+async function bureausOf(tx: EntityManager, { id }: Consultation): Promise<ReadonlyMap<string, Bureau>> {
+  const rows: (Bureau & { id: string })[] = await tx.query(
+    `SELECT b.delegation_id AS id, b.region_id AS "regionId", b.answer_id IS NOT NULL AS "hasAnswered"
+     FROM consultation c CROSS JOIN ${BUREAUS} b WHERE c.id = $1 ORDER BY b.region_id`,
+    [id],
+  );
+  return new Map(rows.map((row) => [row.id, row]));
 }
 
 /** Returns the themes as they are stored. Throws `NotFound` if one names a bureau that has not submitted an answer. */

@@ -13,6 +13,7 @@ import {
 import { insertDelegations } from "../conference/delegations/insert-delegations.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
+import { recordBureaus } from "../consultation/record-bureaus.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
@@ -54,6 +55,7 @@ export async function addDelegations(change: StructureChange, input: AddDelegati
     places.push(
       ...(await placesOf(change, delegation, input.delegations[index]!, `delegations.${index}.roundTableIds`)),
     );
+  await recordBureaus(tx, conferenceId);
   await saveDelegations(change, delegations, added);
   await changeSeats(change, { begin: places });
   publishToAll(change, DelegationsAddedEvent, { delegationIds: delegations.map(({ id }) => id) });

@@ -5,6 +5,7 @@ import { CHAIR_POSITION, Delegation, DelegationKind } from "../conference/delega
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, organisationKey } from "../conference/structure.rules.js";
+import { recordBureaus } from "../consultation/record-bureaus.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
@@ -43,6 +44,7 @@ export async function changeDelegation(change: StructureChange, input: ChangeDel
     requireConferenceNotClosed(change);
     if (before.withdrawnAt)
       refuseInput("VALUES_CONFLICT", "regionId", "The delegation has left. Add it again with its new region.");
+    await recordBureaus(tx, conference.id);
   }
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
   await tx.update(Delegation, { id }, values);

@@ -5,6 +5,7 @@ import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegation
 import { CHAIR_POSITION, Delegation } from "../conference/delegations/delegation.entity.js";
 import { reorderDelegations } from "../conference/delegations/insert-delegations.js";
 import { Participation } from "../conference/participation.entity.js";
+import { recordBureaus } from "../consultation/record-bureaus.js";
 import { withdrawDelegate } from "../round-table/appointment.service.js";
 import { changeSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
@@ -30,6 +31,7 @@ export async function withdrawDelegation(
   const delegation = await findOwn(change, Delegation, id, { position: Not(CHAIR_POSITION) });
   if (delegation.withdrawnAt) return delegation;
   requireConferenceNotClosed(change);
+  await recordBureaus(tx, conference.id);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
   const people = await peopleOf(tx, id);
   // First, so that the end of the seats ends the subscriptions of these people too.
