@@ -1,13 +1,163 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
+import { agree, amendmentOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
-import { openBallot, openRoundTable } from "../support/open-round-table.js";
+import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
-import { participationIdOf, succeed } from "../support/structure-changes.js";
+import { idsByCode, participationIdOf, succeed } from "../support/structure-changes.js";
+import { recommendationOf } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
+
+/** An open round table at which Zambia has proposed a text. */
+async function arrange() {
+  const conference = await buildConference(server);
+  const secretariat = await conference.as("secretariat");
+  const africa = await openRoundTable(conference);
+  const idOf = await idsByCode(server, conference.id);
+  const head = (code: string) => africa.heads.get(`head-${code.toLowerCase()}`)!;
+  return {
+    conference,
+    secretariat,
+    africa,
+    idOf,
+    head,
+    unseat: (code: string) =>
+      succeed(secretariat, "changeSeats", { roundTableId: africa.id, unseatDelegationIds: [idOf(code)] }),
+    /** Ghana proposes an amendment, which is in order. */
+    async amend(words = "customs") {
+      const amendmentId = await replaceWords(head("GH"), africa.recommendationId, "frontline", words);
+      await succeed(africa.chair, "ruleOnAmendment", { amendmentId, isInOrder: true });
+      return amendmentId;
+    },
+    oppose: (amendmentId: string) => succeed(head("KE"), "takePosition", { amendmentId, stance: "OPPOSE" }),
+  };
+}
+
+describe("with a seat", () => {
+  it("end its speech, requests, answer and positions, in events that its people do not receive", async () => {
+    const { conference, africa, head, unseat, amend, oppose } = await arrange();
+    const { agendaItemId, chair } = africa;
+    await succeed(chair, "openSpeakersList", { agendaItemId });
+    const request = async (code: string, kind: string): Promise<string> =>
+      (await succeed(head(code), "requestFloor", { agendaItemId, kind }, "intervention { id }")).intervention.id;
+    const interventionId = await request("KE", "STATEMENT");
+    await succeed(chair, "callSpeaker", { agendaItemId, interventionId });
+    await succeed(head("KE"), "startSpeaking", { interventionId });
+    await request("KE", "QUESTION");
+    await request("NG", "STATEMENT");
+    const { strawPoll } = await succeed(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
+    for (const code of ["KE", "NG"])
+      await succeed(head(code), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
+    const amendmentId = await amend();
+    await oppose(amendmentId);
+    const own = await followRoundTable(head("KE"), africa.id);
+
+    const events = await eventsDuring(africa, () => unseat("KE"));
+    expect(events.map(({ __typename }) => __typename).slice(0, 5)).toEqual([
+      "SeatsChangedEvent",
+      "SpeechEndedEvent",
+      "FloorRequestWithdrawnEvent",
+      "StrawPollAnswerWithdrawnEvent",
+      "PositionTakenEvent",
+    ]);
+    await own.ended;
+    expect(JSON.stringify(own.messages)).not.toMatch(/Speech|Floor|Straw|Position/);
+    const { data } = await chair.send(`{ strawPoll(id: "${strawPoll.id}") { counts } }`);
+    expect(data.strawPoll.counts[0]).toBe(1);
+    await succeed(chair, "callSpeaker", { agendaItemId });
+    await agree(chair, amendmentId);
+    expect(await verifiedTrail(server, conference.id)).toMatchObject({ findings: [] });
+  });
+
+  it("ends a request that reopening its item would restore, but no answer to a closed straw poll", async () => {
+    const { africa, head, unseat } = await arrange();
+    const { agendaItemId, chair } = africa;
+    await succeed(chair, "openSpeakersList", { agendaItemId });
+    await succeed(head("KE"), "requestFloor", { agendaItemId, kind: "STATEMENT" });
+    const { strawPoll } = await succeed(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
+    await succeed(head("KE"), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
+    await succeed(chair, "deferAgendaItem", { agendaItemId });
+    await unseat("KE");
+    const events = await eventsDuring(africa, () => succeed(chair, "reopenAgendaItem", { agendaItemId }));
+    expect(events).not.toContainEqual({ __typename: "InterventionRestoredEvent" });
+    expect((await chair.send(`{ strawPoll(id: "${strawPoll.id}") { counts } }`)).data.strawPoll.counts[0]).toBe(1);
+  });
+
+  it("ends an opposition that a new amendment would inherit", async () => {
+    const { africa, idOf, head, unseat, amend, oppose } = await arrange();
+    const amendmentId = await amend();
+    await oppose(amendmentId);
+    await succeed(head("GH"), "withdrawAmendment", { amendmentId });
+    await unseat("KE");
+    expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [idOf("KE")] });
+    await agree(africa.chair, await amend());
+  });
+
+  it.each(["FOR", "AGAINST"])("ends an opposition that returns when a vote %s is annulled", async (choice) => {
+    const { secretariat, africa, head, unseat, amend, oppose } = await arrange();
+    const amendmentId = await amend();
+    await oppose(amendmentId);
+    const ballotId = await openBallot(africa, { amendmentId });
+    await succeed(head("GH"), "castVote", { ballotId, choice });
+    for (const name of ["closeBallot", "declareDecision"]) await succeed(africa.chair, name, { ballotId });
+    await unseat("KE");
+    await succeed(africa.chair, "proposeAnnulment", { ballotId, reason: "A mistake" });
+    await succeed(secretariat, "confirmAnnulment", { ballotId });
+    await agree(africa.chair, amendmentId);
+  });
+
+  it("ends nothing at a closed round table until it is reopened", async () => {
+    const { secretariat, africa, idOf, unseat, amend, oppose } = await arrange();
+    const amendmentId = await amend();
+    await oppose(amendmentId);
+    await succeed(africa.chair, "closeRoundTable", { roundTableId: africa.id });
+    await unseat("KE");
+    expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [idOf("KE")] });
+    await succeed(secretariat, "reopenRoundTable", { roundTableId: africa.id, reason: "Too early" });
+    expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [] });
+  });
+
+  it.each([
+    ["goes to another sponsor", true, "NG"],
+    ["stays without another sponsor, and a later one can accept amendments", false, "ZM"],
+  ])("its text %s", async (_title, isSponsored, proposer) => {
+    const { conference, africa, idOf, head, unseat, amend } = await arrange();
+    const { recommendationId, chair } = africa;
+    if (isSponsored) await succeed(head("NG"), "sponsorRecommendation", { recommendationId });
+    await unseat("ZM");
+    await succeed(head("NG"), "sponsorRecommendation", { recommendationId });
+    expect(await recommendationOf(chair, recommendationId, "proposedBy { id }")).toEqual({
+      proposedBy: { id: idOf(proposer) },
+    });
+    const { amendment } = await succeed(
+      head("NG"),
+      "acceptAmendment",
+      { amendmentId: await amend() },
+      "amendment { state }",
+    );
+    expect(amendment.state).toBe("ACCEPTED_BY_SPONSORS");
+    expect(await verifiedTrail(server, conference.id)).toMatchObject({ findings: [] });
+  });
+});
+
+describe("with a delegation", () => {
+  it("end its bilateral requests, which do not keep it from being removed", async () => {
+    const { conference, secretariat, idOf, head } = await arrange();
+    const input = { conferenceId: conference.id, delegations: [{ countryCode: "AO", regionId: idOf("AFRICA") }] };
+    const [{ id }] = (await succeed(secretariat, "addDelegations", input, "delegations { id }")).delegations;
+    for (const delegationId of [id, idOf("KE"), idOf("NG")])
+      await succeed(head("ZM"), "requestBilateralMeeting", { delegationId });
+    const { delegation } = await succeed(secretariat, "withdrawDelegation", { delegationId: id }, "delegation { id }");
+    expect(delegation).toBeNull();
+    await succeed(secretariat, "withdrawDelegation", { delegationId: idOf("KE") });
+    expect(await server.sql("SELECT id FROM bilateral_request WHERE conference_id = $1", [conference.id])).toHaveLength(
+      1,
+    );
+  });
+});
 
 describe("a corrected name", () => {
   it("is announced by its id, only where the person can be seen", async () => {

@@ -121,6 +121,8 @@ async function lockPair(tx: EntityManager, { accountId }: Viewer, otherId: strin
   if (conference.state === ConferenceState.CLOSED)
     refuseState("CONFERENCE_STATE", conference.state, "The conference is CLOSED.");
   await tx.query("SELECT FROM delegation WHERE id = ANY($1) ORDER BY id FOR NO KEY UPDATE", [[ownId, otherId]]);
+  // One of them may have left during the wait.
+  if ((await tx.countBy(Delegation, { id: In([ownId, otherId]), ...TAKING_PART })) < 2) refuse(new NotFound());
   const request = await tx.findOneBy(BilateralRequest, toColumns(ownId, otherId));
   return { conference, ownId, otherId, request };
 }

@@ -41,6 +41,20 @@ export async function clearFloorOfItem(tx: Transaction, agendaItemId: string): P
   return clearFloor(tx, { agendaItemId }, true);
 }
 
+/** Ends the requests and the speech of a delegation that has lost its seat. Reopening an agenda item restores none of them. */
+export async function clearFloorOfDelegation(
+  tx: Transaction,
+  roundTableId: string,
+  delegationId: string,
+): Promise<void> {
+  const where = { roundTableId, delegationId };
+  await tx.update(Intervention, { ...where, stateAtItemEnd: Not(IsNull()) }, { stateAtItemEnd: null });
+  for (const one of await tx.find(Intervention, { where: { ...where, endedAt: IsNull() }, order: { id: "ASC" } })) {
+    const { to, kind } = one.state === QUEUED ? { to: WITHDRAWN, kind: FloorRequestWithdrawnEvent } : endOf(one);
+    tx.publish(kind, roundTableId, interventionPayload(await setInterventionState(tx, one.id, to)));
+  }
+}
+
 /**
  * Restores the interventions that ended when their agenda item was closed or deferred. Throws `FloorTaken` if one of them
  * needs the floor and it is no longer free.

@@ -51,5 +51,17 @@ export class StrawPollAnsweredEvent extends StrawPollEvent<{ delegationId: strin
   }
 }
 
+@roundTableEvent(
+  "STRAW_POLL_ANSWER_WITHDRAWN",
+  actorForNobody,
+  "A delegation has lost its seat, so its answer to the open straw poll no longer counts.",
+)
+export class StrawPollAnswerWithdrawnEvent extends StrawPollEvent<{ delegationId: string }> {
+  @Field(() => Delegation, { description: "The delegation." })
+  delegation(@Ctx() context: Context): Promise<Delegation> {
+    return this.load(context, delegationById, this.payload.delegationId);
+  }
+}
+
 @roundTableEvent("STRAW_POLL_CLOSED", actorForEveryone, "A straw poll takes no more answers.")
 export class StrawPollClosedEvent extends StrawPollEvent {}

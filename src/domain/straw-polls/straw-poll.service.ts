@@ -18,8 +18,13 @@ import { lockRoundTable, lockRow, requireChair, requireItemNotOver, requireOpen 
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
-import { StrawPoll } from "./straw-poll.entity.js";
-import { StrawPollAnsweredEvent, StrawPollClosedEvent, StrawPollOpenedEvent } from "./straw-poll.events.js";
+import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
+import {
+  StrawPollAnsweredEvent,
+  StrawPollAnswerWithdrawnEvent,
+  StrawPollClosedEvent,
+  StrawPollOpenedEvent,
+} from "./straw-poll.events.js";
 import { strawPollById } from "./straw-poll.loaders.js";
 import type { OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
 import { optionsOf } from "./straw-poll.rules.js";
@@ -115,6 +120,15 @@ export async function closeStrawPollOf(
   if (!poll) return;
   await tx.update(StrawPoll, { id: poll.id }, { closedAt: () => "clock_timestamp()" });
   tx.publish(StrawPollClosedEvent, poll.roundTableId, { strawPollId: poll.id, agendaItemId: poll.agendaItemId });
+}
+
+/** Deletes the answer of a delegation to the open straw poll. The caller must have the exclusive lock of the round table. */
+export async function withdrawOpenAnswer(tx: Transaction, roundTableId: string, delegationId: string): Promise<void> {
+  const poll = await tx.findOneBy(StrawPoll, { roundTableId, closedAt: IsNull() });
+  if (!poll) return;
+  const key = { strawPollId: poll.id, delegationId };
+  const { affected } = await tx.delete(StrawPollAnswer, key);
+  if (affected) tx.publish(StrawPollAnswerWithdrawnEvent, roundTableId, { ...key, agendaItemId: poll.agendaItemId });
 }
 
 function requireWords({

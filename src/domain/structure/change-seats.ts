@@ -12,6 +12,7 @@ import { ROUND_TABLE_CONTENT } from "../round-table/round-table.audit.js";
 import { publishQuorumChange } from "../round-table/round-table.events.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { addRoundTableConsequences, admittedAt, requireBallotsDeclared } from "./affected-round-tables.js";
+import { endWithSeats } from "./end-with-seats.js";
 import type { StructureChange } from "./structure-change.js";
 import { SeatsChangedEvent } from "./structure.events.js";
 
@@ -52,6 +53,7 @@ export async function changeSeats(
     const rechecks = [...admitted.get(id)!].flatMap(([accountId, own]) => (concerned.has(own) ? accountId : []));
     tx.publish(SeatsChangedEvent, id, { seatedIds, unseatedIds, quorum }, { revokes, rechecks });
     publishQuorumChange(tx, id, before.get(id)!.quorum, quorum);
+    await endWithSeats(tx, entry.roundTable, unseatedIds);
   }
   await change.onProgrammeChange(tx, conference.id);
   return true;

@@ -6,6 +6,7 @@ import { Appointment } from "../round-table/appointment.entity.js";
 import { RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { areConclusionsPublished } from "./change-conference.js";
 import type { ReopenConferenceInput } from "./conference-details.inputs.js";
+import { endWithFormerSeats } from "./end-with-seats.js";
 import type { ReopenRoundTableInput } from "./round-tables.inputs.js";
 import {
   claimKey,
@@ -57,6 +58,7 @@ export async function reopenRoundTable(change: StructureChange, input: ReopenRou
   // Officers who were appointed after the close now serve.
   await tx.update(Appointment, { roundTableId: id, endedAt: IsNull() }, { isInRecord: true });
   tx.publish(RoundTableReopenedEvent, id, { reason });
+  await endWithFormerSeats(tx, id);
   return tx.findOneByOrFail(RoundTable, { id });
 }
 

@@ -10,6 +10,7 @@ import { withdrawDelegate } from "../round-table/appointment.service.js";
 import { changeSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
 import { endAccess, endFunctions } from "./end-access.js";
+import { endWithDelegation } from "./end-with-seats.js";
 import {
   claimKey,
   deleteIfUnused,
@@ -40,6 +41,7 @@ export async function withdrawDelegation(
   for (const delegate of await tx.findBy(Delegate, { delegationId: id, withdrawnAt: IsNull() }))
     await withdrawDelegate(tx, change.viewer, delegate);
   await endAccess(change, people);
+  await endWithDelegation(tx, id);
   const isRemoved = !(await isNamed(tx, delegation)) && (await deleteIfUnused(tx, () => tx.delete(Delegation, { id })));
   if (isRemoved) await reorderDelegations(tx, conference.id);
   else await tx.update(Delegation, { id }, { withdrawnAt: () => "clock_timestamp()" });

@@ -22,6 +22,7 @@ import {
 } from "./settle-amendments.js";
 import { undoAdoptionOf } from "./undo-adoption.js";
 import { votingOrder } from "./voting-order.rules.js";
+import { dropPositionsWithoutSeat } from "./positions/stored-positions.js";
 import { AMENDMENT_CONTENT } from "./amendment.audit.js";
 
 /** An amendment that is put to the vote. The chair may depart from the recommended order, but gets a warning. */
@@ -93,6 +94,7 @@ export async function reopenAmendment(tx: Transaction, amendmentId: string): Pro
   const reopened = { state: AmendmentState.IN_ORDER, settledAt: null, baseVersion: recommendation.currentVersion };
   await tx.auditChange(AMENDMENT_CONTENT, amendmentId);
   await tx.update(Amendment, { id: amendmentId }, { ...reopened, ...columns });
+  await dropPositionsWithoutSeat(tx, recommendation.id);
   if (isMoved) await deleteOutdatedTexts(tx, recommendation, [{ ...amendment, ...columns }]);
 }
 

@@ -1,10 +1,11 @@
-import type { EntityManager } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
+import { Seat } from "../../round-table/seat.entity.js";
 import { isChairsText } from "../chairs-text.js";
 import { sponsorsOf } from "../sponsorship.service.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
@@ -163,11 +164,16 @@ export class AmendmentService {
 
   /**
    * Returns the delegations that must all accept an amendment: the sponsors of the recommendation or, for an amendment
-   * to an amendment, the delegation that proposed the other one.
+   * to an amendment, the delegation that proposed the other one. A sponsor without a seat could never accept, and is left out.
    */
-  private async acceptors(tx: EntityManager, { parentId, recommendationId }: Amendment): Promise<string[]> {
+  private async acceptors(
+    tx: EntityManager,
+    { parentId, recommendationId, roundTableId }: Amendment,
+  ): Promise<string[]> {
     if (parentId !== null) return [(await tx.findOneByOrFail(Amendment, { id: parentId })).proposedById];
-    return (await sponsorsOf(tx, recommendationId)).map(({ delegationId }) => delegationId);
+    const sponsorIds = (await sponsorsOf(tx, recommendationId)).map(({ delegationId }) => delegationId);
+    const seats = await tx.findBy(Seat, { roundTableId, delegationId: In(sponsorIds) });
+    return seats.map(({ delegationId }) => delegationId);
   }
 
   /** Runs `work` with the recommendation locked, which also protects its amendments. */

@@ -15,6 +15,7 @@ import { allChangesOf, changesOf } from "./change.rules.js";
 import { consequencesOfRuling } from "./consequences.rules.js";
 import { deleteOutdatedTexts, deleteTexts, readTranslations } from "./merge-translations.js";
 import { lapsed, type Outcomes, outcomesOf, outcomesOfRevision } from "./outcomes.rules.js";
+import { dropPositionsWithoutSeat } from "./positions/stored-positions.js";
 import { applyOutcomes, readAmendedText, unsettledAmendments } from "./settle-amendments.js";
 import { titleIn, withoutTitle } from "./title.rules.js";
 import { type TextHistory, undoAdoption, type UndoneAdoption } from "./undo-adoption.rules.js";
@@ -43,6 +44,7 @@ export async function undoAdoptionOf(
   await adaptAmendments(tx, recommendation.id, { adopted, all, reopened, history, paragraphs: undone.paragraphs });
   const open = await unsettledAmendments(tx, recommendation.id);
   await deleteOutdatedTexts(tx, current, open);
+  await dropPositionsWithoutSeat(tx, recommendation.id);
   for (const one of open) if (reopened.has(one.id)) tx.publish(AmendmentReopenedEvent, one.roundTableId, idsOf(one));
 }
 

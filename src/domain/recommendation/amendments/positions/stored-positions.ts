@@ -102,9 +102,24 @@ async function copyOpposition(tx: EntityManager, from: readonly Wording[], to: r
   return opposition.map(({ delegationId }) => delegationId);
 }
 
+/** Call it when amendments to a text are open again. Nobody could take back the opposition of a delegation that has left. */
+export async function dropPositionsWithoutSeat(tx: EntityManager, recommendationId: string): Promise<void> {
+  await tx.query(
+    `DELETE FROM amendment_position p USING amendment o
+     WHERE o.id = p.amendment_id AND o.recommendation_id = $1 AND o.settled_at IS NULL AND NOT ${hasSeat("o.id", "p.delegation_id")}`,
+    [recommendationId],
+  );
+}
+
+/** SQL condition: the delegation has a seat at the round table of the amendment. */
+const hasSeat = (amendmentId: string, delegationId: string): string => `EXISTS (
+  SELECT FROM amendment a JOIN seat s ON s.round_table_id = a.round_table_id AND s.ended_at IS NULL
+  WHERE a.id = ${amendmentId} AND s.delegation_id = ${delegationId})`;
+
 const COPY = `
   INSERT INTO amendment_position AS p (amendment_id, wording_hash, delegation_id, stance, is_noted_by_staff, taken_at)
   SELECT * FROM json_to_recordset($1)
     AS r("amendmentId" uuid, "wordingHash" text, "delegationId" uuid, stance text, "isNotedByStaff" boolean, "takenAt" timestamptz)
+  WHERE ${hasSeat('r."amendmentId"', 'r."delegationId"')}
   ON CONFLICT (amendment_id, wording_hash, delegation_id)
   DO UPDATE SET stance = excluded.stance, is_noted_by_staff = excluded.is_noted_by_staff WHERE p.stance <> excluded.stance`;
