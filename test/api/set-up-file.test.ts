@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
+import { runCommand } from "../support/command.js";
 import { buildConference, importConference, seriesCode } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
@@ -164,6 +166,13 @@ describe("a practice copy", () => {
     expect(data.conferences.nodes[0].state).toBe("IN_SESSION");
     expect(data.conferences.nodes[0].roundTables[0].state).toBe("SCHEDULED");
     expect(await verifiedTrail(server, copy.conference.id as string)).toMatchObject({ findings: [] });
+  });
+
+  it("can be loaded by the command", async () => {
+    const path = fileURLToPath(new URL("../../data/example-conference.json", import.meta.url));
+    const { code, err } = await runCommand(server, "import", [path, "--as-practice-copy"]);
+    expect(err).toMatch(/^\w+P\d+ \d+, Practice copy: .* was loaded/);
+    expect(code).toBe(0);
   });
 
   it("is another request than the import of the same file", async () => {

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
+import { runCommand } from "../support/command.js";
 import { buildConference } from "../support/conference.js";
 import { agree, amendmentOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
@@ -175,6 +176,23 @@ describe("a corrected name", () => {
       { __typename: "PersonRenamedEvent", participationId, actor: null },
     ]);
     expect(await verifiedTrail(server, conference.id)).toMatchObject({ findings: [] });
+  });
+
+  it("is announced after the audit trail is closed", async () => {
+    const conference = await buildConference(server, { series: "SHUT", state: "CLOSED" });
+    const secretariat = await conference.as("secretariat");
+    const participationId = await participationIdOf(secretariat);
+    expect(await runCommand(server, "admin", ["close-trail", "--conference", `${conference.series}/1`])).toMatchObject({
+      code: 0,
+    });
+    const watch = await followRoundTable(secretariat, conference.roundTableIds.get("africa")!);
+    await succeed(secretariat, "correctName", { participationId, name: "Amani Otieno" });
+    await watch.until(1);
+    watch.stop();
+    expect(watch.messages[0].data.roundTableEvents).toEqual({ __typename: "PersonRenamedEvent" });
+    expect(await runCommand(server, "audit", ["verify", `${conference.series}/1`])).toMatchObject({
+      code: 0,
+    });
   });
 });
 
