@@ -12,7 +12,8 @@ import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
 const DAY = 86_400_000;
-const inDays = (days: number): string => new Date(Date.now() + days * DAY).toISOString().slice(0, 10);
+const BEGUN = Date.now();
+const inDays = (days: number): string => new Date(BEGUN + days * DAY).toISOString().slice(0, 10);
 
 it("corrects titles, and a series that is named after its conference follows", async () => {
   const input = { title: "Rivre Commission", seriesCode: seriesCode("RIV"), city: "Lusaka", theme: "Floods" };
@@ -244,4 +245,31 @@ it("after a secret ballot, its disclosure can only become stricter", async () =>
   }))
     expect(await set({ [field]: value })).toBe(`DISCLOSURE_ONLY_STRICTER disclosure.${field}`);
   expect(await set({ minimumPapers: 12 })).toBe("OK");
+});
+
+it("a sitting that has taken place keeps its day, and a code for its last evening follows a longer conference", async () => {
+  const { conference, conferenceId, secretariat, tables, delegations } = await buildStructure(server);
+  const today = inDays(0);
+  await change(secretariat, "changeConference", { conferenceId, startsOn: today, endsOn: inDays(1), timeZone: "UTC" });
+  const { participationId } = delegations.get("zm")!.delegates.get("head")!;
+  const expiresAt = new Date(`${inDays(1)}T18:30:00Z`);
+  const { accessCodeId } = await change(secretariat, "issueAccessCode", { participationId, expiresAt }, "accessCodeId");
+  const { programmeVersion: expectedVersion } = await read(secretariat, "conference", conferenceId, "programmeVersion");
+  const startsAt = new Date(Date.now() - 600_000);
+  const sittings = [tables.africa, tables.americas].map((roundTableId) => ({ roundTableId, startsAt }));
+  await server.sql("UPDATE sitting SET is_cancelled = true WHERE conference_id = $1", [conferenceId]);
+  const planned = await change(
+    secretariat,
+    "changeProgramme",
+    { conferenceId, expectedVersion, sittings, acceptClashes: true },
+    "sittings { id }",
+  );
+  await openRoundTable(conference);
+
+  await change(secretariat, "changeConference", { conferenceId, endsOn: inDays(3), moveSittingsByDays: 2 });
+  const movedDays = async ({ id }: any) =>
+    (Date.parse((await read(secretariat, "node", id, "... on Sitting { startsAt }")).startsAt) - +startsAt) / DAY;
+  expect([await movedDays(planned.sittings[0]), await movedDays(planned.sittings[1])]).toEqual([0, 2]);
+  const [code] = await server.sql("SELECT expires_at FROM access_code WHERE id = $1", [accessCodeId]);
+  expect(code.expires_at - +expiresAt).toBe(2 * DAY);
 });

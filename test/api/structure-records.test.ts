@@ -83,7 +83,7 @@ describe("the attendance in the records", () => {
     ]);
     const lines = await linesOf(secretariat, "attendance", roundTable.id);
     expect(lines).toContain("5 of 6 member delegations attended.");
-    expect(lines.indexOf("Angola")).toBeGreaterThan(lines.indexOf("Later changes of seats"));
+    expect(lines.indexOf("Angola")).toBeGreaterThan(lines.indexOf("Changes of seats"));
     expect(await resultFiles()).toEqual(result);
   });
 
@@ -93,12 +93,17 @@ describe("the attendance in the records", () => {
     await move("KE", "AMERICAS");
     await move("KE", "AFRICA");
     await move("GH", "AMERICAS");
-    expect(await sentences()).toEqual(["4 of 6 member delegations attended."]);
+    const expected = [
+      "4 of 6 member delegations attended.",
+      "The seat of Kenya ended on ….",
+      "The seat of Ghana ended on ….",
+    ];
+    expect(await sentences()).toEqual(expected);
     await change("closeRoundTable", { roundTableId: roundTable.id });
     const rows = await downloadRows(secretariat, "attendance", roundTable.id);
     await add("BJ");
     for (const code of ["ZM", "UG"]) await change("withdrawDelegation", { delegationId: idOf(code) });
-    expect(await sentences()).toEqual(["4 of 6 member delegations attended."]);
+    expect(await sentences()).toEqual(expected);
     expect(await downloadRows(secretariat, "attendance", roundTable.id)).toEqual(rows);
   });
 

@@ -239,9 +239,13 @@ it("refuses changes of seats and rules from the opening of a ballot until its de
 });
 
 it("a drafting group gains a member of its round table, and loses one that leaves the region", async () => {
-  const { conference, conferenceId, secretariat, regions, idOf } = await buildStructure(server);
+  const { conference, conferenceId, secretariat, regions, idOf, delegations } = await buildStructure(server);
   const africa = await openRoundTable(conference);
-  const input = { recommendationId: africa.recommendationId, delegationIds: [idOf("zm"), idOf("ke")] };
+  const input = {
+    recommendationId: africa.recommendationId,
+    delegationIds: [idOf("zm"), idOf("ke")],
+    chairId: delegations.get("ke")!.delegates.get("head")!.participationId,
+  };
   const roundTableId = (await change(secretariat, "formDraftingGroup", input, "draftingGroup { roundTable { id } }"))
     .draftingGroup.roundTable.id;
   const seat = (country: string) =>
@@ -249,8 +253,24 @@ it("a drafting group gains a member of its round table, and loses one that leave
   expect([await seat("ca"), await seat("ng")]).toEqual(["VALUE_UNKNOWN seatDelegationIds", "OK"]);
   await change(secretariat, "changeDelegation", { delegationId: idOf("ke"), regionId: regions.americas });
   expect(await seatsAt(africa.heads.get("head-ng")!, roundTableId)).toEqual(["NG", "ZM"]);
+  expect(await read(africa.heads.get("head-ke")!, "roundTable", roundTableId, "id")).toBeNull();
   await change(secretariat, "returnFromDraftingGroup", { recommendationId: africa.recommendationId });
   expect(await seat("zm")).toBe("ROUND_TABLE_STATE");
   expect(await outcomeOf(secretariat, "reopenRoundTable", { roundTableId, reason: "Again" })).toBe("NO_DRAFTING_GROUP");
   await expectVerified(conferenceId);
+});
+
+it("the record names a country that attended and left before the first ballot", async () => {
+  const { conference, secretariat, regions, idOf } = await buildStructure(server);
+  const africa = await openRoundTable(conference);
+  await change(secretariat, "changeDelegation", { delegationId: idOf("ke"), regionId: regions.americas });
+  await voteAndDeclare(africa, await openBallot(africa), ["FOR"]);
+  const fields = "attendanceRecord { memberCount seats { isCounted endedAt firstCheckedInAt } }";
+  const { attendanceRecord } = await read(secretariat, "roundTable", africa.id, fields);
+  expect(attendanceRecord.memberCount).toBe(2);
+  expect(attendanceRecord.seats[0]).toEqual({
+    isCounted: false,
+    endedAt: expect.any(String),
+    firstCheckedInAt: expect.any(String),
+  });
 });

@@ -67,6 +67,11 @@ it("the verifier notices a seat, a delegation, a region or rules that SQL has ad
       /the country and names/,
     ],
     [`UPDATE region SET names = '{"en":"Asia"}' WHERE id = '${regions.africa}'`, /conference .* regions/],
+    [`UPDATE conference SET requires_credentials = false WHERE id = '${conferenceId}'`, /conference .* rules/],
+    [
+      `UPDATE series SET code = left(code, 5) || 'X' WHERE code = '${scene.conference.series}'`,
+      /conference .* the code/,
+    ],
     [`UPDATE conference SET working_languages = '{EN}' WHERE id = '${conferenceId}'`, /conference .* languages/],
   ];
   for (const [statement, finding] of cases)

@@ -151,7 +151,7 @@ it("creates, corrects and removes regions and round tables, and a subscription t
   await change(secretariat, "addStaff", {
     conferenceId,
     name: "Chair",
-    appointments: [{ roundTableId, role: "RAPPORTEUR" }],
+    appointments: [{ roundTableId, role: "FACILITATOR" }],
   });
   const own = await followRoundTable(head, roundTableId);
   await change(secretariat, "removeRoundTable", { roundTableId });
@@ -217,12 +217,16 @@ it("adds and removes staff, and the secretariat keeps a member", async () => {
   expect(await watch.ended).toMatchObject([{ extensions: { code: "REVOKED" } }]);
   expect(await outcomeOf(ada, "changeStaff", own)).toBe("SECRETARIAT_ONLY");
 
+  await change(secretariat, "setContact", { participationId, address: "ada@example.org" });
   const fields = "consequences { signedOutPersonCount endedAppointmentCount }";
   for (const dryRun of [true, false]) {
     expect(await codes()).toEqual(["AFR"]);
     const { consequences } = await change(secretariat, "removeStaff", { participationId, dryRun }, fields);
     expect(consequences).toEqual({ signedOutPersonCount: 1, endedAppointmentCount: 1 });
   }
+  expect(
+    await server.sql("SELECT FROM contact WHERE participation_id = $1 AND address IS NOT NULL", [participationId]),
+  ).toEqual([]);
   expect((await ada.send("{ viewer { id } }")).errors).toMatchObject([{ extensions: { code: "UNAUTHENTICATED" } }]);
   expect((await read(secretariat, "conference", conferenceId, "staff { id }")).staff).not.toContainEqual({
     id: participationId,

@@ -8,7 +8,7 @@ export const ar: typeof en = {
   "attendance.OBSERVER": "المراقبون",
   "attendance.attended": "حضر",
   "attendance.firstCheckIn": "أول تسجيل للحضور",
-  "attendance.changes": "التغييرات اللاحقة في المقاعد",
+  "attendance.changes": "التغييرات في المقاعد",
   "attendance.from": "بداية المقعد",
   "attendance.until": "نهاية المقعد",
   "attendance.call": "عدد وفود الأعضاء الحاضرة عند نداء الحضور في {at}: {present} من أصل {members}.",

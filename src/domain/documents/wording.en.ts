@@ -7,7 +7,7 @@ export const en = {
   "attendance.OBSERVER": "Observers",
   "attendance.attended": "Attended",
   "attendance.firstCheckIn": "First check-in",
-  "attendance.changes": "Later changes of seats",
+  "attendance.changes": "Changes of seats",
   "attendance.from": "Seat from",
   "attendance.until": "Seat until",
   "attendance.call": "At the attendance call on {at}, {present} of {members} member delegations were present.",

@@ -8,7 +8,7 @@ export const es: typeof en = {
   "attendance.OBSERVER": "Observadores",
   "attendance.attended": "Asistió",
   "attendance.firstCheckIn": "Primera llegada",
-  "attendance.changes": "Cambios posteriores de puestos",
+  "attendance.changes": "Cambios de puestos",
   "attendance.from": "Inicio del puesto",
   "attendance.until": "Fin del puesto",
   "attendance.call": "Delegaciones miembros presentes al pasar lista el {at}: {present} de {members}.",

@@ -8,7 +8,7 @@ export const fr: typeof en = {
   "attendance.OBSERVER": "Observateurs",
   "attendance.attended": "A participé",
   "attendance.firstCheckIn": "Première arrivée",
-  "attendance.changes": "Changements ultérieurs de sièges",
+  "attendance.changes": "Changements de sièges",
   "attendance.from": "Début du siège",
   "attendance.until": "Fin du siège",
   "attendance.call": "Délégations membres présentes à l’appel du {at} : {present} sur {members}.",

@@ -40,6 +40,12 @@ export class FollowUpService {
     const values = requireValues(input);
     return this.transactions.run(viewer, async (tx) => {
       const own = await findViewer(tx, viewer);
+      // So that the conference is not reopened at the same time, which takes back its conclusions.
+      await tx.query(
+        `SELECT FROM conference WHERE series_id = $2 AND id = (
+           SELECT conference_id FROM round_table t JOIN recommendation r ON r.round_table_id = t.id WHERE r.id = $1) FOR SHARE`,
+        [recommendationId, own.series_id],
+      );
       await requireConclusion(tx, own, recommendationId);
       const countryCode = requireCountry(own);
       // So that colleagues cannot exceed the maximum together.

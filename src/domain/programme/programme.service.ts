@@ -97,11 +97,15 @@ export async function cancelSittingsOf(tx: Transaction, roundTableId: string): P
 }
 
 /** Gives the sittings of a locked conference other times, and returns how many have moved. */
-export async function moveSittings(tx: Transaction, conferenceId: string, move: (time: Date) => Date): Promise<number> {
+export async function moveSittings(
+  tx: Transaction,
+  conferenceId: string,
+  move: (time: Date, sitting: Sitting) => Date,
+): Promise<number> {
   const moved = (await tx.findBy(Sitting, { conferenceId })).flatMap((sitting) => {
     if (!sitting.startsAt) return [];
-    const startsAt = move(sitting.startsAt);
-    let endsAt = sitting.endsAt && move(sitting.endsAt);
+    const startsAt = move(sitting.startsAt, sitting);
+    let endsAt = sitting.endsAt && move(sitting.endsAt, sitting);
     // A time that the clocks skip can put the end before the start.
     if (endsAt && endsAt <= startsAt) endsAt = new Date(+startsAt + +sitting.endsAt! - +sitting.startsAt);
     if (+startsAt === +sitting.startsAt && Number(endsAt) === Number(sitting.endsAt)) return [];

@@ -10,6 +10,7 @@ import { refuseState, refuseViewer } from "../refusals.js";
 import { isChair } from "./admission.policy.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { lockRoundTable, requireChair, requireNoOpenBallot, requireNotOver } from "./access.js";
+import { ChairRecord } from "./chair-record.entity.js";
 import { RoundTable, RoundTableState } from "./round-table.entity.js";
 import { ChairHandedOverEvent, ChairTakenEvent } from "./round-table.events.js";
 
@@ -114,7 +115,12 @@ async function setPresidingOfficer(
   const presidingId = participationId === facilitatorId ? null : participationId;
   await tx.update(RoundTable, { id: roundTable.id }, { presidingId });
   // Appointments can change after the close, but nobody takes the chair then.
-  if (roundTable.state !== RoundTableState.CLOSED)
+  // A facilitator who is appointed before the opening presides from the start, like one in a conference file.
+  const isFromStart =
+    roundTable.state === RoundTableState.SCHEDULED &&
+    presidingId === null &&
+    !(await tx.existsBy(ChairRecord, { roundTableId: roundTable.id }));
+  if (roundTable.state !== RoundTableState.CLOSED && !isFromStart)
     await tx.query(
       `INSERT INTO chair_record (id, round_table_id, conference_id, number, participation_id, recorded_by_id)
      SELECT $1, $2, $3, coalesce(max(number), 0) + 1, $4, $5 FROM chair_record WHERE round_table_id = $2`,

@@ -5,6 +5,9 @@ import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { requireRoom } from "../refusals.js";
+import { lockRoundTable } from "../round-table/access.js";
+import { Appointment } from "../round-table/appointment.entity.js";
+import { endAppointment } from "../round-table/appointment.service.js";
 import { newSeat } from "../round-table/insert-round-tables.js";
 import { quorumStatusesOf } from "../round-table/quorum-status.js";
 import { insertPresenceRecords, type NewPresenceRecord } from "../round-table/record-presence.js";
@@ -36,6 +39,7 @@ export async function changeSeats(
   if (ids.length === 0) return false;
   await requireBallotsDeclared(tx, ids);
   await tx.auditChange(ROUND_TABLE_CONTENT, ids);
+  await endGroupChairs(change, end);
   const [before, admittedBefore] = [await quorumStatusesOf(tx, ids), await admittedAt(tx, ids)];
   await endSeats(change, end.map(seatOf));
   await beginSeats(change, begin);
@@ -75,6 +79,26 @@ async function planSeats({ tx, groups }: StructureChange, begin: readonly Place[
     end: [...ending.values()].filter((place) => seats.has(keyOf(place))),
     seatOf: (place: Place): Seat => seats.get(keyOf(place))!,
   };
+}
+
+/** A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. */
+async function endGroupChairs(change: StructureChange, ending: readonly Place[]): Promise<void> {
+  const { tx, viewer, groups, codes, consequences } = change;
+  for (const { roundTableId, delegation } of ending) {
+    const group = groups.find(({ id }) => id === roundTableId);
+    if (!group) continue;
+    const rows: { id: string }[] = await tx.query(
+      `SELECT a.id FROM appointment a JOIN delegate d USING (participation_id)
+       WHERE a.round_table_id = $1 AND a.ended_at IS NULL AND d.delegation_id = $2 AND d.withdrawn_at IS NULL
+         AND NOT EXISTS (SELECT FROM appointment WHERE round_table_id = $3 AND participation_id = a.participation_id AND ended_at IS NULL)`,
+      [group.id, delegation.id, group.parentId],
+    );
+    for (const { id } of rows) {
+      const access = await lockRoundTable(tx, viewer, group.id, "write");
+      await endAppointment(tx, codes, access, await tx.findOneByOrFail(Appointment, { id }));
+    }
+    consequences.endedAppointmentCount += rows.length;
+  }
 }
 
 async function beginSeats({ tx, roundTables }: StructureChange, places: readonly Place[]): Promise<void> {

@@ -7,6 +7,8 @@ import { insertPeople } from "../conference/insert-people.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { LENGTHS, MOST } from "../conference/structure.rules.js";
+import { Contact } from "../mail/contact.entity.js";
+import { storeContacts } from "../mail/store-contacts.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseInput, refuseViewer, requireRoom } from "../refusals.js";
 import { lockRoundTable } from "../round-table/access.js";
@@ -71,8 +73,12 @@ export async function removeStaff(change: StructureChange, input: RemoveStaffInp
   const person = await findPerson(change, input.participationId);
   if (person.isSecretariat) await setSecretariat(change, person, false);
   const hadFunction = (await endFunctions(change, person)) || person.isSecretariat;
-  if (!(await tx.existsBy(Delegate, { participationId: person.id, withdrawnAt: IsNull() })))
+  if (!(await tx.existsBy(Delegate, { participationId: person.id, withdrawnAt: IsNull() }))) {
     await endAccess(change, [person]);
+    // Otherwise the next invitation to everybody without access would let the person in again.
+    if (await tx.existsBy(Contact, { participationId: person.id }))
+      await storeContacts(tx, change.codes, person.conferenceId, [{ participationId: person.id, address: null }]);
+  }
   if (hadFunction || consequences.signedOutPersonCount > 0)
     publishToAll(change, StaffRemovedEvent, { participationId: person.id });
   return tx.findOneByOrFail(Participation, { id: person.id });

@@ -77,7 +77,8 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
 
   @Field(() => Day, {
     nullable: true,
-    description: "The last day. Valid access codes and invitations that last until the present one follow it.",
+    description:
+      "The last day. Valid access codes and invitations that last until the evening of the present one follow it.",
   })
   endsOn?: string | null;
 
@@ -90,7 +91,7 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
   @Field(() => Int, {
     nullable: true,
     description:
-      "By how many days all sittings move. By default they follow the first day, unless the conference only becomes longer or shorter and they still fit.",
+      "By how many days the sittings move that have not taken place. By default they follow the first day, unless the conference only becomes longer or shorter and they still fit.",
   })
   moveSittingsByDays?: number | null;
 

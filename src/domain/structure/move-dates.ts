@@ -16,8 +16,9 @@ export async function moveDates(change: StructureChange, after: Dates, requested
   const hasNewDays = after.startsOn !== before.startsOn || after.endsOn !== before.endsOn;
   if (!hasNewDays && after.timeZone === before.timeZone && !requestedDays) return false;
   const sittings = await tx.findBy(Sitting, { conferenceId: id, startsAt: Not(IsNull()) });
-  const planned = sittings.flatMap(({ startsAt, isCancelled }) =>
-    isCancelled ? [] : dayOf(startsAt!, before.timeZone),
+  const held = await heldSittings(tx, id);
+  const planned = sittings.flatMap(({ id: sittingId, startsAt, isCancelled }) =>
+    isCancelled || held.has(sittingId) ? [] : dayOf(startsAt!, before.timeZone),
   );
   const days = requestedDays ?? daysToMove(before, after, planned);
   const times = sittings.flatMap(({ startsAt, endsAt }) => [startsAt!, endsAt ?? startsAt!]);
@@ -27,7 +28,8 @@ export async function moveDates(change: StructureChange, after: Dates, requested
       requestedDays === null ? "startsOn" : "moveSittingsByDays",
       "The sittings cannot move that far.",
     );
-  const move = (time: Date): Date => sameTimeLater(time, days, before.timeZone, after.timeZone);
+  const move = (time: Date, sitting: Sitting): Date =>
+    sameTimeLater(time, held.has(sitting.id) ? 0 : days, before.timeZone, after.timeZone);
   consequences.movedSittingCount = await moveSittings(tx, id, move);
   consequences.movedDayCount = consequences.movedSittingCount > 0 ? days : 0;
   consequences.outlyingSittingCount = planned.filter((day) => !isDuring(after, addDays(day, days))).length;
@@ -49,11 +51,23 @@ function daysToMove(before: Dates, after: Dates, planned: readonly string[]): nu
   return planned.every((day) => isDuring(after, day) || !isDuring(before, day)) ? 0 : days;
 }
 
+/** The sittings that have taken place, and so keep their day: somebody checked in or voted then, or a chair has closed them. */
+async function heldSittings(tx: EntityManager, conferenceId: string): Promise<Set<string>> {
+  const around = "BETWEEN n.starts_at - interval '2 hours' AND coalesce(n.ends_at, n.starts_at + interval '8 hours')";
+  const rows: { id: string }[] = await tx.query(
+    `SELECT n.id FROM sitting n JOIN round_table t ON t.id = n.round_table_id
+     WHERE n.conference_id = $1 AND (t.closed_at IS NOT NULL OR t.state <> 'SCHEDULED' AND n.starts_at < now() AND (
+       EXISTS (SELECT FROM ballot WHERE round_table_id = t.id AND opened_at ${around})
+       OR EXISTS (SELECT FROM seat s JOIN presence_record p ON p.seat_id = s.id WHERE s.round_table_id = t.id AND p.at ${around})))`,
+    [conferenceId],
+  );
+  return new Set(rows.map(({ id }) => id));
+}
+
 /**
- * A valid code that lasts until the last day, and for another day from now, follows that day. Days in the past count as
- * today, and two weeks always remain, so that a mistyped date locks nobody out. A code that outlasts the conference by
- * more than an invitation does is only prolonged, if it must. Expired codes stay so: replacing a lost badge does not
- * revoke them.
+ * The valid codes that last until $4 follow the last day, except those of hall screens. Days in the past count as today,
+ * and two weeks always remain, so that a mistyped date locks nobody out. A code that outlasts the conference by more than
+ * an invitation does is only prolonged, if it must. Expired codes stay so: replacing a lost badge does not revoke them.
  */
 const MOVE_CODES = `
   WITH days AS (SELECT greatest($2::date, now()::date) AS before, greatest($3::date, now()::date) AS after),
@@ -63,12 +77,16 @@ const MOVE_CODES = `
         THEN greatest(c.expires_at + (after - before) * interval '24 hours', least(c.expires_at, now() + interval '14 days'))
       ELSE greatest(c.expires_at, after + 31) END AS expires_at
     FROM days, participation p JOIN account a ON a.id = p.account_id JOIN access_code c ON c.account_id = a.id
-    WHERE p.conference_id = $1 AND ${VALID_CODE} AND c.expires_at >= greatest(before, now() + interval '1 day')
+    WHERE p.conference_id = $1 AND ${VALID_CODE} AND c.expires_at >= $4
+      AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id)
   )
   UPDATE access_code c SET expires_at = m.expires_at FROM moved m WHERE c.id = m.id AND c.expires_at <> m.expires_at`;
 
-/** Returns how many codes have changed. Those of hall screens last for less than a day, and so never do. */
+/** Returns how many codes have changed: those that last until the evening of the last day or, after it, for another day. */
 async function moveAccessCodes(tx: EntityManager, before: Conference, { endsOn }: Dates): Promise<number> {
-  const [, count]: [unknown, number] = await tx.query(MOVE_CODES, [before.id, before.endsOn, endsOn]);
+  const [{ now }]: [{ now: Date }] = await tx.query("SELECT now()");
+  const evening = sameTimeLater(new Date(`${before.endsOn}T18:00:00Z`), 0, "UTC", before.timeZone);
+  const until = dayOf(now, before.timeZone) > before.endsOn ? new Date(now.getTime() + DAY) : evening;
+  const [, count]: [unknown, number] = await tx.query(MOVE_CODES, [before.id, before.endsOn, endsOn, until]);
   return count;
 }

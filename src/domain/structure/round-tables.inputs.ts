@@ -64,7 +64,7 @@ export class ChangeRoundTableInput {
 export class RemoveRoundTableInput extends RetryableInput {
   @Field(() => ID, {
     description:
-      "The round table. It must be SCHEDULED or CANCELLED, and never have had a text, a check-in or a chair on record.",
+      "The round table. It must be SCHEDULED or CANCELLED, and never have had a text, a check-in or a hall screen.",
   })
   roundTableId!: string;
 }

@@ -57,7 +57,7 @@ export class StaffMutations {
 
   @mutation(
     RemoveStaff,
-    `Ends all functions of a person and, unless they belong to a delegation, their access. Records keep their name. ${FOR_SECRETARIAT}`,
+    `Ends all functions of a person and, unless they belong to a delegation, their access and their e-mail address. Records keep their name. ${FOR_SECRETARIAT}`,
   )
   async removeStaff(@input(RemoveStaffInput) input: RemoveStaffInput, @currentViewer viewer: Viewer) {
     return this.structure.change(

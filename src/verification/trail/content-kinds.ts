@@ -32,11 +32,11 @@ export const CONTENT_KINDS: readonly ContentKind[] = [
   {
     ...STRUCTURE,
     kind: "conference",
-    covers: "the titles, dates, languages, rules and regions",
+    covers: "the code, titles, dates, languages, rules and regions",
     table: "conference",
     condition: "x.id = $1",
     values: `x.series_id, x.number, x.title, x.title_translations, x.theme, x.city, x.starts_on, x.ends_on, x.time_zone,
-      x.working_languages, x.rule_set_id,
+      x.working_languages, x.rule_set_id, x.requires_credentials, (SELECT code FROM series WHERE id = x.series_id),
       ARRAY(SELECT jsonb_build_array(id, code, names) FROM region WHERE conference_id = x.id ORDER BY id)`,
   },
   {

@@ -8,8 +8,8 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
   series: { proved: "id code", unread: "title" },
   conference: {
     proved: `id series_id number title title_translations conclusions_title theme city starts_on ends_on time_zone
-      working_languages rule_set_id`,
-    unread: `state officials_attended countries_attended is_demo programme_version requires_credentials dates_changed_at
+      working_languages rule_set_id requires_credentials`,
+    unread: `state officials_attended countries_attended is_demo programme_version dates_changed_at
       is_structure_audited`,
   },
   emblem: {},

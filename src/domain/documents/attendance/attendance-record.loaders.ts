@@ -19,7 +19,7 @@ export async function loadAttendanceRecord(context: Context, roundTableId: strin
 /** A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then. */
 const RECORDED_SEATS = `
   SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
-    is_counted AS "isCounted", CASE WHEN NOT is_counted THEN s.began_at END AS "beganAt",
+    is_counted AS "isCounted", CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
     CASE WHEN s.ended_at < closes_at THEN s.ended_at END AS "endedAt", ${PRESENT_SEAT} AS "isPresent",
     (SELECT min(p.at) FROM seat o JOIN presence_record p ON p.seat_id = o.id AND p.number = 1
      WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id AND (is_counted OR o.id = s.id)) AS "firstCheckedInAt"
@@ -28,8 +28,9 @@ const RECORDED_SEATS = `
     SELECT CASE WHEN t.state = 'CLOSED' THEN coalesce(t.closed_at, '-infinity') ELSE 'infinity' END AS closes_at) c
   CROSS JOIN LATERAL (SELECT coalesce(min(opened_at), c.closes_at) AS counts_at FROM ballot WHERE round_table_id = t.id) m
   JOIN seat s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
-  CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AS is_counted) k
-  WHERE t.id = ANY($1) AND coalesce(s.ended_at > counts_at, true) AND (is_counted OR s.began_at < closes_at)
+  CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AND coalesce(s.ended_at > counts_at, true) AS is_counted) k
+  WHERE t.id = ANY($1) AND coalesce(s.began_at < closes_at, true)
+    AND (coalesce(s.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = s.id))
   ORDER BY d.position, s.began_at NULLS FIRST`;
 
 async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<RecordedSeat[][]> {

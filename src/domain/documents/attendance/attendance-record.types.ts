@@ -13,10 +13,15 @@ export class RecordedSeat {
   delegationId!: string;
   delegationKind!: DelegationKind;
 
-  @Field(() => Boolean, { description: "False if the seat began after the moment at which the record counts." })
+  @Field(() => Boolean, {
+    description: "False if the seat began after the moment at which the record counts, or ended before it.",
+  })
   isCounted!: boolean;
 
-  @Field(() => Date, { nullable: true, description: "When the seat began; null if it is counted." })
+  @Field(() => Date, {
+    nullable: true,
+    description: "When the seat began; null if that was before the moment of the count.",
+  })
   beganAt!: Date | null;
 
   @Field(() => Date, {
@@ -50,7 +55,8 @@ export class AttendanceRecord {
   attendedCount!: number;
 
   @Field(() => [RecordedSeat], {
-    description: "The counted seats and those that began later, in the order of the delegations.",
+    description:
+      "The counted seats, those that began later, and earlier ones with a check-in, in the order of the delegations.",
   })
   seats!: RecordedSeat[];
 }
