@@ -8,6 +8,7 @@ import { shareable } from "../../platform/graphql/sharing.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { amendmentById } from "../recommendation/amendments/amendment.loaders.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
+import { RuleSet } from "../conference/rule-set.entity.js";
 import { QuorumMeasure } from "../conference/rule-set.enums.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -108,6 +109,14 @@ export class BallotResolver {
   @FieldResolver(() => Int, { description: "The version number of the text that is voted on." })
   version(@Root() ballot: Ballot): number {
     return ballot.versionNumber;
+  }
+
+  @shareable
+  @FieldResolver(() => RuleSet, {
+    description: "The rules that apply to it: those of the conference when the first round on its question was opened.",
+  })
+  async ruleSet(@Root() ballot: Ballot, @Ctx() context: Context): Promise<RuleSet> {
+    return (await context.load(ruleSetById, ballot.ruleSetId))!;
   }
 
   @shareable
