@@ -23,14 +23,13 @@ export function useLoadedLanguages(
   part: Part = "hall",
 ): readonly HallLanguage[] | null {
   const [languages, setLanguages] = useState<readonly HallLanguage[] | null>(null);
-  const wanted = [...new Set([language(), ...(working ?? []).map((one) => one.toLowerCase() as Language)])].join(" ");
+  const wanted = working && [...new Set([language(), ...working.map((one) => one.toLowerCase())])].join(" ");
   useEffect(() => {
-    if (!working) return;
+    if (!wanted) return;
     let isWanted = true;
     const loading = (wanted.split(" ") as Language[]).map((one) => loadLanguage(one, part));
     void Promise.all(loading).then((loaded) => isWanted && setLanguages(loaded));
     return () => void (isWanted = false);
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- `wanted` contains everything from `working`
   }, [wanted, part]);
   return languages;
 }
