@@ -117,6 +117,11 @@ export class RoundTableFeed {
     reloadEndedStores();
   }
 
+  /** Loads the round table and all queries of the page again after these events. */
+  reloadAfter(changedBy: (event: RoundTableEvent) => boolean): void {
+    this.onEvent((event) => changedBy(event) && this.store.invalidate());
+  }
+
   /** Loads a part of the main query again after the events that change it, until the feed stops. */
   queryAfter<Variables extends AnyVariables>(
     changedBy: (event: RoundTableEvent) => boolean,

@@ -13,12 +13,18 @@ const changesTitles = (event: RoundTableEvent): boolean =>
   "hasNewTitle" in event ? event.hasNewTitle : /^(RecommendationReceived|TranslationFiled)Event/.test(event.__typename);
 const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
 const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
+const changesStructure = ofType(/^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff)ChangedEvent/);
+
+interface FeedOptions extends VoteDetails {
+  /** For a page that hundreds have open. It must itself query what a change of the structure concerns. */
+  readonly queriesStructure?: boolean;
+}
 
 /** Follows a round table while the component is mounted. Returns null on the first render. */
 export function useRoundTableFeed(
   document: RoundTableDocument,
   id: string,
-  { withOutlook = false, withVoters = false }: VoteDetails = {},
+  { withOutlook = false, withVoters = false, queriesStructure }: FeedOptions = {},
   transport?: Subscribe<DocumentNode>,
 ): RoundTableFeed | null {
   const { api } = useApp();
@@ -26,16 +32,17 @@ export function useRoundTableFeed(
   useEffect(() => {
     const made = new RoundTableFeed(api, document, id, { withOutlook, withVoters }, transport);
     made.queryAfter(changesTitles, TextTitlesDocument, { id, locale: locale() });
+    if (!queriesStructure) made.reloadAfter(changesStructure);
     setFeed(made);
     return () => made.stop();
-  }, [api, document, id, withOutlook, withVoters, transport]);
+  }, [api, document, id, withOutlook, withVoters, queriesStructure, transport]);
   return feed;
 }
 
 /** The same for the screens in the room, which also follow which breakout, text or presentation is shown. */
-export function useRoomFeed(document: RoundTableDocument, id: string, details?: VoteDetails): RoundTableFeed | null {
+export function useRoomFeed(document: RoundTableDocument, id: string, options?: FeedOptions): RoundTableFeed | null {
   const { urql } = useApp().api;
-  const feed = useRoundTableFeed(document, id, details);
+  const feed = useRoundTableFeed(document, id, options);
   // An ordinary effect could run after the first event.
   useLayoutEffect(() => {
     if (!feed) return;

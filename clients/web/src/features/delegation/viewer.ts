@@ -35,12 +35,13 @@ export function viewerIn({ roundTable, viewer }: DelegateRoundTableQuery): Viewe
 export const maySpeakForDelegation = (viewer: Viewer): boolean =>
   viewer.delegation.kind === "MEMBER" && viewer.function !== "ADVISER";
 
-/** Returns the message that explains why this person may not vote at this round table at all; null if they may. */
-export function whyPersonMayNotVote({ delegation, roundTable, isPresiding, ...viewer }: Viewer): Key | null {
+/** Returns the message that explains why this person may not vote here at all, or in this ballot; null if they may. */
+export function whyPersonMayNotVote(viewer: Viewer, ballot?: Ballot): Key | null {
+  const { delegation, roundTable, isPresiding } = viewer;
+  const { mayCast } = (ballot ?? roundTable.conference).ruleSet;
   if (isPresiding) return "delegate.why.PRESIDING";
   if (delegation.kind !== "MEMBER") return "delegate.why.OBSERVER";
-  if (viewer.function && !roundTable.conference.ruleSet.mayCast.includes(viewer.function))
-    return "delegate.why.FUNCTION";
+  if (viewer.function && !mayCast.includes(viewer.function)) return "delegate.why.FUNCTION";
   return null;
 }
 
@@ -57,7 +58,7 @@ export function whyDelegationMayNotVote({ delegation }: Viewer): Key | null {
  * reasons come first.
  */
 export function whyNotVotingNow(viewer: Viewer, ballot: Ballot): Key | null {
-  const lasting = whyPersonMayNotVote(viewer);
+  const lasting = whyPersonMayNotVote(viewer, ballot);
   if (lasting) return lasting;
   if (!ballot.isEligible) return whyDelegationMayNotVote(viewer) ?? "delegate.why.NOT_ELIGIBLE";
   if (viewer.roundTable.state !== "OPEN") return "delegate.why.NOT_IN_SESSION";
@@ -79,7 +80,7 @@ export const isItsTurn = ({ mode, calledDelegations }: Ballot, delegationId: str
  * to the close counts even if the chair has stopped it.
  */
 export function mayChangeVote(viewer: Viewer, ballot: Ballot): boolean {
-  const { allowsVoteChange, changeUntil, headMayOverride } = viewer.roundTable.conference.ruleSet;
+  const { allowsVoteChange, changeUntil, headMayOverride } = ballot.ruleSet;
   if (ballot.mode === "SECRET" || ballot.mode === "CONSENSUS" || !isTakingVotes(ballot)) return false;
   if (!isItsTurn(ballot, viewer.delegation.id)) return false;
   const isLocked = ballot.lockingAt !== null;
@@ -88,8 +89,8 @@ export function mayChangeVote(viewer: Viewer, ballot: Ballot): boolean {
 }
 
 /** Returns the message that says, before the vote, whether it can be changed later. */
-export function voteChangeMessage(viewer: Viewer, { mode }: Pick<Ballot, "mode">): Key {
-  const { allowsVoteChange, changeUntil } = viewer.roundTable.conference.ruleSet;
+export function voteChangeMessage({ mode, ruleSet }: Ballot): Key {
+  const { allowsVoteChange, changeUntil } = ruleSet;
   if (mode === "SECRET" || !allowsVoteChange) return "delegate.ballot.final";
   if (mode === "ROLL_CALL") return "delegate.ballot.untilNextCall";
   return changeUntil === "LOCK" ? "delegate.ballot.untilLock" : "delegate.ballot.untilClose";

@@ -96,7 +96,7 @@ function useCandidates(delegationIds: readonly string[]): { id: string; name: st
   });
   return (data?.roundTable?.seats ?? []).flatMap(({ delegation: { id, delegates } }) =>
     delegates
-      .filter(({ withdrawnAt }) => withdrawnAt === null && delegationIds.includes(id))
+      .filter(({ withdrawnAt }) => withdrawnAt === null && delegationIds.includes(id) && seats.has(id))
       .map(({ participation }) => ({
         id: participation.id,
         name: t("group.candidate", { person: participation.displayName, name: nameOf(seats.get(id)!.delegation) }),

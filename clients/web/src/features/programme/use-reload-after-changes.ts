@@ -3,10 +3,13 @@ import { resumeConference } from "../../../../sdk/live.js";
 import { ConferenceChangesDocument, ConferenceCursorsDocument } from "../../api/generated/programme.js";
 import type { ConferenceChangesSubscription, RoundTableEventKind } from "../../api/generated/types.js";
 import { useApp } from "../../parts/app-context.js";
+import { queryServer } from "../../live/repeated-queries.js";
 import { LONG_SPREAD } from "../../live/round-table-feed.js";
 
 /** How often a page is loaded again while it cannot follow events, in milliseconds. */
 const WITHOUT_EVENTS = 60_000;
+/** How often a person without a round table asks for the cursors, which tell of a new seat. In milliseconds. */
+const WITHOUT_SEAT = 10_000;
 
 /** These bring the new state of their round table to the cache, and change nothing else. */
 const COMPLETE = /^RoundTable(Opened|OpeningUndone|Suspended|Resumed|Closed)Event$/;
@@ -17,6 +20,12 @@ export const PROGRAMME_KINDS: readonly RoundTableEventKind[] = [
   "AGENDA_CHANGED",
   "ROUND_TABLE_CANCELLED",
   "ADMISSION_GRANTED",
+  "CONFERENCE_CHANGED",
+  "DELEGATION_CHANGED",
+  "ROUND_TABLES_CHANGED",
+  "ROUND_TABLE_CHANGED",
+  "ROUND_TABLE_REOPENED",
+  "SEATS_CHANGED",
 ];
 
 export interface ReloadOptions {
@@ -39,6 +48,8 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
   latest.current = { conference, reload };
   const conferenceId = conference?.id;
   const admissions = conference?.liveCursors.length ?? 0;
+  // Somebody who moves from their only round table to another has as many admissions as before, but no subscription.
+  const [revocations, setRevocations] = useState(0);
   useEffect(() => {
     if (admissions === 0) return;
     setEnded(false);
@@ -61,9 +72,14 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
       if (reason === "STOPPED") return;
       setEnded(true);
       setDue(true);
+      if (reason !== "REVOKED") return;
+      void queryServer(urql, ConferenceCursorsDocument, { id: conferenceId! }).then(() =>
+        setRevocations((count) => count + 1),
+      );
     });
     return () => live.stop();
-  }, [urql, subscribe, conferenceId, kinds, admissions]);
+  }, [urql, subscribe, conferenceId, kinds, admissions, revocations]);
+  useFirstAdmission(admissions === 0 ? conferenceId : undefined, setDue);
   // urql ignores a query that is already running, and its response may be older than the event.
   useEffect(() => {
     if (!isDue || isLoading) return;
@@ -82,4 +98,18 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
     const timer = setInterval(() => document.hidden || setDue(true), every);
     return () => clearInterval(timer);
   }, [every]);
+}
+
+/** Asks the server until a round table admits the person. Does nothing without an id. */
+function useFirstAdmission(id: string | undefined, setDue: (isDue: boolean) => void): void {
+  const { urql } = useApp().api;
+  useEffect(() => {
+    if (!id) return;
+    const ask = async (): Promise<void> => {
+      const { data } = await queryServer(urql, ConferenceCursorsDocument, { id });
+      if (data?.conference?.liveCursors.length) setDue(true);
+    };
+    const timer = setInterval(() => document.hidden || void ask(), WITHOUT_SEAT);
+    return () => clearInterval(timer);
+  }, [urql, id, setDue]);
 }

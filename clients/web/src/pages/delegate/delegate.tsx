@@ -1,6 +1,6 @@
 import "./delegate.css";
+import { Link } from "wouter";
 import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
-import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { NoticesButton } from "../../features/notices/lazy-notices.js";
@@ -11,12 +11,13 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
+import { useDelegateFeed } from "./use-delegate-feed.js";
 
 /**
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
  */
 export default function Delegate({ id, textId }: { readonly id: string; readonly textId?: string }) {
-  const feed = useRoomFeed(DelegateRoundTableDocument, id);
+  const feed = useDelegateFeed(id);
   return (
     feed && (
       <FeedProvider value={feed}>
@@ -27,7 +28,7 @@ export default function Delegate({ id, textId }: { readonly id: string; readonly
 }
 
 function LoadedPage({ textId }: { readonly textId: string | undefined }) {
-  const { error, phase } = useFeedState();
+  const { error, phase, ended } = useFeedState();
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
   return (
@@ -41,7 +42,9 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
             />
           )}
         </StatusStrip>
-        {viewer ? (
+        {viewer && (ended === "REVOKED" || ended === "NOT_FOUND") ? (
+          <SeatEnded />
+        ) : viewer ? (
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (
           <main className="page">
@@ -54,5 +57,19 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
         )}
       </div>
     </TimesProvider>
+  );
+}
+
+function SeatEnded() {
+  return (
+    <main className="page">
+      <div className="placeholder">
+        <h1>{t("delegate.seat.ended")}</h1>
+        <p>{t("delegate.seat.endedWords")}</p>
+        <Link className="button is-main" href="/">
+          {t("page.toLobby")}
+        </Link>
+      </div>
+    </main>
   );
 }

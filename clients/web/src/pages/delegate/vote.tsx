@@ -68,7 +68,7 @@ export function Vote({ ballot, viewer }: { readonly ballot: Ballot; readonly vie
   return (
     <>
       {ballot.disclosure && <DisclosureRules {...ballot.disclosure} />}
-      <VotingForm ballot={ballot} voting={voting} hint={t(voteChangeMessage(viewer, ballot))} />
+      <VotingForm ballot={ballot} voting={voting} hint={t(voteChangeMessage(ballot))} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
-import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
-import type { BallotMode, TallyVisibility } from "../../api/generated/types.js";
+import { FacilitatorBallotRulesDocument, FacilitatorTextDocument } from "../../api/generated/facilitator.js";
+import type { BallotMode, ChairRulesFragment as RuleSet, TallyVisibility } from "../../api/generated/types.js";
 import { useApp } from "../../parts/app-context.js";
 import { enumLabel } from "../../parts/action.js";
 import { isStandardMajority, majorityLabel } from "../../parts/ballot/majority-label.js";
@@ -10,13 +10,22 @@ import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { Icon } from "../../parts/icon.js";
 import type { TextDetails } from "../../features/chair/types.js";
 
-type BodyRules = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["bodies"][number];
-type MajorityRule = ReturnType<typeof useRoundTable>["roundTable"]["conference"]["ruleSet"]["majorities"][number];
+type BodyRules = RuleSet["bodies"][number];
+type MajorityRule = RuleSet["majorities"][number];
 
 /** Minutes until the ballot closes automatically, or "none" if the chair closes it. */
 const DEADLINES = ["none", "1", "2", "3", "5", "10", "15"];
 
 const VISIBILITIES: readonly TallyVisibility[] = ["LIVE", "TURNOUT", "HIDDEN"];
+
+/** Returns the rules for a ballot. A further round keeps those of the one before; undefined while they are loaded. */
+export function useRuleSet(previous: TextDetails["ballots"][number] | undefined): RuleSet | undefined {
+  const { ruleSet } = useRoundTable().roundTable.conference;
+  const isCurrent = !previous || previous.ruleSet.id === ruleSet.id;
+  const variables = { id: previous?.id ?? "" };
+  const [{ data }] = useQuery({ query: FacilitatorBallotRulesDocument, variables, pause: isCurrent });
+  return isCurrent ? ruleSet : data?.ballot?.ruleSet;
+}
 
 /** Returns the majority that the rules prescribe for a vote on the text or an amendment. */
 export function majorityFor(amendmentId: string | null, rules: BodyRules | undefined): string {
@@ -32,6 +41,7 @@ interface TermsProps {
     readonly tallyVisibility: TallyVisibility;
   };
   readonly rules: BodyRules | undefined;
+  readonly ruleSet: RuleSet;
   readonly isAnotherRound: boolean;
   readonly onMode: (mode: BallotMode) => void;
   readonly onMajority: (majority: string) => void;
@@ -40,7 +50,8 @@ interface TermsProps {
 }
 
 /** The fields for a vote in another way than usual. */
-export function Terms({ terms, rules, isAnotherRound, onMode, onMajority, onVisibility, children }: TermsProps) {
+export function Terms(props: TermsProps) {
+  const { terms, rules, ruleSet, isAnotherRound, onMode, onMajority, onVisibility, children } = props;
   const { mode, majority, tallyVisibility } = terms;
   const majorities = isAnotherRound ? [majority] : (rules?.majorities ?? [majority]);
   return (
@@ -58,6 +69,7 @@ export function Terms({ terms, rules, isAnotherRound, onMode, onMajority, onVisi
           kind="majority"
           value={majority}
           of={majorities.filter((one) => one !== "CONSENSUS")}
+          majorities={ruleSet.majorities}
           onChoose={onMajority}
         />
       )}
@@ -94,11 +106,11 @@ interface ChoiceProps {
   readonly kind: string;
   readonly value: string;
   readonly of: readonly string[];
+  readonly majorities?: readonly MajorityRule[];
   readonly onChoose: (value: string) => void;
 }
 
-function Choice({ label, kind, value, of, onChoose }: ChoiceProps) {
-  const { majorities } = useRoundTable().roundTable.conference.ruleSet;
+function Choice({ label, kind, value, of, majorities = [], onChoose }: ChoiceProps) {
   const labelOf = (one: string): string =>
     kind === "majority"
       ? majorityLabel(
@@ -129,6 +141,7 @@ function majoritySentence(majority: MajorityRule, members: number, isMotion = fa
 
 interface ApplicableRulesProps {
   readonly text: TextDetails;
+  readonly ruleSet: RuleSet;
   readonly mode: BallotMode;
   readonly majority: string;
   readonly visibility: TallyVisibility;
@@ -144,7 +157,7 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
   const text = useCurrentText(shown);
   const { roundTable } = useRoundTable();
   const { quorum, seats } = roundTable;
-  const { ruleSet } = roundTable.conference;
+  const { ruleSet } = rest;
   const rule = ruleSet.majorities.find(({ name }) => name === majority);
   const entitled = seats.filter(({ delegation }) => delegation.mayVote);
   const present = entitled.filter(({ isPresent }) => isPresent).length;

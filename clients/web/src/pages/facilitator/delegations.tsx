@@ -51,7 +51,7 @@ export function Delegations({ roundTable }: { readonly roundTable: RoundTable })
   );
 }
 
-function rowsOf({ seats, conference }: RoundTable, ballot: Ballot | null): Row[] {
+function rowsOf({ seats }: RoundTable, ballot: Ballot | null): Row[] {
   const eligible = new Map(ballot?.eligibleDelegations.map((entry) => [entry.delegation.id, entry]));
   const called =
     ballot?.mode === "ROLL_CALL" && ballot.state === "OPEN"
@@ -69,7 +69,7 @@ function rowsOf({ seats, conference }: RoundTable, ballot: Ballot | null): Row[]
       isPresent,
       isEligible: entry !== undefined,
       isAwaited: entry?.hasVoted === false && isPresent,
-      isLate: takesVotes && !entry && isPresent && delegation.mayVote && conference.ruleSet.allowsLateAdmission,
+      isLate: takesVotes && !entry && isPresent && delegation.mayVote && ballot.ruleSet.allowsLateAdmission,
       isCalled: delegation.id === called,
       note: noteFor(delegation, ballot, entry !== undefined),
       mayBeRecorded: takesVotes && isByName && entry?.hasVoted === false,

@@ -35,7 +35,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
   const [chosen, choose] = useState<readonly string[]>([]);
   const [movedById, setMover] = useState<string | null>(null);
   const [isChanging, change] = useState(false);
-  const { rules, terms, setters, deadline } = useTerms(kind);
+  const { ruleSet, rules, terms, setters, deadline } = useTerms(kind);
   const { mode, majority, tallyVisibility } = terms;
   // The same key opens the same motion again only if the same values were chosen.
   const [keys] = useState(() => new Map<string, string>());
@@ -84,11 +84,12 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
         <Mover id={movedById} onChoose={setMover} />
         {kind === "SEPARATE_VOTE" && <ParagraphChoice textId={text.id} chosen={chosen} onChoose={choose} />}
         {isChanging && (
-          <Terms terms={terms} rules={rules} isAnotherRound={false} {...setters}>
+          <Terms terms={terms} rules={rules} ruleSet={ruleSet} isAnotherRound={false} {...setters}>
             {hasDeadline(mode) && <Deadlines minutes={deadline.minutes} onChoose={deadline.choose} />}
           </Terms>
         )}
         <ApplicableRules
+          ruleSet={ruleSet}
           text={text}
           mode={mode}
           majority={majority}
@@ -107,14 +108,15 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
 /** How the delegations decide. The majority follows the kind of motion, as on the server, until the chair chooses one. */
 function useTerms(kind: MotionKind) {
   const { roundTable } = useRoundTable();
-  const rules = roundTable.conference.ruleSet.bodies.find((one) => one.kind === roundTable.kind);
-  const [mode, onMode] = useState<BallotMode>(rules?.mode ?? "RECORDED");
+  const { ruleSet } = roundTable.conference;
+  const rules = ruleSet.bodies.find((one) => one.kind === roundTable.kind);
+  const [mode = rules?.mode ?? "RECORDED", onMode] = useState<BallotMode>();
   const [chosen, onMajority] = useState<string | null>(null);
-  const [tallyVisibility, onVisibility] = useState<TallyVisibility>(rules?.tallyVisibility ?? "TURNOUT");
+  const [tallyVisibility = rules?.tallyVisibility ?? "TURNOUT", onVisibility] = useState<TallyVisibility>();
   const isSimple = kind === "NO_ACTION" && rules?.majorities.includes("SIMPLE");
   const majority = chosen ?? (isSimple ? "SIMPLE" : majorityFor(null, rules));
   const setters = { onMode, onMajority, onVisibility };
-  return { rules, terms: { mode, majority, tallyVisibility }, setters, deadline: useDeadline() };
+  return { ruleSet, rules, terms: { mode, majority, tallyVisibility }, setters, deadline: useDeadline() };
 }
 
 function Kinds(props: {

@@ -20,6 +20,7 @@ import {
   termsOf,
   useCurrentText,
   useDeadline,
+  useRuleSet,
 } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 
@@ -42,13 +43,16 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const [hasOpened] = useState(trackOpenings);
   const [isChanging, change] = useState(false);
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
-  const rules = roundTable.conference.ruleSet.bodies.find(({ kind }) => kind === roundTable.kind);
-  const [mode, setMode] = useState<BallotMode>(initialMode ?? rules?.mode ?? "RECORDED");
   const repeated = ballotToRepeat(text, amendmentId);
   // A vote without a quorum is held again, but not as another round.
   const previous = repeated?.allowsAnotherRound ? repeated : undefined;
-  const [majority, setMajority] = useState(() => previous?.majorityRule?.name ?? majorityFor(amendmentId, rules));
-  const [tallyVisibility, setVisibility] = useState<TallyVisibility>(rules?.tallyVisibility ?? "TURNOUT");
+  const ownRuleSet = useRuleSet(previous);
+  const ruleSet = ownRuleSet ?? roundTable.conference.ruleSet;
+  const rules = ruleSet.bodies.find(({ kind }) => kind === roundTable.kind);
+  // What the chair has not chosen follows the rules, which can change while the dialog is open.
+  const [mode = rules?.mode ?? "RECORDED", setMode] = useState(initialMode);
+  const [majority = previous?.majorityRule?.name ?? majorityFor(amendmentId, rules), setMajority] = useState<string>();
+  const [tallyVisibility = rules?.tallyVisibility ?? "TURNOUT", setVisibility] = useState<TallyVisibility>();
   const deadline = useDeadline();
   const [question, setQuestion] = useState("");
   const [key, setKey] = useState(idempotencyKey);
@@ -82,7 +86,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
-          <button type="submit" form="opening" className="button is-main" disabled={open.isBusy}>
+          <button type="submit" form="opening" className="button is-main" disabled={open.isBusy || !ownRuleSet}>
             {t(`opening.open.${mode}`)}
           </button>
         </>
@@ -98,6 +102,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
           <Terms
             terms={{ mode, majority, tallyVisibility }}
             rules={rules}
+            ruleSet={ruleSet}
             isAnotherRound={previous !== undefined}
             onMode={setMode}
             onMajority={setMajority}
@@ -113,6 +118,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
         )}
         <ApplicableRules
           text={text}
+          ruleSet={ruleSet}
           mode={mode}
           majority={majority}
           visibility={tallyVisibility}

@@ -1,6 +1,9 @@
+import { HallVotersDocument } from "../../api/generated/hall.js";
+import type { DelegationNameFragment } from "../../api/generated/types.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { nameOf, sortByName } from "../../parts/names.js";
-import { t } from "../../messages/messages.js";
+import { useQuery } from "../../parts/use-query.js";
+import { locale, t } from "../../messages/messages.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot } from "./scene.js";
 
@@ -24,16 +27,17 @@ interface SeatsProps {
  */
 export function Seats({ ballot, roundTable }: SeatsProps) {
   const voters = votersOf(ballot);
+  const places = usePlaces(ballot, roundTable);
   const isDeclared = ballot.declaredAt !== null;
   const hasMarks = isDeclared || showsWhoVoted(ballot);
   return (
     <ul className="hall-seats" data-declared={isDeclared || undefined}>
-      {sortByName(membersOf(roundTable), ({ delegation }) => delegation).map(({ id, isPresent, delegation }) => {
+      {sortByName(places, ({ delegation }) => delegation).map(({ isPresent, delegation }) => {
         const voter = voters.get(delegation.id);
         const mark = voter?.vote?.choice ?? (voter?.hasVoted && !isDeclared ? "voted" : "none");
         const isOut = mark === "none" && !(isPresent && voter);
         return (
-          <li key={id} data-absent={isOut || undefined} data-mark={mark}>
+          <li key={delegation.id} data-absent={isOut || undefined} data-mark={mark}>
             {hasMarks && (isOut && !isDeclared ? <i className="mark" /> : <Mark kind={mark} />)}
             <bdi>{nameOf(delegation)}</bdi>
             {hasMarks && <span className="unseen"> {t(`choice.${mark}`)}</span>}
@@ -42,6 +46,21 @@ export function Seats({ ballot, roundTable }: SeatsProps) {
       })}
     </ul>
   );
+}
+
+interface Place {
+  readonly delegation: DelegationNameFragment;
+  readonly isPresent?: boolean;
+}
+
+/** Returns the members with a seat, and the voters of the ballot whose seat has ended since. */
+function usePlaces({ id, eligibleDelegations }: HallBallot, roundTable: HallRoundTable): Place[] {
+  const seats = membersOf(roundTable);
+  const hasLeft = (voter: { readonly delegation: { readonly id: string } }): boolean =>
+    !seats.some(({ delegation }) => delegation.id === voter.delegation.id);
+  const pause = !eligibleDelegations.some(hasLeft);
+  const [{ data }] = useQuery({ query: HallVotersDocument, variables: { id, locale: locale() }, pause });
+  return [...seats, ...(data?.ballot?.eligibleDelegations.filter(hasLeft) ?? [])];
 }
 
 /** If there are too many delegations to name them all, and the API tells the hall their votes: each by its country code. */

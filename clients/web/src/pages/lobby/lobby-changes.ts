@@ -19,6 +19,12 @@ const KINDS: ReloadOptions["kinds"] = [
   "ADMISSION_ENDED",
   "CREDENTIALS_OFFICER_APPOINTED",
   "CREDENTIALS_OFFICER_DISMISSED",
+  "CONFERENCE_CHANGED",
+  "CONFERENCE_REOPENED",
+  "DELEGATION_CHANGED",
+  "ROUND_TABLES_CHANGED",
+  "SEATS_CHANGED",
+  "STAFF_CHANGED",
 ];
 
 /** No event tells that the own admission has ended: its round table just falls silent. In milliseconds. */

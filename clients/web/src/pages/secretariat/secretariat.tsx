@@ -1,6 +1,7 @@
 import "./secretariat.css";
-import { lazy, type ReactNode, Suspense, useEffect } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
 import { SecretariatConferenceDocument, SecretariatViewerDocument } from "../../api/generated/secretariat.js";
+import type { SecretariatConferenceQuery } from "../../api/generated/types.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
@@ -8,14 +9,15 @@ import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { t, withMessages } from "../../messages/messages.js";
-import { Delegations } from "./delegations/delegations.js";
 import { Overview } from "./overview/overview.js";
+import { StructureVersion } from "./parts/structure-version.js";
 import { SetUp } from "./set-up/set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
 const Badges = lazy(async () => ({ default: (await import("./badges/badges.js")).Badges }));
 const ConferenceFile = lazy(() => withMessages("conference", import("./new-conference/conference-file.js")));
+const Delegations = lazy(async () => ({ default: (await import("./delegations/delegations.js")).Delegations }));
 const Enrolment = lazy(() => import("./enrolment/enrolment.js"));
 const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
@@ -34,6 +36,7 @@ const ApiTokens = lazy(() => withMessages("tokens", import("./api-tokens/api-tok
 const Mail = lazy(() => withMessages("mail", import("./mail/mail.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("./webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("./new-conference/new-conference.js")));
+const StructureChanges = lazy(() => import("./parts/structure-changes.js"));
 
 /** The pages that are shown here. features/frame/desk-pages.ts puts them into the groups of the navigation. */
 const PAGES = [
@@ -119,7 +122,7 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
   if (!isSecretariat && !isCredentialsOfficer && !viewer.isAdmin)
     return <MissingPage isLoading={false} error={undefined} reason="desk.notForYou" />;
   return (
-    <TimesProvider conference={conference}>
+    <Following conference={conference} page={current}>
       <Layout>
         <ErrorBoundary key={current}>
           <Suspense fallback={<PageLoading />}>
@@ -144,6 +147,29 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
           </Suspense>
         </ErrorBoundary>
       </Layout>
+    </Following>
+  );
+}
+
+interface FollowingProps {
+  readonly conference: NonNullable<SecretariatConferenceQuery["conference"]>;
+  readonly page: Page;
+  readonly children: ReactNode;
+}
+
+/** Everything inside shows the times of the conference, and follows the changes of its structure. */
+function Following({ conference, page, children }: FollowingProps) {
+  const [version, setVersion] = useState(0);
+  return (
+    <TimesProvider conference={conference}>
+      <StructureVersion value={version}>{children}</StructureVersion>
+      {conference.myParticipation && (
+        <ErrorBoundary>
+          <Suspense>
+            <StructureChanges conference={conference} page={page} onChange={() => setVersion((last) => last + 1)} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
     </TimesProvider>
   );
 }

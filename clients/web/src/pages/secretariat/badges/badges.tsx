@@ -159,6 +159,7 @@ export function useDescribedPeople(conferenceId: string) {
   const [{ data, error }, refetch] = useQuery({
     query: SecretariatBadgeNamesDocument,
     variables: { id: conferenceId },
+    requestPolicy: "cache-and-network",
   });
   const names = data?.conference ?? null;
   const described = useMemo(

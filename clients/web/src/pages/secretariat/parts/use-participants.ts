@@ -1,4 +1,4 @@
-import { useMemo } from "react";
+import { use, useEffect, useMemo, useRef } from "react";
 import { CombinedError } from "urql";
 import { SecretariatParticipantsDocument } from "../../../api/generated/secretariat.js";
 import type {
@@ -9,6 +9,7 @@ import { ask, Store } from "../../../live/stores.js";
 import { t } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
 import { useStore } from "../../../parts/use-store.js";
+import { StructureVersion } from "./structure-version.js";
 
 type Page = NonNullable<NonNullable<SecretariatParticipantsQuery["conference"]>["participants"]>;
 export type Participant = Page["edges"][number]["node"];
@@ -40,6 +41,9 @@ export function useParticipants(conferenceId: string): Participants {
     };
     return new Store({ load });
   }, [urql, conferenceId]);
+  const version = use(StructureVersion);
+  const firstVersion = useRef(version);
+  useEffect(() => void (version !== firstVersion.current && store.reload()), [store, version]);
   const { data = null, error } = useStore(store);
   return { participants: data, error, reload: store.reload };
 }

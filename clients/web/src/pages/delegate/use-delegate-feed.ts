@@ -1,0 +1,26 @@
+import { useLayoutEffect } from "react";
+import {
+  DelegateDetailsDocument,
+  DelegateRoundTableDocument,
+  DelegateSeatsDocument,
+} from "../../api/generated/delegate.js";
+import { ofType } from "../../live/event-subjects.js";
+import type { RoundTableFeed } from "../../live/round-table-feed.js";
+import { locale } from "../../messages/messages.js";
+import { useRoomFeed } from "../../parts/use-round-table-feed.js";
+
+const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
+const changesDetails = ofType(/^(Conference|Rules|RoundTable)ChangedEvent/);
+
+/** Follows a round table for a phone. After a change of the structure, it sends one small query that all phones share. */
+export function useDelegateFeed(id: string): RoundTableFeed | null {
+  const feed = useRoomFeed(DelegateRoundTableDocument, id, { queriesStructure: true });
+  // An ordinary effect could run after the first event.
+  useLayoutEffect(() => {
+    if (!feed) return;
+    const variables = { id: feed.roundTableId, locale: locale() };
+    feed.queryAfter(changesSeats, DelegateSeatsDocument, variables);
+    feed.queryAfter(changesDetails, DelegateDetailsDocument, variables);
+  }, [feed]);
+  return feed;
+}

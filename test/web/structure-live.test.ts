@@ -1,0 +1,193 @@
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import type { Client } from "../support/client.js";
+import { openServer, type OpenServer } from "../support/server.js";
+import {
+  type Browsers,
+  describeInBrowser,
+  expectAccessible,
+  expectCount,
+  expectText,
+  expectTexts,
+  openBrowsers,
+  type Visit,
+} from "./environment.js";
+import { operationOf, RequestLog } from "./requests.js";
+
+const PHONE = { width: 390, height: 800 };
+
+/** One sitting whose pages stay open, so each test goes on from the one before. All changes are made through the API. */
+describeInBrowser("open pages while the structure changes", () => {
+  let server: OpenServer;
+  let browsers: Browsers;
+  let secretariat: Client;
+  let secretariatCode: string;
+  let conferenceId: string;
+  let textId: string;
+  const regions: Record<string, string> = {};
+  const tables: Record<string, string> = {};
+  const members: Record<string, { delegationId: string; participationId: string; code: string; client: Client }> = {};
+  const pages = {} as Record<"kenya" | "zambia" | "chair" | "hall" | "desk" | "home", Page>;
+  const requests = new RequestLog();
+
+  const send = async (name: string, input: object, fields?: string, client = secretariat): Promise<any> => {
+    const result = await client.mutate(name, input, fields);
+    if (!result.__typename.endsWith("Success")) throw new Error(`${name}: ${JSON.stringify(result)}`);
+    return result;
+  };
+  const createTable = async (title: string, more: object): Promise<void> => {
+    const { roundTable } = await send("createRoundTable", { conferenceId, title, ...more }, "roundTable { id }");
+    tables[title] = roundTable.id;
+  };
+  const join = async (countryCode: string, regionId?: string): Promise<void> => {
+    const input = { conferenceId, delegations: [{ countryCode, regionId }] };
+    const delegationId = (await send("addDelegations", input, "delegations { id }")).delegations[0].id;
+    const head = { delegationId, name: `Head of ${countryCode}`, function: "HEAD" };
+    const participationId = (await send("addDelegate", head, "delegate { participation { id } }")).delegate
+      .participation.id;
+    const { accessCode: code } = await send("issueAccessCode", { participationId }, "accessCode");
+    members[countryCode] = { delegationId, participationId, code, client: await server.signIn(code) };
+  };
+  const open = async (code: string, path: string, visit?: Visit): Promise<Page> =>
+    (await browsers.visit(code, path, visit)).page;
+  const cards = (page: Page) => page.locator(".lobby-table strong");
+
+  beforeAll(async () => {
+    server = await openServer();
+    browsers = await openBrowsers(new URL(server.url).origin);
+    const administrator = await server.signIn(server.adminCode);
+    const fields = "accessCode conference { id }";
+    const created = await send("createConference", { title: "Lakes Council" }, fields, administrator);
+    [conferenceId, secretariatCode] = [created.conference.id, created.accessCode];
+    secretariat = await server.signIn(secretariatCode);
+    for (const name of ["East", "West"]) {
+      regions[name] = (await send("createRegion", { conferenceId, name }, "region { id }")).region.id;
+      await createTable(name, { regionId: regions[name] });
+    }
+    for (const country of ["KE", "ZM", "UG", "TZ"]) await join(country, regions["East"]);
+    await send("changeRules", { conferenceId, rounds: { maximum: 2, after: ["TIE"] } });
+    const roundTableId = tables["East"];
+    const chair = { conferenceId, name: "Chair", appointments: [{ roundTableId, role: "FACILITATOR" }] };
+    const participationId = (await send("addStaff", chair, "participation { id }")).participation.id;
+    const { accessCode: chairCode } = await send("issueAccessCode", { participationId }, "accessCode");
+    const { agendaItem } = await send("addAgendaItem", { roundTableId, title: "Fishing" }, "agendaItem { id }");
+    for (const { client } of Object.values(members)) await send("checkIn", { roundTableId }, undefined, client);
+    await send("openRoundTable", { roundTableId }, undefined, await server.signIn(chairCode));
+    await send("takeUpAgendaItem", { agendaItemId: agendaItem.id });
+    const text = { agendaItemId: agendaItem.id, title: "Nets", text: "Recommends wider nets." };
+    textId = (await send("proposeRecommendation", text, "recommendation { id }", members["UG"]!.client)).recommendation
+      .id;
+    const { accessCode: hallCode } = await send("openHallScreen", { roundTableId }, "accessCode");
+    pages.kenya = await open(members["KE"]!.code, `/table/${roundTableId}`, { ...PHONE, onRequest: requests.record });
+    pages.zambia = await open(members["ZM"]!.code, `/table/${roundTableId}`, PHONE);
+    pages.home = await open(members["ZM"]!.code, "/", PHONE);
+    pages.chair = await open(chairCode, `/table/${roundTableId}`, { width: 1366 });
+    pages.hall = await open(hallCode, `/hall/${roundTableId}`, { width: 1366 });
+    pages.desk = await open(secretariatCode, `/conference/${conferenceId}`, { width: 1366 });
+    await expectText(pages.kenya.locator("main"), "Delegations present: 4 of 4");
+    await expectText(pages.hall.locator("main"), "Recommends wider nets.");
+  }, 180_000);
+  afterAll(() => browsers?.close());
+  afterAll(() => server?.close());
+
+  it("shows a new seat everywhere, for one small query of each phone", async () => {
+    await requests.take();
+    await join("RW", regions["East"]);
+    await expectText(pages.kenya.locator("main"), "Delegations present: 4 of 5");
+    await expectText(pages.chair.locator(".delegations"), "Rwanda");
+    await expectText(pages.desk.locator("tbody tr").first(), /4\D+5/);
+    expect(await requests.take()).toEqual(["DelegateSeats"]);
+  });
+
+  it("shows new titles and dates", async () => {
+    await send("changeRoundTable", { roundTableId: tables["East"], title: "Eastern lakes" });
+    for (const page of [pages.kenya, pages.chair]) await expectText(page.locator(".strip"), "Eastern lakes");
+    await expectTexts(cards(pages.home), ["Eastern lakes"]);
+    await send("changeConference", { conferenceId, title: "Great Lakes Council", city: "Kisumu" });
+    await expectText(pages.home.locator(".lobby-head"), /Great Lakes Council\s+Kisumu/);
+    await expectText(pages.desk.locator(".strip"), "Great Lakes Council");
+    expect(await requests.take()).toEqual(["DelegateDetails", "DelegateDetails"]);
+  });
+
+  it("offers the new default majority in the chair's open dialog", async () => {
+    await pages.chair.getByRole("button", { name: "Vote on the text" }).click();
+    const dialog = pages.chair.getByRole("dialog");
+    await expectText(dialog, "more yes than no");
+    await send("changeRules", { conferenceId, bodies: [{ majority: "TWO_THIRDS" }] });
+    await expectText(dialog, "two thirds of those who vote");
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+  });
+
+  it("keeps the voters of a result, and sends a phone whose seat ends to its new round table", async () => {
+    const terms = { recommendationId: textId, majorityName: "SIMPLE" };
+    const ballotId = (await send("openBallot", terms, "ballot { id }")).ballot.id;
+    for (const [country, choice] of Object.entries({ KE: "FOR", UG: "FOR", ZM: "AGAINST", TZ: "AGAINST" }))
+      await send("castVote", { ballotId, choice }, undefined, members[country]!.client);
+    await send("postComment", { recommendationId: textId, body: "Too wide." }, undefined, members["ZM"]!.client);
+    for (const name of ["closeBallot", "declareDecision"]) await send(name, { ballotId });
+    await send("changeDelegation", { delegationId: members["ZM"]!.delegationId, regionId: regions["West"] });
+    await expectText(pages.kenya.locator("main"), "Delegations present: 3 of 4");
+    await expectCount(pages.chair.locator(".delegations").getByText("Zambia"), 0);
+    await pages.hall.locator(".hall-seats [data-mark=AGAINST]", { hasText: "Zambia" }).waitFor();
+    await pages.zambia.getByRole("heading", { name: "You no longer have a seat at this round table." }).waitFor();
+    await expectAccessible(pages.zambia, "a phone without a seat");
+    await pages.zambia.getByRole("main").getByRole("link", { name: "All round tables" }).click();
+    for (const page of [pages.zambia, pages.home]) await expectTexts(cards(page), ["West"]);
+  });
+
+  it("offers a further round with the rules of the first", async () => {
+    const reloaded = pages.chair.waitForResponse((one) => operationOf(one.request())?.name === "FacilitatorText");
+    await send("changeRules", { conferenceId, bodies: [{ mode: "SECRET" }] });
+    await reloaded;
+    await pages.chair.getByRole("button", { name: "Vote again …" }).click();
+    const dialog = pages.chair.getByRole("dialog");
+    await expectText(dialog, "more yes than no");
+    await dialog.getByRole("button", { name: "Open the vote", exact: true }).waitFor();
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+  });
+
+  it("shows a round table that is created or removed, also to somebody who had none", async () => {
+    const { region } = await send("createRegion", { conferenceId, name: "South" }, "region { id }");
+    await join("MW", region.id);
+    const malawi = await open(members["MW"]!.code, "/", PHONE);
+    await malawi.getByText("You have no round table yet.").waitFor();
+    const delegationIds = ["ZM", "MW"].map((country) => members[country]!.delegationId);
+    await createTable("Ports", { kind: "PANEL", delegationIds });
+    await expectTexts(cards(pages.home), ["West", "Ports"]);
+    await expectTexts(pages.desk.locator("tbody th"), ["East", "West", "Ports"]);
+    await expectTexts(cards(malawi), ["Ports"]);
+    await send("removeRoundTable", { roundTableId: tables["Ports"] });
+    await expectTexts(cards(pages.home), ["West"]);
+    await expectTexts(pages.desk.locator("tbody th"), ["East", "West"]);
+    await malawi.getByText("You have no round table yet.").waitFor();
+    await malawi.close();
+  });
+
+  it("follows a delegation that leaves or joins on the secretariat's other pages", async () => {
+    const list = await open(secretariatCode, `/conference/${conferenceId}/delegations`);
+    const badges = await open(secretariatCode, `/conference/${conferenceId}/badges`);
+    for (const page of [list, badges]) await expectText(page.locator("main"), "Uganda");
+    await send("withdrawDelegation", { delegationId: members["UG"]!.delegationId });
+    await join("BI", regions["East"]);
+    for (const page of [list, badges]) {
+      await expectText(page.locator("main"), "Burundi");
+      expect(await page.locator("main").innerText()).not.toContain("Uganda");
+      await page.close();
+    }
+    await expectText(pages.chair.locator(".delegations"), "Burundi");
+    await expectText(pages.chair.locator("main"), "Uganda"); // it has proposed the text
+  });
+
+  it("shows a reopened round table", async () => {
+    const roundTableId = tables["East"];
+    const row = pages.desk.locator("tbody tr").first();
+    const presence = pages.kenya.getByText("Delegations present");
+    await send("closeRoundTable", { roundTableId });
+    await expectText(row, /closed|ended/i);
+    await expectCount(presence, 0);
+    await send("reopenRoundTable", { roundTableId, reason: "Closed by mistake." });
+    for (const place of [row, pages.hall.locator("main")]) await expectText(place, /suspended|break/i);
+    await expectCount(presence, 1);
+    await pages.chair.getByRole("button", { name: /Resume/ }).waitFor();
+  });
+});
