@@ -103,7 +103,13 @@ describeInBrowser("open pages while the structure changes", () => {
     await send("changeRoundTable", { roundTableId: tables["East"], title: "Eastern lakes" });
     for (const page of [pages.kenya, pages.chair]) await expectText(page.locator(".strip"), "Eastern lakes");
     await expectTexts(cards(pages.home), ["Eastern lakes"]);
-    await send("changeConference", { conferenceId, title: "Great Lakes Council", city: "Kisumu" });
+    await expectText(pages.home.locator(".lobby-head"), /Lakes Council\s+\w/); // nothing stands for the city
+    const french = await open(members["TZ"]!.code, `/conference/${conferenceId}/programme`, { language: "fr" });
+    await expectText(french.locator(".strip"), "Lakes Council");
+    const translated = { workingLanguages: ["EN", "FR"], titleTranslations: [{ locale: "FR", text: "Grands Lacs" }] };
+    await send("changeConference", { conferenceId, title: "Great Lakes Council", city: "Kisumu", ...translated });
+    await expectText(french.locator(".strip"), "Grands Lacs");
+    await french.close();
     await expectText(pages.home.locator(".lobby-head"), /Great Lakes Council\s+Kisumu/);
     await expectText(pages.desk.locator(".strip"), "Great Lakes Council");
     expect(await requests.take()).toEqual(["DelegateDetails", "DelegateDetails"]);

@@ -17,6 +17,7 @@ export const number = (value: number): string => cached("number", () => new Intl
 /**
  * The times of a conference, in its own time zone. Nothing else in the web app formats times, so no page can show those of
  * the device. If the device shows another time at that moment, the city is added: 14:03:20 (Lyon time).
+ * Without a city, it is the time zone.
  */
 export class ConferenceTimes {
   constructor(private readonly conference: { readonly timeZone: string; readonly city: string }) {}
@@ -71,9 +72,12 @@ export class ConferenceTimes {
     const options: Intl.DateTimeFormatOptions = { ...parts, hourCycle: "h23", timeZone };
     const time = cached(JSON.stringify(options), () => new Intl.DateTimeFormat(tag(), options)).format(date);
     const isLocal = minutesFromUtc(date, timeZone) === -date.getTimezoneOffset();
-    return isLocal ? time : t("time.inCity", { time, city });
+    return isLocal ? time : t("time.inCity", { time, city: city || zoneName(timeZone) });
   }
 }
+
+/** Formats the IANA name of a time zone, such as America/New York. */
+export const zoneName = (timeZone: string): string => timeZone.replaceAll("_", " ");
 
 /** Returns the IANA name of the device's time zone. */
 export const deviceTimeZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -1,6 +1,7 @@
 import { useRoute } from "wouter";
 import { FrameConferenceDocument, FrameViewerDocument } from "../../api/generated/frame.js";
 import type { FrameConferenceQuery } from "../../api/generated/types.js";
+import { locale } from "../../messages/messages.js";
 import { TimesProvider } from "../../parts/app-context.js";
 import { type DeskNavigationProps, GroupLinks, PageLinks } from "./desk-navigation.js";
 import { deskGroups, findDeskPage } from "./desk-pages.js";
@@ -23,7 +24,11 @@ export function PageStrip({ title }: PageStripProps) {
   const [, route] = useRoute("/conference/:id/*?");
   const id = route?.id ?? "new";
   const [{ data: person }] = useQuery({ query: FrameViewerDocument });
-  const [{ data }] = useQuery({ query: FrameConferenceDocument, variables: { id }, pause: id === "new" });
+  const [{ data }] = useQuery({
+    query: FrameConferenceDocument,
+    variables: { id, locale: locale() },
+    pause: id === "new",
+  });
   const ownConference = person?.viewer.participations[0]?.conference;
   const navigation = data && navigationIn(data, route?.["*"] ?? "");
   return (

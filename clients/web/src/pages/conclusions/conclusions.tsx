@@ -2,7 +2,7 @@ import "./conclusions.css";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
-import { days } from "../../messages/formats.js";
+import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { locale, t } from "../../messages/messages.js";
 import { TimesProvider, useTimes } from "../../parts/app-context.js";
 import { Languages } from "../../parts/languages.js";
@@ -44,7 +44,9 @@ export default function Conclusions({ id }: { readonly id: string }) {
 
 function Sheet({ conference, document }: { readonly conference: Conference; readonly document: Document }) {
   const times = useTimes();
-  const { id, title, city, startsOn, endsOn } = conference;
+  const { id } = conference;
+  // Published conclusions keep the title that their hash covers.
+  const { title } = document.publishedAt ? document : conference;
   return (
     <main className="page conclusions">
       <div className="no-print conclusions-bar">
@@ -67,7 +69,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
         </p>
         <h1>{t("conclusionsDocument.title")}</h1>
         <p className="quiet">
-          <bdi>{city}</bdi> · {days(startsOn, endsOn)}
+          <PlaceAndDays {...conference} />
         </p>
       </header>
       {document.preamble && (

@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { AdministeredConferencesDocument } from "../../api/generated/set-up.js";
 import type { AdministeredConferencesQuery } from "../../api/generated/types.js";
-import { days } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Loading } from "../../parts/loading.js";
+import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { Problem } from "../../parts/problem.js";
 import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretariat.js";
 import { useQuery } from "../../parts/use-query.js";
@@ -43,7 +43,7 @@ export default function Conferences({ after = null }: { readonly after?: string 
 }
 
 function Row({ conference }: { readonly conference: Summary }) {
-  const { conferenceId, seriesCode, number, title, city, startsOn, endsOn, state } = conference;
+  const { conferenceId, seriesCode, number, title, state } = conference;
   const enter = useContinueAsSecretariat(conferenceId);
   return (
     <li>
@@ -52,7 +52,7 @@ function Row({ conference }: { readonly conference: Summary }) {
           <bdi>{title}</bdi>
         </strong>
         <p className="quiet">
-          <bdi>{`${seriesCode}/${number}`}</bdi> · <bdi>{city}</bdi> · {days(startsOn, endsOn)} ·{" "}
+          <bdi>{`${seriesCode}/${number}`}</bdi> · <PlaceAndDays {...conference} /> ·{" "}
           {enumLabel("conferenceState", state)}
         </p>
         <Problem message={enter.problem} />

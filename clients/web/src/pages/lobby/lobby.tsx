@@ -2,12 +2,12 @@ import "./lobby.css";
 import { lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { LobbyDocument } from "../../api/generated/session.js";
-import { days } from "../../messages/formats.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LoadingContent } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
+import { PlaceAndDays } from "../../parts/place-and-days.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { NextSitting } from "./next-sitting.js";
@@ -98,7 +98,7 @@ function Headline({ participation }: { readonly participation: Participation }) 
           <bdi>{conference.title}</bdi>
         </p>
         <p className="quiet">
-          <bdi>{conference.city}</bdi> · {days(conference.startsOn, conference.endsOn)}
+          <PlaceAndDays {...conference} />
           {delegation && (
             <>
               {" · "}

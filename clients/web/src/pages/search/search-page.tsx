@@ -16,7 +16,7 @@ const wordsInAddress = (): string => new URLSearchParams(location.hash.slice(1))
 
 /** Finds texts, amendments, ideas, comments and earlier conclusions by their words. */
 export default function SearchPage() {
-  const [{ data, fetching, error }] = useQuery({ query: SearchPageDocument });
+  const [{ data, fetching, error }] = useQuery({ query: SearchPageDocument, variables: { locale: locale() } });
   const [typed, setTyped] = useState(wordsInAddress);
   const [search, setSearch] = useState({ text: typed.trim(), attempt: 0 });
   const conference = data?.viewer.participations[0]?.conference;

@@ -78,8 +78,8 @@ interface Shared {
 }
 
 /** What `lastEditions` returns: a conference file for the next edition of a series. */
-export interface Edition extends Shared {
-  readonly conference: Conference & { readonly number: number };
+export interface Edition extends Omit<Shared, "conference"> {
+  readonly conference: Omit<Conference, "city"> & { readonly number: number; readonly city?: string };
   readonly roundTables: readonly (RoundTable & { readonly startsAt?: string; readonly seats: readonly string[] })[];
 }
 
@@ -121,7 +121,7 @@ export function nextEdition(edition: Edition, staff: StaffNames): ConferenceDraf
     ruleSet,
     regions,
     delegations,
-    conference,
+    conference: { city: "", ...conference },
     secretariat: staff.secretariat,
     credentialsOfficer: staff.credentialsOfficer,
     roundTables: roundTables.map(({ startsAt, seats, ...roundTable }) => {

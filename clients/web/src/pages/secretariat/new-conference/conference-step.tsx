@@ -114,7 +114,8 @@ function Starts({ editions, start, onStart }: ConferenceStepProps) {
   const editionOption = (edition: Edition) => {
     const { series, conference } = edition;
     const { number, city, startsOn } = conference;
-    const words = t("form.edition", { series: series.code, number, city, date: day(startsOn) });
+    const values = { series: series.code, number, date: day(startsOn) };
+    const words = city ? t("form.edition", { ...values, city }) : t("form.editionWithoutCity", values);
     return option(startOf(edition), t("form.nextEdition"), words);
   };
   return (

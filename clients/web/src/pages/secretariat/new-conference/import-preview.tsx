@@ -1,6 +1,7 @@
 import { enumLabel } from "../../../parts/action.js";
-import { days, list } from "../../../messages/formats.js";
+import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
+import { PlaceAndDays } from "../../../parts/place-and-days.js";
 import type { Preview } from "./use-conference-import.js";
 
 /** What an import would create. */
@@ -18,8 +19,7 @@ export function ImportPreview({ preview }: { readonly preview: Preview }) {
         <strong dir="auto">{preview.title}</strong>
       </p>
       <p>
-        <bdi>{preview.city}</bdi> · {days(preview.startsOn, preview.endsOn)} ·{" "}
-        {list(preview.workingLanguages.map((one) => enumLabel("language", one)))}
+        <PlaceAndDays {...preview} /> · {list(preview.workingLanguages.map((one) => enumLabel("language", one)))}
       </p>
       <p>{t("file.counts", counts)}</p>
       {preview.editionExists && (

@@ -30,7 +30,7 @@ export default function StructureChanges({ conference, page, onChange }: Structu
     const { id } = conference;
     const localised = { id, locale: locale() };
     void queryServer(urql, SecretariatConferenceDocument, { id }, Infinity);
-    void queryServer(urql, FrameConferenceDocument, { id }, Infinity);
+    void queryServer(urql, FrameConferenceDocument, localised, Infinity);
     void queryServer(urql, SecretariatRoundTablesDocument, { id }, Infinity);
     if (page === "overview") void queryServer(urql, SecretariatAccessDocument, { id }, Infinity);
     if (page === "badges") void queryServer(urql, SecretariatBadgeNamesDocument, { id }, Infinity);
