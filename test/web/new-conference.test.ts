@@ -51,6 +51,16 @@ describeInBrowser("a new conference", () => {
     await expectValue(() => city.getAttribute("aria-invalid"), "true");
     await expectValue(() => city.evaluate("document.activeElement.dataset.path"), "/conference/city");
     await expectAccessible(administrator, "the first step with a problem");
+    const zone = administrator.getByLabel("Time zone");
+    for (const [typed, suggested] of [
+      ["Lima", "America/Lima"],
+      ["Limassol", "Europe/Paris"],
+      ["geneve, Suisse", "Europe/Zurich"],
+    ]) {
+      await city.fill(typed!);
+      await expectValue(() => zone.inputValue(), suggested);
+    }
+    await zone.selectOption("Africa/Maputo");
     await city.fill("Lusaka");
     const first = administrator.getByLabel("First day");
     const day = await first.inputValue();
@@ -79,6 +89,8 @@ describeInBrowser("a new conference", () => {
     // In a window that shows the whole step, the button that stays in view covers no field.
     await administrator.setViewportSize({ width: 1280, height: 2400 });
     await expectAccessible(administrator, "the delegations of a new conference");
+    await administrator.getByLabel("Organisation, as an observer").fill("Customs Union");
+    await administrator.getByRole("button", { name: "Add the organisation" }).click();
     await proceed("round tables");
     await administrator.getByRole("heading", { name: "Round tables" }).waitFor();
     const africa = administrator.locator("details", { hasText: "Africa" }).first();
@@ -89,6 +101,11 @@ describeInBrowser("a new conference", () => {
     }
     await africa.getByRole("button", { name: "Move up: Item 2" }).click();
     await expectValue(() => africa.getByLabel("Item 1", { exact: true }).inputValue(), "Mobile teams");
+    await administrator.getByRole("button", { name: "Panel", exact: true }).click();
+    const panel = administrator.locator("details", { hasText: "Panel" });
+    await panel.locator("summary").click();
+    await panel.getByLabel("All members have a seat").uncheck();
+    for (const name of ["Angola", "Peru", "Customs Union"]) await panel.getByLabel(name).check();
     await expectAccessible(administrator, "the round tables of a new conference");
     await proceed("rules");
     await administrator.getByLabel(/By consensus first/).check();
@@ -112,7 +129,8 @@ describeInBrowser("a new conference", () => {
     const [year, month, day] = (await administrator.getByLabel("First day").inputValue()).split("-").map(Number);
     await last.fill(new Date(Date.UTC(year!, month! - 1, day! + 2)).toISOString().slice(0, 10));
     await openStep("Check and create");
-    await administrator.getByText(/Delegations: 194\..*Agenda items: 2\./).waitFor();
+    await administrator.getByText(/Delegations: 195\..*Agenda items: 2\./).waitFor();
+    await administrator.getByText("All times are in the time zone Africa/Maputo.").waitFor();
     await expectAccessible(administrator, "the last step");
     await administrator.setViewportSize({ width: 360, height: 800 });
     await expectNoSidewaysScroll(administrator, "the last step");
@@ -125,6 +143,9 @@ describeInBrowser("a new conference", () => {
     secretariat = await signIn(await administrator.locator(".badge-code").innerText());
     await secretariat.getByRole("link", { name: /Secretariat/ }).click();
     await secretariat.getByText("The conference is not open yet").waitFor();
+    const seats = await server.sql(`SELECT coalesce(d.country_code, d.organisation) AS name FROM seat s
+      JOIN round_table t ON t.id = s.round_table_id AND t.kind = 'PANEL' JOIN delegation d ON d.id = s.delegation_id ORDER BY 1`);
+    expect(seats.map(({ name }) => name)).toEqual(["AO", "Customs Union", "PE"]);
   });
 
   it("lets the secretariat enrol two delegations from a list and issue their badges", async () => {

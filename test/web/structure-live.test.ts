@@ -105,10 +105,11 @@ describeInBrowser("open pages while the structure changes", () => {
     await expectTexts(cards(pages.home), ["Eastern lakes"]);
     await expectText(pages.home.locator(".lobby-head"), /Lakes Council\s+\w/); // nothing stands for the city
     const french = await open(members["TZ"]!.code, `/conference/${conferenceId}/programme`, { language: "fr" });
-    await expectText(french.locator(".strip"), "Lakes Council");
+    await expectText(french.locator(".programme-head"), "\nLes heures sont celles du fuseau horaire UTC.");
     const translated = { workingLanguages: ["EN", "FR"], titleTranslations: [{ locale: "FR", text: "Grands Lacs" }] };
     await send("changeConference", { conferenceId, title: "Great Lakes Council", city: "Kisumu", ...translated });
     await expectText(french.locator(".strip"), "Grands Lacs");
+    await expectText(french.locator(".programme-head"), /Kisumu.*UTC/);
     await french.close();
     await expectText(pages.home.locator(".lobby-head"), /Great Lakes Council\s+Kisumu/);
     await expectText(pages.desk.locator(".strip"), "Great Lakes Council");

@@ -2,7 +2,7 @@ import "./programme.css";
 import { lazy, type ReactNode, Suspense, useState } from "react";
 import { Link } from "wouter";
 import type { ProgrammeQuery } from "../../api/generated/types.js";
-import { list, weekday } from "../../messages/formats.js";
+import { list, weekday, zoneName } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
@@ -30,7 +30,7 @@ interface ProgrammeProps {
 export function Programme({ conference, children, extraOf }: ProgrammeProps) {
   const times = useTimes();
   const now = useNow();
-  const { sittings, city } = conference;
+  const { sittings, city, timeZone } = conference;
   const own = sittings.filter(({ isMine }) => isMine);
   // The secretariat is expected only at the sittings for everybody, so it begins with all of them.
   const [chosen, choose] = useState<"mine" | "all" | null>(null);
@@ -43,7 +43,9 @@ export function Programme({ conference, children, extraOf }: ProgrammeProps) {
       <header className="programme-head">
         <div>
           <h1>{t("lobby.programme")}</h1>
-          <p className="quiet">{t("programme.zone", { city })}</p>
+          <p className="quiet">
+            {t(city ? "programme.zone" : "programme.zoneWithoutCity", { city, zone: zoneName(timeZone) })}
+          </p>
         </div>
         <div className="programme-tools">
           {own.length < sittings.length && <Scope scope={scope} onChoose={choose} />}

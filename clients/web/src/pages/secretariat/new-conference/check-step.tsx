@@ -50,7 +50,11 @@ export function CheckStep({ checked, file, isBusy, error, onOpen, onCheck, onCre
       )}
       {checked.kind === "valid" && <ImportPreview preview={checked.preview} />}
       {checked.kind === "valid" && <Warnings warnings={checked.preview.warningDetails} onOpen={onOpen} />}
-      {checked.kind === "valid" && <p>{t("form.delegationsWords")}</p>}
+      {checked.kind === "valid" && (
+        <p>
+          {t("form.delegationsWords")} {t("form.changeLater")}
+        </p>
+      )}
       <Problem message={error} />
       <div className="row-of-buttons">
         {checked.kind === "valid" && problems.length === 0 && (

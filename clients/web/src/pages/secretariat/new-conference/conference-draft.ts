@@ -91,6 +91,9 @@ export interface ConferenceDraft extends Shared {
   readonly roundTables: readonly DraftRoundTable[];
   /** The agendas of the last edition by round table, if they are not taken over; otherwise null. */
   readonly setAside: Readonly<Record<string, readonly AgendaItem[]>> | null;
+  readonly isTimeZoneChosen?: boolean;
+  /** The time zone before the form suggested that of a city. */
+  readonly firstTimeZone?: string;
   /** A list of countries that is not added yet. */
   readonly pastedList?: string;
   readonly unclearNames?: readonly UnclearName[];

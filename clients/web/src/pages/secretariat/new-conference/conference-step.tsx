@@ -1,8 +1,9 @@
 import { Link } from "wouter";
 import { enumLabel } from "../../../parts/action.js";
-import { day } from "../../../messages/formats.js";
+import { day, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { takeOverAgendas } from "./changes.js";
+import { changeCity, chooseTimeZone } from "./city-zones.js";
 import type { ConferenceDraft, Edition, LanguageTag } from "./conference-draft.js";
 import { dateIn } from "../../../parts/dates.js";
 import { TextField, useField, useForm } from "./form-context.js";
@@ -50,7 +51,7 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
           path="/conference/city"
           label={t("form.city")}
           value={conference.city}
-          onChange={(city) => set({ city })}
+          onChange={(city) => changeCity(draft, city)}
         />
         <TextField
           path="/conference/startsOn"
@@ -70,7 +71,7 @@ export function ConferenceStep({ editions, start, onStart }: ConferenceStepProps
         />
       </div>
       <div className="form-thirds">
-        <TimeZone value={conference.timeZone} onChange={(timeZone) => set({ timeZone })} />
+        <TimeZone value={conference.timeZone} onChange={(timeZone) => chooseTimeZone(draft, timeZone)} />
         <TextField
           path="/conference/number"
           type="number"
@@ -160,7 +161,7 @@ function TimeZone({ value, onChange }: TimeZoneProps) {
       <select {...attributes} value={value} onChange={({ target }) => change(onChange(target.value), path)}>
         {[...zones].sort().map((zone) => (
           <option key={zone} value={zone}>
-            {zone.replaceAll("_", " ")}
+            {zoneName(zone)}
           </option>
         ))}
       </select>

@@ -2,9 +2,10 @@ import { type KeyboardEvent, useState } from "react";
 import { Problem } from "../../../parts/problem.js";
 import { searchable } from "../../../parts/names.js";
 import { number } from "../../../messages/formats.js";
-import { language, t, tag } from "../../../messages/messages.js";
+import { t, tag } from "../../../messages/messages.js";
 import { addDelegation, changeRegion, removeAllDelegations, removeDelegation } from "./changes.js";
 import type { Delegation } from "./conference-draft.js";
+import { delegationName } from "./delegation-name.js";
 import { TextField, useField, useForm } from "./form-context.js";
 import { PasteCountries } from "./paste-countries.js";
 import { RegionOptions, Regions } from "./regions.js";
@@ -14,11 +15,9 @@ import { RemoveButton } from "./remove-button.js";
 export function DelegationsStep() {
   const { draft, countries, change } = useForm();
   const [search, setSearch] = useState("");
-  const nameOf = ({ names, country, organisation }: Delegation): string =>
-    names?.[language()] ?? countries.get(country ?? "") ?? organisation ?? country ?? "";
   const { compare } = new Intl.Collator(tag());
   const shown = draft.delegations
-    .map((delegation, index) => ({ delegation, index, name: nameOf(delegation) }))
+    .map((delegation, index) => ({ delegation, index, name: delegationName(delegation, countries) }))
     .filter(({ name }) => searchable(name).includes(searchable(search)))
     .toSorted((a, b) => compare(a.name, b.name));
   return (

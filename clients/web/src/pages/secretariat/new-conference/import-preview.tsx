@@ -1,5 +1,5 @@
 import { enumLabel } from "../../../parts/action.js";
-import { list } from "../../../messages/formats.js";
+import { list, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { PlaceAndDays } from "../../../parts/place-and-days.js";
 import type { Preview } from "./use-conference-import.js";
@@ -21,6 +21,7 @@ export function ImportPreview({ preview }: { readonly preview: Preview }) {
       <p>
         <PlaceAndDays {...preview} /> · {list(preview.workingLanguages.map((one) => enumLabel("language", one)))}
       </p>
+      <p>{t("form.inZone", { zone: zoneName(preview.timeZone) })}</p>
       <p>{t("file.counts", counts)}</p>
       {preview.editionExists && (
         <p className="problem">{t("file.exists", { series: preview.seriesCode, number: preview.number })}</p>

@@ -10,6 +10,8 @@ import type { ImportedConference, Warning } from "./use-conference-import.js";
 
 /** The pages on which the secretariat can act on a warning after the import. For the other kinds, the file must change. */
 export const PAGES_OF_WARNINGS: Partial<Record<ImportWarningKind, { readonly path: string; readonly label: Key }>> = {
+  NO_MEMBERS: { path: "set-up", label: "desk.setUp" },
+  NO_ROUND_TABLES: { path: "set-up", label: "desk.setUp" },
   NO_DELEGATES: { path: "list", label: "desk.list" },
   CREDENTIALS_PENDING: { path: "delegations", label: "desk.delegations" },
   NO_FACILITATOR: { path: "set-up", label: "desk.conference" },

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { enumLabel } from "../../../parts/action.js";
-import { day as formatDay } from "../../../messages/formats.js";
+import { day as formatDay, zoneName } from "../../../messages/formats.js";
 import { language, t } from "../../../messages/messages.js";
 import { Agenda } from "./agenda.js";
 import { addRoundTable, removeAt, replaceAt } from "./changes.js";
@@ -9,6 +9,7 @@ import { addDays, dateIn, daysBetween } from "../../../parts/dates.js";
 import { regionName } from "./regions.js";
 import { TextField, useForm } from "./form-context.js";
 import { RemoveButton } from "./remove-button.js";
+import { Seats } from "./seats.js";
 
 /** Step 3: the round tables with their agendas. */
 export function RoundTablesStep() {
@@ -18,13 +19,16 @@ export function RoundTablesStep() {
   const [onlyRef] = useState(roundTables.length === 1 ? roundTables[0]!.ref : null);
   return (
     <>
-      <p className="quiet">{t("form.roundTablesWords")}</p>
+      <p className="quiet">
+        {t("form.roundTablesWords")} {t("form.inZone", { zone: zoneName(draft.conference.timeZone) })}
+      </p>
       {roundTables.map((roundTable, index) => (
         <details key={roundTable.ref} className="form-more" open={roundTable.ref === onlyRef}>
           <summary>
             <bdi>{titleOf(roundTable)}</bdi> <span className="quiet">{itemsOf(roundTable)}</span>
           </summary>
           <RoundTableFields roundTable={roundTable} index={index} />
+          <Seats roundTable={roundTable} index={index} />
           <Agenda roundTable={roundTable} index={index} />
           <RemoveButton
             label={t("form.removeTable")}

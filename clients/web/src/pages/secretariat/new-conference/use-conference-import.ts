@@ -12,7 +12,9 @@ import { useApp, useTimes } from "../../../parts/app-context.js";
 import { codeOf } from "../../../parts/failure.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
-export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]>;
+export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]> & {
+  readonly timeZone: string;
+};
 export type FileProblem = Extract<Result, { __typename: "ConferenceFileRejected" }>["problems"][number];
 
 export type Warning = Preview["warningDetails"][number];
@@ -43,7 +45,8 @@ export function useConferenceImport() {
     const { data, error } = await api.urql.mutation(SecretariatPreviewConferenceImportDocument, { file }).toPromise();
     const result = data?.importConference;
     if (!result) return { kind: "unchecked", message: errorMessage(codeOf(error) ?? "UNANSWERED", {}, times) };
-    if (result.__typename === "ImportConferenceSuccess") return { kind: "valid", preview: result.preview! };
+    if (result.__typename === "ImportConferenceSuccess")
+      return { kind: "valid", preview: { ...result.preview!, timeZone: timeZoneIn(file) } };
     if (result.__typename === "ConferenceFileRejected") return { kind: "invalid", problems: result.problems };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };
@@ -57,3 +60,7 @@ export function useConferenceImport() {
   };
   return { check, importFile, isBusy: action.isBusy, problem: action.problem, imported };
 }
+
+/** The server has found the file valid. */
+const timeZoneIn = (file: string): string =>
+  (JSON.parse(file) as { conference: { timeZone?: string } }).conference.timeZone ?? "UTC";

@@ -38,7 +38,7 @@ export function useFileCheck(
   return { checked, problems, isChecking, check, forget };
 }
 
-/** No delegation can be added after the import, so no pasted name may be forgotten. */
+/** No pasted name may be left out without a decision. */
 function problemsOfList({ pastedList = "", unclearNames = [], delegations }: ConferenceDraft): readonly Problem[] {
   const problem = (path: string, message: string): Problem[] => [{ step: "delegations", path, message }];
   if (pastedList.trim() !== "") return problem("/pastedList", t("paste.notAdded"));
