@@ -168,6 +168,21 @@ describeInBrowser("the set-up of a conference", () => {
       .first()
       .waitFor();
   });
+
+  it("offers a practice copy of a file whose edition exists", async () => {
+    const file = { ...EXAMPLE, series: { ...EXAMPLE.series, code: "TWICE" } };
+    const buffer = Buffer.from(JSON.stringify(file));
+    await (await server.signIn(server.adminCode)).mutate("importConference", { file: buffer.toString() });
+    const { page } = await browsers.visit(server.adminCode, "/conference/new/file");
+    await page
+      .getByLabel("Conference file (JSON)")
+      .setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
+    await page.getByText(/TWICE has conference number \d+ already/).waitFor();
+    await expectAccessible(page, "a file whose edition exists");
+    await press(page, "Make a practice copy instead");
+    await press(page, "Load it");
+    await page.getByText(`You can run “Practice copy: ${EXAMPLE.conference.title}”`).waitFor();
+  });
 });
 
 const SUMMARIES = "{ conferenceSummaries { nodes { conferenceId } } }";

@@ -1,5 +1,5 @@
 import { Problem } from "../../../parts/problem.js";
-import { type ChangeEvent, useId, useState } from "react";
+import { type ChangeEvent, useId, useRef, useState } from "react";
 import { Link } from "wouter";
 import { t } from "../../../messages/messages.js";
 import { forgetFile } from "../parts/forget-file.js";
@@ -15,18 +15,8 @@ import { WideOnly } from "../parts/wide-only.js";
  */
 export default function ConferenceFile() {
   const { check, importFile, isBusy, problem, imported } = useConferenceImport();
+  const { file, asPracticeCopy, checked, choose, setPracticeCopy } = useChosenFile(check);
   const label = useId();
-  const [file, setFile] = useState<string | null>(null);
-  const [checked, setChecked] = useState<Checked | null>(null);
-  const choose = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
-    const chosen = target.files?.[0];
-    setChecked(null);
-    if (!chosen) return;
-    const text = utf8Of(await chosen.arrayBuffer());
-    if (text === null) return setChecked({ kind: "unchecked", message: t("file.notUtf8", { name: chosen.name }) });
-    setFile(text);
-    setChecked(await check(text));
-  };
   if (imported) return <Imported imported={imported} />;
   const error = checked?.kind === "unchecked" ? checked.message : problem;
   return (
@@ -44,6 +34,11 @@ export default function ConferenceFile() {
           onClick={forgetFile}
           onChange={(event) => void choose(event)}
         />
+        <label className="tick">
+          <input type="checkbox" checked={asPracticeCopy} onChange={({ target }) => setPracticeCopy(target.checked)} />
+          {t("practice.choose")}
+        </label>
+        <p className="quiet">{t("practice.words")}</p>
         {checked?.kind === "invalid" && <FileProblems problems={checked.problems} />}
         {checked?.kind === "valid" && <ImportPreview preview={checked.preview} />}
         {checked?.kind === "valid" && <ImportWarnings warnings={checked.preview.warningDetails} wayOut={wayOut} />}
@@ -57,10 +52,41 @@ export default function ConferenceFile() {
             {t("file.load")}
           </button>
         )}
+        {checked?.kind === "valid" && checked.preview.editionExists && (
+          <button type="button" className="button is-main" onClick={() => setPracticeCopy(true)}>
+            {t("practice.instead")}
+          </button>
+        )}
         <Problem message={error} />
       </WideOnly>
     </>
   );
+}
+
+/** The file, and what the server says about it. It is checked again as a practice copy, which has another series and title. */
+function useChosenFile(check: (file: string, asPracticeCopy: boolean) => Promise<Checked>) {
+  const [file, setFile] = useState<string | null>(null);
+  const [asPracticeCopy, setCopy] = useState(false);
+  const [checked, setChecked] = useState<Checked | null>(null);
+  const lastCheck = useRef(0);
+  const examine = async (text: string | null, asCopy: boolean): Promise<void> => {
+    const own = (lastCheck.current += 1);
+    setFile(text);
+    setCopy(asCopy);
+    setChecked(null);
+    if (text === null) return;
+    const result = await check(text, asCopy);
+    if (own === lastCheck.current) setChecked(result);
+  };
+  const choose = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
+    const chosen = target.files?.[0];
+    await examine(null, asPracticeCopy);
+    if (!chosen) return;
+    const text = utf8Of(await chosen.arrayBuffer());
+    if (text === null) return setChecked({ kind: "unchecked", message: t("file.notUtf8", { name: chosen.name }) });
+    await examine(text, asPracticeCopy);
+  };
+  return { file, asPracticeCopy, checked, choose, setPracticeCopy: (asCopy: boolean) => void examine(file, asCopy) };
 }
 
 /** Returns null if the bytes are not UTF-8. `File.text()` would replace such letters without a word. */

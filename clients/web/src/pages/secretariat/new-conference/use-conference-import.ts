@@ -14,6 +14,7 @@ import { codeOf } from "../../../parts/failure.js";
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
 export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]> & {
   readonly timeZone: string;
+  readonly asPracticeCopy: boolean;
 };
 export type FileProblem = Extract<Result, { __typename: "ConferenceFileRejected" }>["problems"][number];
 
@@ -40,19 +41,21 @@ export function useConferenceImport() {
   const action = useAction(SecretariatImportConferenceDocument);
   const [imported, setImported] = useState<ImportedConference | null>(null);
   /** Tries the import of a file. Nothing is imported. */
-  const check = async (file: string): Promise<Checked> => {
+  const check = async (file: string, asPracticeCopy = false): Promise<Checked> => {
     action.reset();
-    const { data, error } = await api.urql.mutation(SecretariatPreviewConferenceImportDocument, { file }).toPromise();
+    const { data, error } = await api.urql
+      .mutation(SecretariatPreviewConferenceImportDocument, { file, asPracticeCopy })
+      .toPromise();
     const result = data?.importConference;
     if (!result) return { kind: "unchecked", message: errorMessage(codeOf(error) ?? "UNANSWERED", {}, times) };
     if (result.__typename === "ImportConferenceSuccess")
-      return { kind: "valid", preview: { ...result.preview!, timeZone: timeZoneIn(file) } };
+      return { kind: "valid", preview: { ...result.preview!, timeZone: timeZoneIn(file), asPracticeCopy } };
     if (result.__typename === "ConferenceFileRejected") return { kind: "invalid", problems: result.problems };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };
   /** Imports a file. Returns whether it was imported. */
   const importFile = async (file: string, preview: Preview, idempotencyKey = action.key()): Promise<boolean> => {
-    const outcome = await action.run({ input: { file, idempotencyKey } });
+    const outcome = await action.run({ input: { file, asPracticeCopy: preview.asPracticeCopy, idempotencyKey } });
     if (outcome?.kind !== "done") return false;
     const { access, conference } = outcome.success;
     setImported({ conference: conference!, access, warnings: preview.warningDetails });
