@@ -89,6 +89,7 @@ describeInBrowser("a new conference", () => {
     // In a window that shows the whole step, the button that stays in view covers no field.
     await administrator.setViewportSize({ width: 1280, height: 2400 });
     await expectAccessible(administrator, "the delegations of a new conference");
+    await administrator.locator("summary", { hasText: "Add a delegation" }).click();
     await administrator.getByLabel("Organisation, as an observer").fill("Customs Union");
     await administrator.getByRole("button", { name: "Add the organisation" }).click();
     await proceed("round tables");

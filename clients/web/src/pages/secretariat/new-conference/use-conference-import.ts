@@ -66,4 +66,4 @@ export function useConferenceImport() {
 
 /** The server has found the file valid. */
 const timeZoneIn = (file: string): string =>
-  (JSON.parse(file) as { conference: { timeZone?: string } }).conference.timeZone ?? "UTC";
+  (JSON.parse(file.trim()) as { conference: { timeZone: string } }).conference.timeZone;
