@@ -1,7 +1,7 @@
 import "./lobby.css";
 import { lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
-import { LobbyDocument } from "../../api/generated/session.js";
+import { LobbyDocument } from "../../api/generated/lobby.js";
 import { locale, t, withMessages } from "../../messages/messages.js";
 import { Empty } from "../../parts/empty.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
