@@ -116,6 +116,18 @@ describeInBrowser("open pages while the structure changes", () => {
     expect(await requests.take()).toEqual(["DelegateDetails", "DelegateDetails"]);
   });
 
+  it("shows a corrected name, and leaves the phones of other delegations alone", async () => {
+    const list = await open(secretariatCode, `/conference/${conferenceId}/badges`);
+    await expectText(list.locator("main"), "Head of ZM");
+    await pages.zambia.getByText("Your delegation is checked in").click();
+    await expectText(pages.zambia.locator("main"), "Head of ZM");
+    await send("correctName", { participationId: members["ZM"]!.participationId, name: "Chanda Mulenga" });
+    for (const page of [list, pages.zambia]) await expectText(page.locator("main"), "Chanda Mulenga");
+    await pages.home.locator(".menu summary", { hasText: "Chanda Mulenga" }).waitFor();
+    expect(await requests.take()).toEqual([]);
+    await list.close();
+  });
+
   it("offers the new default majority in the chair's open dialog", async () => {
     await pages.chair.getByRole("button", { name: "Vote on the text" }).click();
     const dialog = pages.chair.getByRole("dialog");

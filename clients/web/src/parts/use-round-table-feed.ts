@@ -13,7 +13,9 @@ const changesTitles = (event: RoundTableEvent): boolean =>
   "hasNewTitle" in event ? event.hasNewTitle : /^(RecommendationReceived|TranslationFiled)Event/.test(event.__typename);
 const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
 const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
-const changesStructure = ofType(/^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff)ChangedEvent/);
+const changesStructure = ofType(
+  /^(Conference|Rules|Region|Delegation|Seats|RoundTable|Staff)ChangedEvent|^PersonRenamed/,
+);
 
 interface FeedOptions extends VoteDetails {
   /** For a page that hundreds have open. It must itself query what a change of the structure concerns. */

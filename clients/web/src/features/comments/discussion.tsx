@@ -3,6 +3,8 @@ import { createContext, type ReactNode, use, useEffect, useMemo, useState } from
 import type { CombinedError } from "urql";
 import { CommentsOfTextDocument } from "../../api/generated/comments.js";
 import type { Locale } from "../../api/generated/types.js";
+import { renamesOneOf } from "../../live/event-subjects.js";
+import { LONG_SPREAD } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
@@ -75,6 +77,10 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
   const paragraphs = useMemo(() => wordingsOf(version), [version]);
   const threads = useMemo(() => threadsByParagraph(comments, paragraphs), [comments, paragraphs]);
   const names = useMemo(() => new Map(seats.map(({ delegation }) => [delegation.id, nameOf(delegation)])), [seats]);
+  const named = useMemo(
+    () => comments.flatMap(({ author }) => (names.has(author.delegation?.id ?? "") ? [] : author)),
+    [comments, names],
+  );
   const reading = useReading(textId);
   const lastPage = pages.at(-1);
   const isTargetLater = target !== null && target.id > (comments.at(-1)?.id ?? "");
@@ -99,7 +105,7 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
     <DiscussionContext value={value}>
       {children}
       {cursors.map((after, index) => (
-        <PageLoader key={index} textId={textId} after={after} onChange={(page) => store(index, page)} />
+        <PageLoader key={index} textId={textId} after={after} named={named} onChange={(page) => store(index, page)} />
       ))}
     </DiscussionContext>
   );
@@ -108,12 +114,18 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
 interface PageLoaderProps {
   readonly textId: string;
   readonly after: string | null;
+  /** The authors who are shown by their own name, not by that of a delegation. */
+  readonly named: readonly Comment["author"][];
   readonly onChange: (page: Page) => void;
 }
 
 /** Follows a page of comments in the cache, which adds those of events to the last page. */
-function PageLoader({ textId, after, onChange }: PageLoaderProps) {
-  const { data, error, refetch } = useRoundTableQuery(CommentsOfTextDocument, { id: textId, after });
+function PageLoader({ textId, after, named, onChange }: PageLoaderProps) {
+  const { data, error, refetch } = useRoundTableQuery(
+    CommentsOfTextDocument,
+    { id: textId, after },
+    { changedBy: (event) => renamesOneOf(event, named), spread: LONG_SPREAD },
+  );
   const page = data?.recommendation?.comments;
   useEffect(() => {
     const next = page?.pageInfo.hasNextPage ? page.pageInfo.endCursor : null;

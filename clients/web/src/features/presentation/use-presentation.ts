@@ -2,6 +2,7 @@ import { useEffect, useMemo } from "react";
 import type { CombinedError } from "urql";
 import { PresentationDocument, PresentationEventsDocument } from "../../api/generated/presentations.js";
 import type { Api } from "../../live/client.js";
+import { renamesOneOf } from "../../live/event-subjects.js";
 import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
@@ -12,6 +13,7 @@ import {
   needsReload,
   type Presentation,
   type PresentationEvent,
+  type Question,
   withEvent,
 } from "./presentation-changes.js";
 
@@ -33,15 +35,25 @@ export function usePresentation(id: string, spread = 0): LivePresentation {
   const { api } = useApp();
   const feed = useFeed();
   const store = useMemo(() => createStore(api, id, feed.roundTableId, spread), [api, id, feed, spread]);
-  // The title is that of the agenda item.
   useEffect(
-    () => feed.onEvent((event) => event.__typename === "AgendaChangedEvent" && store.invalidate()),
+    () =>
+      feed.onEvent((event) => {
+        const authors = authorsOf(store.getState().data);
+        // The title is that of the agenda item.
+        if (event.__typename === "AgendaChangedEvent" || renamesOneOf(event, authors)) store.invalidate();
+      }),
     [feed, store],
   );
   const { data, error } = useStore(store);
   // No event tells of an answer that the user has given on another device.
   useReturn(data?.polls.some(({ state }) => state === "OPEN") ? store.reload : null);
   return { presentation: data, error, refetch: store.reload, change: store.change };
+}
+
+function authorsOf(presentation: Presentation | undefined): Question["author"][] {
+  if (!presentation) return [];
+  const { shownQuestion, openQuestions, settledQuestions } = presentation;
+  return [shownQuestion, ...openQuestions.nodes, ...settledQuestions.nodes].map((one) => one?.author ?? null);
 }
 
 type Message = { readonly roundTableEvents: PresentationEvent };

@@ -37,15 +37,18 @@ export interface ReloadOptions {
   readonly isLoading: boolean;
   /** For a page that also shows what no event tells: how often to load it anyway, in milliseconds. */
   readonly interval?: number | undefined;
+  /** For a page that shows only the name of this person. Corrections of other names do not reload it. */
+  readonly participationId?: string;
 }
 
 /** Loads a page again after events of a conference. A person whom no round table admits gets none, and needs a timer. */
-export function useReloadAfterChanges({ conference, kinds, reload, isLoading, interval }: ReloadOptions): void {
+export function useReloadAfterChanges(options: ReloadOptions): void {
+  const { conference, kinds, isLoading, interval } = options;
   const { urql, subscribe } = useApp().api;
   const [isDue, setDue] = useState(false);
   const [hasEnded, setEnded] = useState(false);
-  const latest = useRef({ conference, reload });
-  latest.current = { conference, reload };
+  const latest = useRef(options);
+  latest.current = options;
   const conferenceId = conference?.id;
   const admissions = conference?.liveCursors.length ?? 0;
   // Somebody who moves from their only round table to another has as many admissions as before, but no subscription.
@@ -66,7 +69,7 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
         setDue(true);
         return data?.conference?.liveCursors ?? null;
       },
-      onEvent: ({ data }) => COMPLETE.test(data?.conferenceEvents.__typename ?? "") || setDue(true),
+      onEvent: ({ data }) => needsReload(data?.conferenceEvents, latest.current) && setDue(true),
     });
     void live.ended.then(({ reason }) => {
       if (reason === "STOPPED") return;
@@ -98,6 +101,14 @@ export function useReloadAfterChanges({ conference, kinds, reload, isLoading, in
     const timer = setInterval(() => document.hidden || setDue(true), every);
     return () => clearInterval(timer);
   }, [every]);
+}
+
+function needsReload(
+  event: ConferenceChangesSubscription["conferenceEvents"] | undefined,
+  { participationId }: ReloadOptions,
+): boolean {
+  if (participationId && event?.__typename === "PersonRenamedEvent") return event.participationId === participationId;
+  return !COMPLETE.test(event?.__typename ?? "");
 }
 
 /** Asks the server until a round table admits the person. Does nothing without an id. */

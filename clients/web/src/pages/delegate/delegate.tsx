@@ -11,7 +11,7 @@ import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
 import { currentBallots, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
-import { useDelegateFeed } from "./use-delegate-feed.js";
+import { useColleagueNames, useDelegateFeed } from "./use-delegate-feed.js";
 
 /**
  * Loads the delegate page, which is designed for phones: the current ballot, the text and the actions of a delegation.
@@ -31,6 +31,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const { error, phase, ended } = useFeedState();
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
+  useColleagueNames(viewer?.delegation.delegates);
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <div className="delegate" data-phase-of-room={phase}>

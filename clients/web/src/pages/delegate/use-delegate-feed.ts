@@ -4,9 +4,11 @@ import {
   DelegateRoundTableDocument,
   DelegateSeatsDocument,
 } from "../../api/generated/delegate.js";
-import { ofType } from "../../live/event-subjects.js";
+import type { Delegation } from "../../features/delegation/viewer.js";
+import { ofType, renamesOneOf } from "../../live/event-subjects.js";
 import type { RoundTableFeed } from "../../live/round-table-feed.js";
 import { locale } from "../../messages/messages.js";
+import { useFeed } from "../../parts/app-context.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 
 const changesSeats = ofType(/^(Seats|Delegation)ChangedEvent/);
@@ -23,4 +25,13 @@ export function useDelegateFeed(id: string): RoundTableFeed | null {
     feed.queryAfter(changesDetails, DelegateDetailsDocument, variables);
   }, [feed]);
   return feed;
+}
+
+/** Loads the page again when the name of somebody in the own delegation is corrected. */
+export function useColleagueNames(delegates: Delegation["delegates"] | undefined): void {
+  const feed = useFeed();
+  useLayoutEffect(() => {
+    const people = delegates?.map(({ participation }) => participation) ?? [];
+    return feed.onEvent((event) => renamesOneOf(event, people) && feed.restart());
+  }, [feed, delegates]);
 }

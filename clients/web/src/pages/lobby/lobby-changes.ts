@@ -22,6 +22,7 @@ const KINDS: ReloadOptions["kinds"] = [
   "CONFERENCE_CHANGED",
   "CONFERENCE_REOPENED",
   "DELEGATION_CHANGED",
+  "PERSON_RENAMED",
   "ROUND_TABLES_CHANGED",
   "SEATS_CHANGED",
   "STAFF_CHANGED",
@@ -31,7 +32,7 @@ const KINDS: ReloadOptions["kinds"] = [
 const INTERVAL = 300_000;
 
 /** Keeps the lobby up to date. It is a component so that it is loaded after the lobby has appeared. */
-export default function LobbyChanges(options: Pick<ReloadOptions, "conference" | "reload" | "isLoading">): null {
+export default function LobbyChanges(options: Omit<ReloadOptions, "kinds" | "interval">): null {
   useReloadAfterChanges({ ...options, kinds: KINDS, interval: INTERVAL });
   return null;
 }

@@ -50,6 +50,7 @@ export function Lobby() {
               <Suspense>
                 <LobbyChanges
                   conference={participation.conference}
+                  participationId={participation.id}
                   reload={reload}
                   isLoading={fetching || (stale && !error)}
                 />

@@ -11,7 +11,7 @@ import { queryServer } from "../../../live/repeated-queries.js";
 import { locale } from "../../../messages/messages.js";
 import { useApp } from "../../../parts/app-context.js";
 
-const KINDS: ReloadOptions["kinds"] = ["ANY_STRUCTURE", "ROUND_TABLE_CHANGED"];
+const KINDS: ReloadOptions["kinds"] = ["ANY_STRUCTURE", "ROUND_TABLE_CHANGED", "PERSON_RENAMED"];
 
 interface StructureChangesProps {
   readonly conference: NonNullable<ReloadOptions["conference"]>;
