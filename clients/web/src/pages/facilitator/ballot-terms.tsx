@@ -18,13 +18,22 @@ const DEADLINES = ["none", "1", "2", "3", "5", "10", "15"];
 
 const VISIBILITIES: readonly TallyVisibility[] = ["LIVE", "TURNOUT", "HIDDEN"];
 
-/** Returns the rules for a ballot. A further round keeps those of the one before; undefined while they are loaded. */
-export function useRuleSet(previous: TextDetails["ballots"][number] | undefined): RuleSet | undefined {
-  const { ruleSet } = useRoundTable().roundTable.conference;
-  const isCurrent = !previous || previous.ruleSet.id === ruleSet.id;
+interface RulesOfBallot {
+  readonly ruleSet: RuleSet;
+  readonly rules: BodyRules | undefined;
+  /** False while those of an earlier round are loaded. The conference's stand in for them. */
+  readonly areKnown: boolean;
+}
+
+/** Returns the rules for a new ballot. A further round keeps those of the one before. */
+export function useRules(previous?: TextDetails["ballots"][number]): RulesOfBallot {
+  const { conference, kind } = useRoundTable().roundTable;
+  const isCurrent = !previous || previous.ruleSet.id === conference.ruleSet.id;
   const variables = { id: previous?.id ?? "" };
   const [{ data }] = useQuery({ query: FacilitatorBallotRulesDocument, variables, pause: isCurrent });
-  return isCurrent ? ruleSet : data?.ballot?.ruleSet;
+  const ruleSet = (!isCurrent && data?.ballot?.ruleSet) || conference.ruleSet;
+  const areKnown = isCurrent || ruleSet.id === previous.ruleSet.id;
+  return { ruleSet, rules: ruleSet.bodies.find((one) => one.kind === kind), areKnown };
 }
 
 /** Returns the majority that the rules prescribe for a vote on the text or an amendment. */

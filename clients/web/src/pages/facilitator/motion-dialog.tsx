@@ -14,7 +14,16 @@ import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import { ApplicableRules, Deadlines, hasDeadline, majorityFor, Terms, termsOf, useDeadline } from "./ballot-terms.js";
+import {
+  ApplicableRules,
+  Deadlines,
+  hasDeadline,
+  majorityFor,
+  Terms,
+  termsOf,
+  useDeadline,
+  useRules,
+} from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 import { Shifts } from "./references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
@@ -107,9 +116,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
 
 /** How the delegations decide. The majority follows the kind of motion, as on the server, until the chair chooses one. */
 function useTerms(kind: MotionKind) {
-  const { roundTable } = useRoundTable();
-  const { ruleSet } = roundTable.conference;
-  const rules = ruleSet.bodies.find((one) => one.kind === roundTable.kind);
+  const { ruleSet, rules } = useRules();
   const [mode = rules?.mode ?? "RECORDED", onMode] = useState<BallotMode>();
   const [chosen, onMajority] = useState<string | null>(null);
   const [tallyVisibility = rules?.tallyVisibility ?? "TURNOUT", onVisibility] = useState<TallyVisibility>();

@@ -7,7 +7,6 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { t } from "../../messages/messages.js";
 import { References } from "./lazy-references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
-import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { ballotToRepeat, numberOf } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
 import { Problem } from "../../parts/problem.js";
@@ -20,7 +19,7 @@ import {
   termsOf,
   useCurrentText,
   useDeadline,
-  useRuleSet,
+  useRules,
 } from "./ballot-terms.js";
 import { trackOpenings } from "./track-openings.js";
 
@@ -38,7 +37,6 @@ interface OpenBallotDialogProps {
  * Opening a vote on an amendment also rules that the amendment is admissible.
  */
 export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose }: OpenBallotDialogProps) {
-  const { roundTable } = useRoundTable();
   const open = useAction(FacilitatorOpenBallotDocument);
   const [hasOpened] = useState(trackOpenings);
   const [isChanging, change] = useState(false);
@@ -46,9 +44,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const repeated = ballotToRepeat(text, amendmentId);
   // A vote without a quorum is held again, but not as another round.
   const previous = repeated?.allowsAnotherRound ? repeated : undefined;
-  const ownRuleSet = useRuleSet(previous);
-  const ruleSet = ownRuleSet ?? roundTable.conference.ruleSet;
-  const rules = ruleSet.bodies.find(({ kind }) => kind === roundTable.kind);
+  const { ruleSet, rules, areKnown } = useRules(previous);
   // What the chair has not chosen follows the rules, which can change while the dialog is open.
   const [mode = rules?.mode ?? "RECORDED", setMode] = useState(initialMode);
   const [majority = previous?.majorityRule?.name ?? majorityFor(amendmentId, rules), setMajority] = useState<string>();
@@ -86,7 +82,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
           <button type="button" className="button" onClick={onClose}>
             {t("page.cancel")}
           </button>
-          <button type="submit" form="opening" className="button is-main" disabled={open.isBusy || !ownRuleSet}>
+          <button type="submit" form="opening" className="button is-main" disabled={open.isBusy || !areKnown}>
             {t(`opening.open.${mode}`)}
           </button>
         </>
