@@ -1,15 +1,16 @@
 import "./delegate.css";
 import { Link } from "wouter";
 import { DelegateRoundTableDocument } from "../../api/generated/delegate.js";
-import { FeedProvider, TimesProvider, useFeedState } from "../../parts/app-context.js";
+import { FeedProvider, TimesProvider, useFeed, useFeedState } from "../../parts/app-context.js";
 import { nameOf } from "../../parts/names.js";
 import { NoticesButton } from "../../features/notices/lazy-notices.js";
-import { StatusStrip } from "../../parts/status-strip.js";
+import { AccountMenu, StatusStrip } from "../../parts/status-strip.js";
+import { Strip } from "../../parts/strip.js";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
 import { PageLoading } from "../../parts/page-loading.js";
-import { currentBallots, viewerIn } from "../../features/delegation/viewer.js";
+import { currentBallots, type Viewer, viewerIn } from "../../features/delegation/viewer.js";
 import { DelegatePage } from "./delegate-page.js";
 import { useColleagueNames, useDelegateFeed } from "./use-delegate-feed.js";
 
@@ -32,6 +33,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   const data = useRoundTableData(DelegateRoundTableDocument);
   const viewer = data && viewerIn(data);
   useColleagueNames(viewer?.delegation.delegates);
+  if (viewer && (ended === "REVOKED" || ended === "NOT_FOUND")) return <SeatEnded viewer={viewer} />;
   return (
     <TimesProvider conference={viewer?.roundTable.conference}>
       <div className="delegate" data-phase-of-room={phase}>
@@ -43,9 +45,7 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
             />
           )}
         </StatusStrip>
-        {viewer && (ended === "REVOKED" || ended === "NOT_FOUND") ? (
-          <SeatEnded />
-        ) : viewer ? (
+        {viewer ? (
           <DelegatePage viewer={viewer} linkedText={textId} />
         ) : (
           <main className="page">
@@ -61,16 +61,27 @@ function LoadedPage({ textId }: { readonly textId: string | undefined }) {
   );
 }
 
-function SeatEnded() {
+function SeatEnded({ viewer }: { readonly viewer: Viewer }) {
+  const feed = useFeed();
   return (
-    <main className="page">
-      <div className="placeholder">
-        <h1>{t("delegate.seat.ended")}</h1>
-        <p>{t("delegate.seat.endedWords")}</p>
-        <Link className="button is-main" href="/">
-          {t("page.toLobby")}
-        </Link>
-      </div>
-    </main>
+    <div>
+      <Strip title={viewer.roundTable.title}>
+        <AccountMenu who={nameOf(viewer.delegation)} />
+      </Strip>
+      <main className="page">
+        <div className="placeholder" role="alert">
+          <h1>{t("delegate.seat.ended")}</h1>
+          <p>{t("delegate.seat.endedWords")}</p>
+          <p className="row-of-buttons">
+            <Link className="button is-main" href="/">
+              {t("page.toLobby")}
+            </Link>
+            <button type="button" className="button" onClick={() => feed.restart()}>
+              {t("page.tryAgain")}
+            </button>
+          </p>
+        </div>
+      </main>
+    </div>
   );
 }
