@@ -197,6 +197,25 @@ describeInBrowser("open pages while the structure changes", () => {
     await expectText(pages.chair.locator("main"), "Uganda"); // it has proposed the text
   });
 
+  it("keeps the author of an idea whose seat ends, and drops its answer to the open straw poll", async () => {
+    const roundTableId = tables["East"];
+    const { agendaItem } = await send("addAgendaItem", { roundTableId, title: "Ports" }, "agendaItem { id }");
+    const agendaItemId = agendaItem.id;
+    await send("takeUpAgendaItem", { agendaItemId });
+    const { breakout } = await send("openBreakout", { agendaItemId }, "breakout { id }");
+    const { client: tanzania, delegationId } = members["TZ"]!;
+    const idea = { breakoutId: breakout.id, kind: "CHALLENGE", locale: "EN", body: "Few boats." };
+    await send("postIdea", idea, undefined, tanzania);
+    const { strawPoll } = await send("openStrawPoll", { agendaItemId }, "strawPoll { id }");
+    await send("answerStrawPoll", { strawPollId: strawPoll.id, option: 1 }, undefined, tanzania);
+    await expectText(pages.chair.locator("main"), "answered: 1 of 2");
+    await send("changeSeats", { roundTableId, unseatDelegationIds: [delegationId] });
+    await expectText(pages.chair.locator("main"), "answered: 0 of 1");
+    await send("closeStrawPoll", { strawPollId: strawPoll.id });
+    await expectText(pages.kenya.getByRole("listitem").filter({ hasText: "Few boats." }), "Tanzania");
+    await send("closeBreakout", { breakoutId: breakout.id });
+  });
+
   it("shows a reopened round table", async () => {
     const roundTableId = tables["East"];
     const row = pages.desk.locator("tbody tr").first();

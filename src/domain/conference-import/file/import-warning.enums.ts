@@ -16,8 +16,8 @@ registerEnumType(ImportWarningKind, {
   description: "What a warning about a conference file concerns.",
   valuesConfig: {
     NO_SECRETARIAT: { description: "Nobody belongs to the secretariat. This cannot be changed after the import." },
-    NO_MEMBERS: { description: "There is no member delegation. None can be added after the import." },
-    NO_ROUND_TABLES: { description: "There is no round table. None can be added after the import." },
+    NO_MEMBERS: { description: "There is no member delegation. `addDelegations` adds them later." },
+    NO_ROUND_TABLES: { description: "There is no round table. `createRoundTable` adds one later." },
     NO_FACILITATOR: { description: "A round table has no facilitator." },
     NO_AGENDA: { description: "A round table has no agenda item." },
     NO_DELEGATES: { description: "Some delegations have no delegates." },

@@ -13,7 +13,7 @@ import { Topics, Ungrouped } from "./board-main.js";
 import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
 import { BoardSteps } from "./board-steps.js";
 import { ideasByTopic } from "./breakout-state.js";
-import { authorsAmong } from "./participant.js";
+import { useAuthors } from "./use-authors.js";
 import { type LiveBreakout, useBreakout } from "./use-breakout.js";
 
 /** The facilitator page while it shows a breakout: the ideas that are not grouped yet, the topics, and the next step. */
@@ -65,7 +65,7 @@ function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakou
   const { seats, state } = useRoundTable().roundTable;
   const [namedTopicId, nameTopic] = useState<string | null>(null);
   const [placed] = useState(() => new Set<string>());
-  const authorOf = useMemo(() => authorsAmong(seats), [seats]);
+  const authorOf = useAuthors(seats, breakout?.ideas);
   const groups = useMemo(() => breakout && ideasByTopic(breakout), [breakout]);
   if (!breakout || !groups) return null;
   const mayGroup = state !== "CLOSED" && state !== "CANCELLED";

@@ -13,7 +13,8 @@ import { Problem } from "../../parts/problem.js";
 import { type Change, type Idea, withOwnIdea, withOwnSupport } from "./breakout-state.js";
 import { EditIdea, IdeaFields, useIdeaDraft } from "./idea-form.js";
 import { BreakoutIcon, IdeaText } from "./idea-parts.js";
-import { authorsAmong, type Participant } from "./participant.js";
+import type { Participant } from "./participant.js";
+import { useAuthors } from "./use-authors.js";
 import { useSteadyList } from "./use-steady-list.js";
 
 /** How many ideas are drawn at first, and how many more on request. */
@@ -34,7 +35,7 @@ export function IdeaList({ participant }: { readonly participant: Participant })
   const [limit, setLimit] = useState(PORTION);
   const newestFirst = useMemo(() => [...breakout.ideas.values()].reverse(), [breakout.ideas]);
   const { ideas, waitingCount, showWaiting } = useSteadyList(list, newestFirst, () => false, isScrolled);
-  const authorOf = useMemo(() => authorsAmong(seats), [seats]);
+  const authorOf = useAuthors(seats, breakout.ideas);
   const showNewest = (): void => {
     showWaiting();
     list.current?.focus({ preventScroll: true });

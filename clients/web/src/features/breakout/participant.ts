@@ -1,6 +1,6 @@
-import { nameOf } from "../../parts/names.js";
+import type { nameOf } from "../../parts/names.js";
 import type { SendAnswer } from "./answer-tracker.js";
-import type { Breakout, Change, Idea } from "./breakout-state.js";
+import type { Breakout, Change } from "./breakout-state.js";
 import type { BreakoutItem } from "./use-breakout.js";
 
 export interface Seat {
@@ -20,10 +20,4 @@ export interface Participant {
   /** Whether the person may post, change and support ideas now. */
   readonly mayPost: boolean;
   readonly mayRank: boolean;
-}
-
-/** Returns a function that gives the name of the delegation of an idea, if the viewer may know it. */
-export function authorsAmong(seats: readonly Seat[]): (idea: Idea) => string | undefined {
-  const names = new Map(seats.map(({ delegation }) => [delegation.id, nameOf(delegation)]));
-  return ({ delegation }) => names.get(delegation?.id ?? "");
 }

@@ -17,7 +17,8 @@ import {
 } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { IdeaText, Stressed, TopicTitle } from "./idea-parts.js";
-import { authorsAmong, type Participant } from "./participant.js";
+import type { Participant } from "./participant.js";
+import { useAuthors } from "./use-authors.js";
 
 /** How many ideas of a topic are drawn at first, and how many more on request. */
 const PORTION = 10;
@@ -33,7 +34,7 @@ interface PrioritiesProps {
 export function Priorities({ participant, ranking, children }: PrioritiesProps) {
   const { breakout, seats, name, mayRank } = participant;
   const groups = useMemo(() => ideasByTopic(breakout), [breakout]);
-  const authorOf = useMemo(() => authorsAmong(seats), [seats]);
+  const authorOf = useAuthors(seats, breakout.ideas);
   const { chosen, status, problem, toggle, submit, isSent, isBusy } = useChoice(participant, ranking);
   return (
     <form className="priorities" onSubmit={submit}>

@@ -28,6 +28,7 @@ export class StrawPollStore extends Store<StrawPoll, RoundTableEvent> {
       apply: (poll, events) => events.reduce(withEvent, poll),
       interval: UPDATE_INTERVAL,
     });
+    this.onEvent((event) => event.__typename === "StrawPollAnswerWithdrawnEvent" && this.invalidate());
   }
 
   /**
