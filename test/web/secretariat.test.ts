@@ -96,7 +96,8 @@ describeInBrowser("the secretariat page", () => {
 
   it("creates a link that signs a hall screen in as an observer", async () => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/set-up`);
-    await page.getByRole("button", { name: "Hall screen Regional round table: Africa" }).click();
+    await page.getByRole("button", { name: /^Africa / }).click();
+    await page.getByRole("button", { name: "Hall screen …" }).click();
     await page.getByRole("button", { name: "Make a link" }).click();
     const link = await page.locator(".secret-link").innerText();
     const hall = await (await context.browser()!.newContext()).newPage();
@@ -138,7 +139,8 @@ describeInBrowser("the secretariat page", () => {
 
   it("appoints a vice-chair of a round table and ends the appointment", async () => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/set-up`);
-    await page.getByRole("button", { name: "Chair, vice-chairs, rapporteur … Regional round table: Africa" }).click();
+    await page.getByRole("button", { name: /^Africa / }).click();
+    await page.getByRole("button", { name: "Chair, vice-chairs, rapporteur …" }).click();
     const dialog = page.getByRole("dialog");
     const malta = dialog.getByRole("listitem").filter({ hasText: "Head of NCB, Malta" });
     await dialog.getByLabel("Person").selectOption("Head of NCB, Malta");

@@ -163,10 +163,8 @@ describeInBrowser("the set-up of a conference", () => {
     await page.getByText("After loading, a button leads to “Conference and rules”.").waitFor();
     await press(page, "Load it");
     await press(page, "Go to: Conference and rules");
-    await page
-      .getByRole("button", { name: /^Chair, vice-chairs/ })
-      .first()
-      .waitFor();
+    await page.locator(".structure-entry").first().click();
+    await page.getByRole("button", { name: /^Chair, vice-chairs/ }).waitFor();
   });
 
   it("offers a practice copy of a file whose edition exists", async () => {

@@ -96,8 +96,7 @@ describeInBrowser("devices that are set to other time zones than the conference"
     });
     const setUp = `/conference/${data.roundTable.conference.id}/set-up`;
     const begins = await timesOn("demo-secretariat", setUp, async (page) => {
-      await page.locator(".body").first().waitFor();
-      await page.evaluate(`for (const one of document.querySelectorAll("details")) one.open = true`);
+      await page.locator(".structure-entry").first().click();
       await eventually("the times are shown", async () => TIME.test(await page.locator("main").innerText()));
     });
     expect(begins[0]!.length).toBeGreaterThan(0);

@@ -28,6 +28,7 @@ import type shell from "../../messages/shell/en.json";
 import type motions from "../../messages/motions/en.json";
 import type references from "../../messages/references/en.json";
 import type strawPoll from "../../messages/strawPoll/en.json";
+import type structure from "../../messages/structure/en.json";
 import type texts from "../../messages/texts/en.json";
 import type webhooks from "../../messages/webhooks/en.json";
 import type writing from "../../messages/writing/en.json";
@@ -53,6 +54,7 @@ export type Part =
   | "motions"
   | "references"
   | "strawPoll"
+  | "structure"
   | "texts"
   | "privacy"
   | "tokens"
@@ -86,6 +88,7 @@ export type Key = keyof (typeof shell &
   typeof motions &
   typeof references &
   typeof strawPoll &
+  typeof structure &
   typeof texts &
   typeof privacy &
   typeof tokens &

@@ -2,7 +2,11 @@
 export async function saveResponse(response: Response): Promise<void> {
   if (!response.ok) throw new Error(String(response.status));
   const [, name = ""] = /filename="(.+)"/.exec(response.headers.get("content-disposition") ?? "") ?? [];
-  const address = URL.createObjectURL(await response.blob());
+  saveFile(await response.blob(), name);
+}
+
+export function saveFile(content: Blob, name: string): void {
+  const address = URL.createObjectURL(content);
   Object.assign(document.createElement("a"), { href: address, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

@@ -11,7 +11,6 @@ import { PageStrip } from "../../features/frame/page-strip.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Overview } from "./overview/overview.js";
 import { StructureVersion } from "./parts/structure-version.js";
-import { SetUp } from "./set-up/set-up.js";
 import { useQuery } from "../../parts/use-query.js";
 
 /** Loaded when they are opened, because most visits need only the overview. */
@@ -19,6 +18,7 @@ const Badges = lazy(async () => ({ default: (await import("./badges/badges.js"))
 const ConferenceFile = lazy(() => withMessages("conference", import("./new-conference/conference-file.js")));
 const Delegations = lazy(async () => ({ default: (await import("./delegations/delegations.js")).Delegations }));
 const Enrolment = lazy(() => import("./enrolment/enrolment.js"));
+const SetUp = lazy(() => withMessages("structure", withMessages("conference", import("./set-up/set-up.js"))));
 const Rehearsal = lazy(() => import("./rehearsal/rehearsal.js"));
 const IdentityLinks = lazy(() => withMessages("identity", import("./identity-links/identity-links.js")));
 const Texts = lazy(() => withMessages("texts", import("./texts/texts.js")));

@@ -48,7 +48,7 @@ export function Badges({ conference }: { readonly conference: Conference }) {
   const { described, names, error, reload } = useDescribedPeople(conference.id);
   const { clock } = useApp();
   const issue = useAction(SecretariatIssueAccessCodesDocument);
-  const [search, setSearch] = useState("");
+  const [search, setSearch] = useState(() => new URLSearchParams(location.search).get("search") ?? "");
   /** Whether the list shows only people without a valid code. */
   const [isWithoutCode, setWithoutCode] = useState(false);
   /** Whether the codes are for progress reports after the conference. The page with the conclusions links to this. */

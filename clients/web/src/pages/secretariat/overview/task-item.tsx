@@ -10,7 +10,7 @@ import { t } from "../../../messages/messages.js";
 import { AbsentDialog } from "./absent-dialog.js";
 import { AcceptCredentials } from "../delegations/accept-credentials.js";
 import { AppointmentsDialog } from "../parts/appointments-dialog.js";
-import { OpenConference } from "../parts/conference-state.js";
+import { OpenConference } from "../parts/open-conference.js";
 import type { SittingTask, Task } from "./tasks.js";
 import type { Conference, Delegation } from "../parts/types.js";
 

@@ -9,7 +9,7 @@ import { Select } from "../../../parts/select.js";
 import { t } from "../../../messages/messages.js";
 import { type Participant, useParticipants } from "./use-participants.js";
 
-const ROLES: readonly AppointmentRole[] = ["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"];
+export const ROLES: readonly AppointmentRole[] = ["FACILITATOR", "VICE_CHAIR", "RAPPORTEUR", "OBSERVER"];
 
 interface AppointmentsDialogProps {
   readonly conferenceId: string;
