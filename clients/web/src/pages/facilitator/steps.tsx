@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import * as mutations from "../../api/generated/facilitator-actions.js";
 import type { StepsProps } from "../../features/chair/page-parts.js";
+import { LazyReopenButton } from "../../features/structure/lazy-reopen-button.js";
 import { useTimes } from "../../parts/app-context.js";
 import { useAction } from "../../parts/action.js";
 import { useSecondsUntil } from "../../parts/countdown.js";
@@ -86,8 +87,19 @@ export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
               </li>
             ))}
       </ol>
-      {roundTable.state === "CLOSED" ? <p className="last-change">{t("steps.over")}</p> : <LastChange />}
+      {roundTable.state === "CLOSED" ? <Closed roundTable={roundTable} /> : <LastChange />}
     </footer>
+  );
+}
+
+function Closed({ roundTable: { id, title, conference } }: { readonly roundTable: RoundTable }) {
+  return (
+    <p className="last-change">
+      {t("steps.over")}{" "}
+      {conference.myParticipation?.isSecretariat && (
+        <LazyReopenButton kind="roundTable" id={id} name={title} className="button is-small" />
+      )}
+    </p>
   );
 }
 

@@ -11,6 +11,7 @@ import { useNow } from "../../../parts/use-now.js";
 import { useQuery } from "../../../parts/use-query.js";
 import { locale, t } from "../../../messages/messages.js";
 import { LoadingContent } from "../../../parts/loading.js";
+import { LazyReopenButton } from "../../../features/structure/lazy-reopen-button.js";
 import { Empty } from "../../../parts/empty.js";
 import { RoundTableRow } from "./round-table-row.js";
 import { shareSubscription } from "./share-subscription.js";
@@ -36,6 +37,12 @@ export function Overview({ conference }: { readonly conference: Conference }) {
   return (
     <>
       <h1>{t("lobby.title")}</h1>
+      {conference.state === "CLOSED" && conference.myParticipation?.isSecretariat && (
+        <p className="notice desk-buttons">
+          {t("lobby.ended")}
+          <LazyReopenButton kind="conference" id={conference.id} name={conference.title} />
+        </p>
+      )}
       {!roundTables && <LoadingContent error={error} retry={() => refetch()} />}
       {roundTables?.length === 0 && <Empty title={t("lobby.noTable")}>{t("lobby.noTableWords")}</Empty>}
       {roundTables && roundTables.length > 0 && (

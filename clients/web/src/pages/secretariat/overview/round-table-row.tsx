@@ -4,6 +4,7 @@ import { SecretariatRoundTableDocument, SecretariatTranslationsDocument } from "
 import type { SecretariatTranslationsQuery } from "../../../api/generated/types.js";
 import { FeedProvider, useFeedState } from "../../../parts/app-context.js";
 import { useDialogs } from "../../../parts/dialog.js";
+import { LazyReopenButton } from "../../../features/structure/lazy-reopen-button.js";
 import { Icon } from "../../../parts/icon.js";
 import { useRoundTableFeed } from "../../../parts/use-round-table-feed.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
@@ -83,6 +84,9 @@ function Row({ id, appointsIn, needsTranslations, now, onChange }: RowProps) {
       <RoundTableCells roundTable={roundTable} isPlanned={isPlanned} />
       <td>
         <div className="glance-actions">
+          {appointsIn && roundTable.state === "CLOSED" && (
+            <LazyReopenButton kind="roundTable" id={id} name={name} className="button is-small" />
+          )}
           {appointsIn && (
             <button
               type="button"
