@@ -1,5 +1,6 @@
-import { type ChangeEvent, useId, useRef, useState } from "react";
-import { t } from "../../../messages/messages.js";
+import { type ChangeEvent, lazy, useId, useRef, useState } from "react";
+import { t, withMessages } from "../../../messages/messages.js";
+import { useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { CheckedList } from "./checked-list.js";
 import { EncodingChoice } from "./encoding-choice.js";
@@ -12,6 +13,10 @@ import type { Conference, DelegateList, ListAnswers, ListFile } from "../parts/t
 import { type Reading, useDelegateList } from "./use-delegate-list.js";
 import { WideOnly } from "../parts/wide-only.js";
 import "./enrolment.css";
+
+const AddDelegationDialog = lazy(async () => ({
+  default: (await withMessages("structure", import("../set-up/add-delegation-dialog.js"))).AddDelegationDialog,
+}));
 
 const NO_ANSWERS: ListAnswers = { columns: [], functions: [], countries: [] };
 /** The page names the cause if it cannot read one of the last two. */
@@ -59,12 +64,7 @@ export default function Enrolment({ conference }: { readonly conference: Confere
           </label>
         )}
         {reading && reading.questions.length > 0 && (
-          <ListQuestions
-            list={reading.list}
-            questions={reading.questions}
-            isBusy={isChecking}
-            onAnswer={(answers) => void check(reading.file, withAnswers(reading.answers, answers))}
-          />
+          <Questions conference={conference} reading={reading} isBusy={isChecking} check={check} />
         )}
         {reading?.lines && !isChecking && !problem && (
           <CheckedList
@@ -86,6 +86,32 @@ export default function Enrolment({ conference }: { readonly conference: Confere
         )}
       </WideOnly>
     </>
+  );
+}
+
+interface QuestionsProps {
+  readonly conference: Conference;
+  readonly reading: Reading;
+  readonly isBusy: boolean;
+  readonly check: (file: ListFile, answers: ListAnswers) => Promise<void>;
+}
+
+/** A delegation that is added here answers its question, and the list is read again. */
+function Questions({ conference, reading, isBusy, check }: QuestionsProps) {
+  const openDialog = useDialogs();
+  const answer = (answers: ListAnswers): void => void check(reading.file, withAnswers(reading.answers, answers));
+  const add = (text: string): void =>
+    openDialog((close) => (
+      <AddDelegationDialog
+        conferenceId={conference.id}
+        listed={text}
+        onAdded={(country) => answer({ ...NO_ANSWERS, countries: [{ text, country }] })}
+        onClose={close}
+      />
+    ));
+  const onAdd = conference.myParticipation?.isSecretariat ? add : null;
+  return (
+    <ListQuestions list={reading.list} questions={reading.questions} isBusy={isBusy} onAnswer={answer} onAdd={onAdd} />
   );
 }
 

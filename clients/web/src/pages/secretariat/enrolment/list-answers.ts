@@ -12,6 +12,8 @@ export interface Question {
   readonly text: string;
   /** Values or people that the question is about. */
   readonly examples: string;
+  /** What the list calls a country or an organisation that may have no delegation yet. */
+  readonly listed?: string;
   readonly options: readonly (readonly [value: string, label: string])[];
 }
 
@@ -50,6 +52,7 @@ export function questionsAbout(list: DelegateList, delegations: DelegationNames)
     ...list.unknownCountries.map(({ text, names, candidates }) => ({
       id: `country ${text}`,
       text: t("list.whichCountry", { text }),
+      listed: text,
       examples: listOf(names),
       options: [nobody, ...(candidates.length > 0 ? delegationOptions(candidates) : options)],
     })),
