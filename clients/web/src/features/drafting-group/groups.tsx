@@ -1,17 +1,19 @@
 import "./drafting-group.css";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { TextDraftingGroupsDocument } from "../../api/generated/drafting-groups.js";
 import type { DraftingGroupFieldsFragment as Group } from "../../api/generated/types.js";
 import { isOfDraftingGroup } from "../../live/event-subjects.js";
 import { list } from "../../messages/formats.js";
-import { locale, t } from "../../messages/messages.js";
+import { locale, t, withMessages } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { SHORT_SPREAD } from "../../live/round-table-feed.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import ReturnDialog from "./return-dialog.js";
+
+const AddMember = lazy(() => withMessages("structure", import("./add-member.js")));
 
 interface GroupsProps {
   readonly textId: string;
@@ -32,7 +34,13 @@ export default function Groups({ textId, mayPreside }: GroupsProps) {
       {(copyFor ? [copyFor] : draftingGroups).map((group) => (
         <section key={group.code} className="notice drafting-group" aria-label={t("group.title")}>
           <p>{sentenceOf(group, copyFor !== null)}</p>
-          <GroupActions group={group} isInGroup={copyFor !== null} textId={textId} mayPreside={mayPreside} />
+          <GroupActions
+            group={group}
+            isInGroup={copyFor !== null}
+            textId={textId}
+            mayPreside={mayPreside}
+            onChanged={refetch}
+          />
           {!copyFor && group.amendments.length > 0 && <History amendments={group.amendments} />}
         </section>
       ))}
@@ -47,8 +55,13 @@ function sentenceOf({ delegations, returnedAt, returnedVersion }: Group, isInGro
   return returnedVersion ? t("group.returned", { names, number: returnedVersion }) : t("group.unchanged", { names });
 }
 
-function GroupActions(props: GroupsProps & { readonly group: Group; readonly isInGroup: boolean }) {
-  const { group, isInGroup, textId, mayPreside } = props;
+interface GroupActionsProps extends GroupsProps {
+  readonly group: Group;
+  readonly isInGroup: boolean;
+  readonly onChanged: () => void;
+}
+
+function GroupActions({ group, isInGroup, textId, mayPreside, onChanged }: GroupActionsProps) {
   const [isAsking, setAsking] = useState(false);
   const { origin, roundTable, returnedAt } = group;
   const label = t(isInGroup ? "group.giveBack" : "group.takeBack");
@@ -68,6 +81,11 @@ function GroupActions(props: GroupsProps & { readonly group: Group; readonly isI
         <button type="button" className="button is-small" onClick={() => setAsking(true)}>
           {label} …
         </button>
+      )}
+      {mayPreside && !returnedAt && (
+        <Suspense>
+          <AddMember group={group} onAdded={onChanged} />
+        </Suspense>
       )}
       {isAsking && <ReturnDialog textId={textId} label={label} onClose={() => setAsking(false)} />}
     </div>
