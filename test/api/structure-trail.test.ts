@@ -1,9 +1,7 @@
 import { beforeAll, expect, it } from "@jest/globals";
-import pg from "pg";
-import { begin, verifyDatabase } from "../../src/verification/trail/audit.js";
 import { useServer } from "../support/server.js";
 import { buildStructure, change } from "../support/structure.js";
-import { waitForCompleteTrail } from "../support/verified-trail.js";
+import { findingsAfter, waitForCompleteTrail } from "../support/verified-trail.js";
 
 const server = useServer();
 let scene: Awaited<ReturnType<typeof buildStructure>>;
@@ -22,20 +20,6 @@ beforeAll(async () => {
   await change(secretariat, "withdrawDelegation", { delegationId: id });
   await waitForCompleteTrail(server, conferenceId);
 });
-
-/** Verifies the audit trail after a statement, which is then rolled back. */
-async function findingsAfter(statement: string): Promise<string> {
-  const client = new pg.Client({ connectionString: server.databaseUrl });
-  await client.connect();
-  try {
-    const query = async (sql: string, values: readonly unknown[]) => (await client.query(sql, [...values])).rows;
-    await begin((sql, values) => query(sql.replace(" READ ONLY", ""), values));
-    expect((await client.query(statement)).rowCount).toBe(1);
-    return (await verifyDatabase(query, scene.conferenceId, { key: null })).findings.join("\n");
-  } finally {
-    await client.end();
-  }
-}
 
 it("the verifier notices a seat, a delegation, a region or rules that SQL has added, changed or brought back", async () => {
   const { conferenceId, regions, tables, idOf } = scene;
@@ -75,7 +59,10 @@ it("the verifier notices a seat, a delegation, a region or rules that SQL has ad
     [`UPDATE conference SET working_languages = '{EN}' WHERE id = '${conferenceId}'`, /conference .* languages/],
   ];
   for (const [statement, finding] of cases)
-    expect([statement, await findingsAfter(statement)]).toEqual([statement, expect.stringMatching(finding)]);
+    expect([statement, await findingsAfter(server, conferenceId, statement)]).toEqual([
+      statement,
+      expect.stringMatching(finding),
+    ]);
 });
 
 it("the entries have no title and no name of a country, an organisation or a person", async () => {

@@ -38,3 +38,17 @@ export async function waitForCompleteTrail(server: TestServer, conferenceId: str
   const values = [conferenceId, JSON.stringify(targets)];
   await eventually(async () => (await server.sql(complete, values)).length > 0, 10_000, "a complete trail");
 }
+
+/** Verifies the audit trail after a statement, which is then rolled back. */
+export async function findingsAfter(server: TestServer, conferenceId: string, statement: string): Promise<string> {
+  const client = new pg.Client({ connectionString: server.databaseUrl });
+  await client.connect();
+  try {
+    const query = async (sql: string, values: readonly unknown[]) => (await client.query(sql, [...values])).rows;
+    await begin((sql, values) => query(sql.replace(" READ ONLY", ""), values));
+    if ((await client.query(statement)).rowCount !== 1) throw new Error(`This must change one row: ${statement}`);
+    return (await verifyDatabase(query, conferenceId, { key: null })).findings.join("\n");
+  } finally {
+    await client.end();
+  }
+}
