@@ -128,7 +128,8 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press("Add “Monténégro” as a new delegation …");
       await desk.field("Region").selectOption("Americas");
       await desk.press("See what changes");
-      await desk.confirm("Add the delegation", "Montenegro gets a seat in Americas");
+      const noVote = "cannot vote until its credentials are accepted";
+      await desk.confirm("Add the delegation", "Montenegro gets a seat in Americas", noVote);
       await desk.press("Carry out 1 change");
       await expectText(desk.page.locator("main"), "Done: added 1");
     });
@@ -225,7 +226,9 @@ describeInBrowser("the secretariat's page for the structure", () => {
         await (name === "Canada" ? desk.field("Country").selectOption(name) : desk.field("Name").fill(name));
         await desk.field("Region").selectOption("Americas");
         await desk.press("See what changes");
-        await desk.confirm("Add the delegation", `${name} gets a seat in Americas`);
+        await expectText(desk.dialog, `${name} gets a seat in Americas`);
+        await expectCount(desk.dialog.getByText("cannot vote"), 0);
+        await desk.confirm("Add the delegation");
         await expectText(desk.row(name), /Americas · Assembly\s+0/);
       }
     });

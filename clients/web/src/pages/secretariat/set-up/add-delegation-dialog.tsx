@@ -2,6 +2,7 @@ import { useState } from "react";
 import { StructureAddDelegationsDocument, StructureCountriesDocument } from "../../../api/generated/structure.js";
 import type { NewDelegationInput, StructureCountriesQuery } from "../../../api/generated/types.js";
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
+import type { Effect } from "../../../features/structure/effects.js";
 import { type Option, SelectField, TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { locale, t, tag } from "../../../messages/messages.js";
@@ -34,17 +35,25 @@ export function AddDelegationDialog({ conferenceId, listed = "", onAdded, onClos
   const countryCode = findCountry(data?.countries ?? [], listed);
   const values: Values = { kind: "MEMBER", countryCode, organisation: listed, regionId: "", ...chosen };
   const delegation = toInput(values);
-  const send: SendChange = (attempt) =>
-    mutate(StructureAddDelegationsDocument, {
-      input: { ...attempt, conferenceId, delegations: [delegation] },
-      locale: locale(),
-    });
+  // Only the dry run knows, because a delegation that comes back keeps its credentials.
+  const [lacksCredentials, setLacksCredentials] = useState(false);
+  const send: SendChange = async (attempt) => {
+    const input = { ...attempt, conferenceId, delegations: [delegation] };
+    const outcome = await mutate(StructureAddDelegationsDocument, { input, locale: locale() });
+    const added = outcome.kind === "done" ? outcome.success.delegations : [];
+    if (attempt.dryRun)
+      setLacksCredentials(added.some(({ credentials }) => credentials === "PENDING" || credentials === "REJECTED"));
+    return outcome;
+  };
+  const effects: Effect[] = [{ icon: "person", title: t("joining.noPeople"), words: t("joining.noPeopleWords") }];
+  if (lacksCredentials && values.kind === "MEMBER")
+    effects.unshift({ icon: "warning", title: t("joining.noVote"), words: t("joining.noVoteWords") });
   return (
     <ChangeDialog
       hasDryRun
       title={t("joining.title")}
       label={t("joining.send")}
-      effects={[{ icon: "person", title: t("joining.noPeople"), words: t("joining.noPeopleWords") }]}
+      effects={effects}
       send={send}
       onDone={() => onAdded(delegation.countryCode ?? values.organisation.trim())}
       onClose={onClose}
