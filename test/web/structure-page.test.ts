@@ -207,6 +207,12 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.confirm("Change the rules", "The quorum in Assembly goes from 3 to 5");
       await expectText(main, "more than 4/5 of all members");
       await desk.press("Change the rules");
+      await desk.field("Out of").selectOption("ACCREDITED");
+      await send(secretariat, "changeRules", { conferenceId: conference.id, quorum: { numerator: 2, denominator: 3 } });
+      await desk.press("See what changes");
+      await desk.confirm("Change the rules", "The new rules apply");
+      await expectText(main, /more than 2\/3 of .*credentials are in order/);
+      await desk.press("Change the rules");
       await desk.field("Start from").selectOption("By consensus first");
       await desk.press("See what changes");
       await desk.confirm("Change the rules", "All rules are replaced");

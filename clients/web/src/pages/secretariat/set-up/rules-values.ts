@@ -1,4 +1,10 @@
-import type { BodyRulesInput, ChangeRulesInput, QuorumBasis, RoundTableKind } from "../../../api/generated/types.js";
+import type {
+  BodyRulesInput,
+  ChangeRulesInput,
+  QuorumBasis,
+  QuorumRuleInput,
+  RoundTableKind,
+} from "../../../api/generated/types.js";
 import type { Effect } from "../../../features/structure/effects.js";
 import { list } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
@@ -52,7 +58,7 @@ export function toRulesInput(first: RuleValues, values: RuleValues): Omit<Change
   return {
     ...switches,
     ...(bodies && { bodies: toBodiesInput(first.bodies, bodies) }),
-    ...(quorum && { quorum: toQuorumInput(quorum) }),
+    ...(quorum && { quorum: toQuorumInput(first.quorum, quorum) }),
     ...(lockSeconds && { lockSeconds: Number(lockSeconds) }),
     ...(minimumSponsors && { minimumSponsors: Number(minimumSponsors) }),
   };
@@ -65,9 +71,15 @@ function toBodiesInput(first: readonly Body[], bodies: readonly Body[]): BodyRul
     .sort((a, b) => Number(a.kind === "PLENARY") - Number(b.kind === "PLENARY"));
 }
 
-function toQuorumInput({ kind, numerator, denominator, number, basis }: RuleValues["quorum"]) {
-  if (kind === "NUMBER") return { number: Number(number), basis };
-  return { numerator: Number(numerator), denominator: Number(denominator), isStrict: kind === "MORE", basis };
+/** The figures make sense only together, so a change of one sends all. */
+function toQuorumInput(first: RuleValues["quorum"], quorum: RuleValues["quorum"]): QuorumRuleInput {
+  const { basis, ...figures } = changedValues(first, quorum);
+  const { kind, numerator, denominator, number } = quorum;
+  const size =
+    kind === "NUMBER"
+      ? { number: Number(number) }
+      : { numerator: Number(numerator), denominator: Number(denominator), isStrict: kind === "MORE" };
+  return { ...(basis && { basis }), ...(Object.keys(figures).length > 0 && size) };
 }
 
 /** Says each rule that changes, with what it was. */
