@@ -93,7 +93,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.dialog.getByRole("button", { name: "End Secretariat" }).waitFor();
       await expectAccessible(desk.page, "a person");
       await desk.press("Remove from the staff …");
-      await desk.confirm("Remove from the staff", "1 function at a round table ends");
+      await desk.confirm("Remove from the staff", "1 function at a round table ends", "e-mail address is deleted");
       await expectText(main, /Chairs and rapporteurs\s+nobody/);
     });
 
@@ -193,7 +193,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press(/^Assembly /);
       await desk.press("Remove this round table …");
       await desk.press("Remove this round table");
-      await expectText(desk.dialog, "was already used");
+      await expectText(desk.dialog, /was already used.*cannot be replaced/);
       await desk.press("Cancel");
     });
 
