@@ -169,6 +169,21 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await expectText(desk.row("Europol"), "Africa · Plenary");
     });
 
+    await step("consequences are not shown for seats that were changed while they were worked out", async () => {
+      await desk.press(/^Africa /);
+      await desk.press("Seats …");
+      await desk.field("Kenya").check();
+      await desk.page.route("**/graphql", async (route) => {
+        if (route.request().postData()?.includes("StructureChangeSeats")) await desk.press("None");
+        await route.fallback();
+      });
+      await desk.press("See what changes");
+      await expectText(desk.dialog, "Delegations with a seat: 0");
+      await desk.dialog.getByRole("button", { name: "See what changes", disabled: false }).waitFor();
+      await desk.page.unrouteAll({ behavior: "ignoreErrors" });
+      await desk.press("Cancel");
+    });
+
     await step("a correction of the title keeps the city that a colleague has changed meanwhile", async () => {
       await desk.press("Edit the details");
       await desk.field("Title").fill("Border conference");

@@ -40,9 +40,9 @@ export function useChange(send: SendChange, form: RefObject<HTMLFormElement | nu
     setRefusal(null);
     const fields = form.current?.querySelectorAll<HTMLElement>("[data-field]") ?? [];
     if (!consequences) places.current = Array.from(fields, ({ dataset }) => dataset["field"]!);
-    let isEdited = false;
-    form.current?.addEventListener("input", () => (isEdited = true), { once: true });
+    const stopWatching = watchEdits(form.current);
     const outcome = await send({ dryRun, idempotencyKey: dryRun ? null : (key.current ??= idempotencyKey()) });
+    const isEdited = stopWatching();
     isRunning.current = false;
     setBusy(false);
     if (!dryRun && outcome.kind !== "unanswered") key.current = null;
@@ -58,6 +58,19 @@ export function useChange(send: SendChange, form: RefObject<HTMLFormElement | nu
     setRefusal(null);
   };
   return { consequences, refusal, isBusy, run, forget };
+}
+
+/** Returns a function that stops, and tells whether the form was edited. Buttons such as "All" cause no input event. */
+function watchEdits(form: HTMLFormElement | null): () => boolean {
+  const watching = new AbortController();
+  const { signal } = watching;
+  let isEdited = false;
+  form?.addEventListener("input", () => (isEdited = true), { signal });
+  form?.addEventListener("click", ({ target }) => (isEdited ||= !!(target as Element).closest("button")), { signal });
+  return () => {
+    watching.abort();
+    return isEdited;
+  };
 }
 
 function showResult(form: HTMLFormElement | null): void {
