@@ -184,19 +184,27 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press("Cancel");
     });
 
-    await step("a correction of the title keeps the city that a colleague has changed meanwhile", async () => {
+    await step("a correction of the title keeps what a colleague has changed meanwhile", async () => {
       await desk.press("Edit the details");
       await desk.field("Title").fill("Border conference");
       await desk.dialog.getByText("Translations").click();
       await desk.field("In French").fill("Conférence des frontières");
-      await send(secretariat, "changeConference", { conferenceId: conference.id, city: "Vienna" });
+      const titleTranslations = [{ locale: "ES", text: "Conferencia de fronteras" }];
+      await send(secretariat, "changeConference", { conferenceId: conference.id, theme: "Trust", titleTranslations });
+      await expectText(main, "Trust");
       await desk.confirm("Save the changes");
-      await expectText(main, /Border conference\s+City\s+Vienna/);
-      const { data } = await secretariat.send(`{ conference(id: "${conference.id}") { title(locale: FR) } }`);
-      expect(data.conference.title).toBe("Conférence des frontières");
+      await expectText(main, /Border conference\s+Theme\s+Trust/);
+      const { data } = await secretariat.send(
+        `{ conference(id: "${conference.id}") { fr: title(locale: FR) es: title(locale: ES) } }`,
+      );
+      expect(data.conference).toEqual({ fr: "Conférence des frontières", es: "Conferencia de fronteras" });
     });
 
     await step("a round table is renamed, and one with a text is not removed", async () => {
+      // The form does not show a translation that equals the title.
+      const titleTranslations = [{ locale: "EN", text: "Plenary" }];
+      const roundTableId = conference.roundTableIds.get("plenary")!;
+      await send(secretariat, "changeRoundTable", { roundTableId, titleTranslations });
       await desk.press(/^Plenary /);
       await desk.press("Rename the round table …");
       await desk.field("Title").fill("Assembly");

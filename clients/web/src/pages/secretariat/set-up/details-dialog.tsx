@@ -11,7 +11,7 @@ import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useSend } from "../../../parts/use-send.js";
 import { changedValues, LOCALES, type SetUpConference, useStructure } from "./structure.js";
-import { toInput, TranslationFields, type Translations, translationsOf } from "./translations.js";
+import { changedTranslations, TranslationFields, type Translations, translationsOf } from "./translations.js";
 
 interface Values {
   readonly title: string;
@@ -38,10 +38,10 @@ export function DetailsDialog({ onClose }: Closable) {
   const [first] = useState(() => valuesOf(conference));
   const [values, setValues] = useState(first);
   const set = (some: Partial<Values>): void => setValues((earlier) => ({ ...earlier, ...some }));
-  const { translations, number, workingLanguages, ...texts } = changedValues(first, values);
+  const { translations: _, number, workingLanguages, ...texts } = changedValues(first, values);
   const input = {
     ...texts,
-    ...(translations && { titleTranslations: toInput(translations) }),
+    ...changedTranslations(first, values, conference),
     ...(workingLanguages && { workingLanguages: [...workingLanguages] }),
     ...(number && { number: Number(number) }),
     conferenceId: conference.id,

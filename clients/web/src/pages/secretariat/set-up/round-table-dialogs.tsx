@@ -23,7 +23,7 @@ import {
   titleOf,
   useStructure,
 } from "./structure.js";
-import { toInput, TranslationFields, type Translations, translationsOf } from "./translations.js";
+import { changedTranslations, type Titles, toInput, TranslationFields, translationsOf } from "./translations.js";
 
 /** Adds a round table. It starts with the usual seats of its kind, which can be changed before it is created. */
 export function NewRoundTableDialog({ region, onClose }: Closable & { readonly region?: Region }) {
@@ -96,11 +96,6 @@ function sitsUsually(delegation: Delegation, { kind, region }: Place): boolean {
   return region ? delegation.region?.id === region.id : kind === "PLENARY" || delegation.kind === "MEMBER";
 }
 
-interface Titles {
-  readonly title: string;
-  readonly translations: Translations;
-}
-
 function TitleFields({ titles, onChange }: { readonly titles: Titles; readonly onChange: (titles: Titles) => void }) {
   return (
     <>
@@ -127,14 +122,15 @@ interface RoundTableDialogProps extends Closable {
 }
 
 export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialogProps) {
-  const { onChanged } = useStructure();
+  const { conference, onChanged } = useStructure();
   const mutate = useSend();
+  const current = conference.roundTables.find(({ id }) => id === roundTable.id) ?? roundTable;
   const first = { title: roundTable.title, translations: translationsOf(roundTable), code: roundTable.code };
   const [values, setValues] = useState(first);
-  const { translations, ...texts } = changedValues(first, values);
+  const { translations: _, ...texts } = changedValues(first, values);
   const input = {
     ...texts,
-    ...(translations && { titleTranslations: toInput(translations) }),
+    ...changedTranslations(first, values, current),
     roundTableId: roundTable.id,
   };
   return (

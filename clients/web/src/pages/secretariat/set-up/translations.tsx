@@ -3,7 +3,7 @@ import type { Locale, TranslationInput } from "../../../api/generated/types.js";
 import { FieldGroup, TextField } from "../../../features/structure/field.js";
 import { type Language, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
-import { LOCALES, type RoundTable, type SetUpConference } from "./structure.js";
+import { changedValues, LOCALES, type RoundTable, type SetUpConference } from "./structure.js";
 
 /** Texts by language. An empty one means that readers see the original. */
 export type Translations = Readonly<Partial<Record<Locale, string>>>;
@@ -48,6 +48,25 @@ export function TranslationFields(props: TranslationFieldsProps) {
 export function translationsOf(titled: SetUpConference | RoundTable): Translations {
   const shown = LOCALES.map((one) => [one, titled[one.toLowerCase() as Language]] as const);
   return Object.fromEntries(shown.filter(([, text]) => text !== titled.title));
+}
+
+export interface Titles {
+  readonly title: string;
+  readonly translations: Translations;
+}
+
+/**
+ * The API replaces all translations of a title, so those that the user has not touched are taken from `current`. A new
+ * title needs them too: a translation that equals the old one is not shown in the form, and must not outlast it.
+ */
+export function changedTranslations(
+  first: Titles,
+  now: Titles,
+  current: SetUpConference | RoundTable,
+): { titleTranslations?: TranslationInput[] } {
+  const typed = changedValues(first.translations, now.translations);
+  if (first.title === now.title && Object.keys(typed).length === 0) return {};
+  return { titleTranslations: toInput({ ...translationsOf(current), ...typed }) };
 }
 
 export const toInput = (translations: Translations): TranslationInput[] =>
