@@ -5,7 +5,7 @@ import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import type { Effect } from "../../../features/structure/effects.js";
 import { FieldGroup, RangeField, SelectField, TextField, Tick } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
-import { days, list } from "../../../messages/formats.js";
+import { days, list, zoneName } from "../../../messages/formats.js";
 import { locale, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
@@ -139,7 +139,7 @@ function PlaceAndDays({ values, set }: FieldsProps) {
         <SelectField
           name="timeZone"
           label={t("form.timeZone")}
-          options={zones.map((zone) => [zone, zone.replaceAll("_", " ")])}
+          options={zones.map((zone) => [zone, zoneName(zone)])}
           value={values.timeZone}
           onChange={(timeZone) => set({ timeZone })}
         />

@@ -1,5 +1,5 @@
 import "./set-up.css";
-import { days, list } from "../../../messages/formats.js";
+import { days, list, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { announceNow } from "../../../parts/announcer.js";
@@ -60,7 +60,7 @@ function Details() {
     [t("details.theme"), theme],
     [t("form.city"), city],
     [t("details.days"), days(startsOn, endsOn)],
-    [t("form.timeZone"), timeZone.replaceAll("_", " ")],
+    [t("form.timeZone"), zoneName(timeZone)],
     [t("details.languages"), list(workingLanguages.map((one) => enumLabel("language", one)))],
     [t("form.code"), `${series.code}/${conference.number}`],
     [t("form.series"), conference.seriesTitle === conference.title ? null : conference.seriesTitle],
