@@ -19,7 +19,8 @@ const validate = new Ajv({ logger: false }).compile(JSON.parse(SCHEMA));
 const problemsOf = (file: unknown): unknown => (validate(file) ? [] : validate.errors);
 
 async function setUpOf(client: Client, id: string): Promise<any> {
-  const { data, errors } = await client.send("query F($id: ID!) { conference(id: $id) { setUpFile } }", { id });
+  const query = "query F($id: ID!) { conference(id: $id) { setUpFile delegations { id } } }";
+  const { data, errors } = await client.send(query, { id });
   expect(errors).toBeUndefined();
   return JSON.parse(data.conference.setUpFile as string);
 }

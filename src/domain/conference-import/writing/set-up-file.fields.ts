@@ -7,8 +7,8 @@ import { participationIn } from "../../conference/conference.loaders.js";
 import { mayManage } from "../../conference/conference.policy.js";
 import { setUpFile } from "./set-up-file.js";
 
-/** How many rows `setUpFile` counts for the limit of an operation. It loads all people, seats and agendas. */
-const SET_UP_ROWS = 10_000;
+/** How many rows `setUpFile` counts for the limit of an operation. It loads all people, seats and agendas, so it fits only once. */
+const SET_UP_ROWS = 6_000;
 
 @Resolver(() => Conference)
 export class SetUpFileResolver {
