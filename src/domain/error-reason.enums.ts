@@ -206,6 +206,7 @@ export const REASONS = {
   DISCLOSURE_ONLY_STRICTER: "After a secret ballot, the rules for publishing its tally can only become stricter.",
   HAS_ROUND_TABLE: "The region already has a round table, or the conference a plenary.",
   LANGUAGE_IN_USE: "A text is written in this language, so it must stay a working language.",
+  NAME_OF_OTHER_COUNTRY: "The name belongs to another country than that of the delegation.",
   OTHER_REGION: "A member can sit only at the regional round table of its own region.",
   REGION_IN_USE: "A delegation, a round table or a consultation belongs to the region, so it cannot be removed.",
   ROUND_TABLE_IN_USE: "The round table was used, so it cannot be removed. It can be cancelled or closed.",

@@ -18,6 +18,7 @@ it("refuses bad input with the name of the field, and changes nothing", async ()
   const botswana = { countryCode: "BW", regionId: regions.africa };
   const add = (second: object) => ({ conferenceId, delegations: [botswana, second] });
   const mali = { countryCode: "ML", regionId: regions.africa };
+  const nigeria = [{ locale: "FR", text: "Nigéria" }];
   const cases: [string, object, string][] = [
     ["changeConference", { conferenceId, title: " " }, "VALUE_MISSING title"],
     ["changeConference", { conferenceId, title: "Two\nlines" }, "VALUE_INVALID title"],
@@ -51,6 +52,12 @@ it("refuses bad input with the name of the field, and changes nothing", async ()
       "changeDelegation",
       { delegationId: idOf("org"), names: [{ locale: "FR", text: "Europol" }] },
       "VALUES_CONFLICT names",
+    ],
+    ["changeDelegation", { delegationId: idOf("zm"), names: nigeria }, "NAME_OF_OTHER_COUNTRY names"],
+    [
+      "addDelegations",
+      add({ ...mali, countryCode: "NE", names: nigeria }),
+      "NAME_OF_OTHER_COUNTRY delegations.1.names",
     ],
     ["withdrawDelegation", { delegationId: UNKNOWN }, "NOT_FOUND"],
     ["createRoundTable", { conferenceId, title: "Again", regionId: regions.africa }, "HAS_ROUND_TABLE regionId"],

@@ -11,6 +11,7 @@ import {
   DelegationKind,
 } from "../conference/delegations/delegation.entity.js";
 import { insertDelegations } from "../conference/delegations/insert-delegations.js";
+import { findCountries } from "../conference/find-countries.rules.js";
 import { Region } from "../conference/region.entity.js";
 import { LENGTHS, MOST, organisationKey } from "../conference/structure.rules.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
@@ -123,7 +124,7 @@ function toDelegation(
 
 /** Returns the names and the bureau with those of the input. `prefix` comes before the names of its fields. */
 export function requireCountryValues(
-  earlier: Pick<Delegation, "countryNames" | "bureau">,
+  earlier: Pick<Delegation, "countryCode" | "countryNames" | "bureau">,
   { names, bureau }: Pick<NewDelegationInput, "names" | "bureau">,
   prefix = "",
 ): Pick<Delegation, "countryNames" | "bureau"> {
@@ -136,8 +137,11 @@ export function requireCountryValues(
       );
     return { countryNames: null, bureau: null };
   }
+  const allNames = { ...earlier.countryNames, ...requireLines(`${prefix}names`, names, LENGTHS.name) };
+  for (const [tag, name] of Object.entries(allNames))
+    if (name !== earlier.countryNames[tag]) requireOwnName(`${prefix}names`, name, earlier.countryCode!);
   return {
-    countryNames: { ...earlier.countryNames, ...requireLines(`${prefix}names`, names, LENGTHS.name) },
+    countryNames: allNames,
     bureau:
       bureau === undefined
         ? earlier.bureau
@@ -145,6 +149,14 @@ export function requireCountryValues(
           ? requireLine(`${prefix}bureau`, bureau, LENGTHS.name)
           : null,
   };
+}
+
+/** Renaming Niger to "Nigeria" would give the votes of one country to the other. */
+function requireOwnName(field: string, name: string, countryCode: string): void {
+  const meant = findCountries(name);
+  if (meant.length === 0 || meant.includes(countryCode)) return;
+  const message = `This is a name of ${meant.join(" or ")}, and the delegation is that of ${countryCode}. If it is the wrong country, withdraw it and add the right one.`;
+  refuseInput("NAME_OF_OTHER_COUNTRY", field, message);
 }
 
 async function placesOf(

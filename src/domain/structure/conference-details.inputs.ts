@@ -119,6 +119,6 @@ export class ReopenConferenceInput extends RetryableInput {
   @Field(() => ID, { description: "The conference. It must be CLOSED." })
   conferenceId!: string;
 
-  @Field(() => String, { description: "The reason, which participants can read. Up to 500 characters." })
+  @Field(() => String, { description: "The reason, which the event carries to all subscribers. Up to 500 characters." })
   reason!: string;
 }

@@ -74,7 +74,7 @@ export class ReopenRoundTableInput extends RetryableInput {
   @Field(() => ID, { description: "The round table. It must be CLOSED, and its conference must not." })
   roundTableId!: string;
 
-  @Field(() => String, { description: "The reason, which participants can read. Up to 500 characters." })
+  @Field(() => String, { description: "The reason, which the event carries to all subscribers. Up to 500 characters." })
   reason!: string;
 }
 
