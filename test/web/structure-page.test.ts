@@ -35,6 +35,10 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
     await step("a region is added, renamed and removed", async () => {
       await desk.press("Add a region");
+      await desk.press("Add the region");
+      await desk.dialog.locator("[data-refused]").waitFor();
+      await desk.field("Name").fill("e");
+      await expectCount(desk.dialog.locator("[data-refused]"), 0);
       await desk.field("Name").fill("east");
       await desk.press("Add the region");
       await desk.expectRefusal("Name", "Another region already has this name.");
@@ -68,6 +72,9 @@ describeInBrowser("the secretariat's page for the structure", () => {
     await step("a colleague's delegation is corrected and loses its seat", async () => {
       await send(colleague, "addDelegations", { conferenceId, delegations: [{ countryCode: "TR" }] });
       await desk.choose("Türkiye", "More for", "Correct the names");
+      await desk.field("In English").fill("Tunisia");
+      await desk.press("Save the changes");
+      await expectText(desk.dialog, "This is the name of another country.");
       await desk.field("In English").fill("Republic of Türkiye");
       await desk.confirm("Save the changes");
       await desk.choose("Republic of Türkiye", "More for", "Seats");
@@ -90,11 +97,22 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.press(/^Chairs and rapporteurs/);
       await desk.press(/^Ada Banda Facilitator \(Assembly\)/);
       await desk.press("Appoint Secretariat");
-      await desk.dialog.getByRole("button", { name: "End Secretariat" }).waitFor();
+      const end = desk.dialog.getByRole("button", { name: "End Secretariat" });
+      await end.dispatchEvent("click", { detail: 2 }); // the rest of a double click
       await expectAccessible(desk.page, "a person");
+      await expectCount(end, 1);
       await desk.press("Remove from the staff …");
       await desk.confirm("Remove from the staff", "1 function at a round table ends", "e-mail address is deleted");
       await expectText(main, /Chairs and rapporteurs\s+nobody/);
+    });
+
+    await step("a new time zone asks about the city", async () => {
+      await send(colleague, "changeConference", { conferenceId, city: "Lusaka" });
+      await expectText(main, "Lusaka");
+      await desk.press(/^Edit the details/);
+      await desk.field("Time zone").selectOption("Africa/Nairobi");
+      await desk.press("See what changes");
+      await desk.confirm("Save the changes", "The city stays Lusaka");
     });
 
     await step("the set-up is downloaded", async () => {

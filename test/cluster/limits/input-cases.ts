@@ -43,7 +43,7 @@ const onOpenBallot: Preparation = async (scene) => {
 };
 
 const PREPARATIONS: Readonly<Record<string, Preparation>> = {
-  addAgendaItem: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
+  addAgendaItem: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("plenary") }),
   addDelegations: async () => ({ dryRun: true }),
   addStaff: async () => ({ isCredentialsOfficer: true }),
   answerPoll: async ({ head, secretariat, presentationId }) => ({

@@ -42,6 +42,9 @@ export function ChangeDialog(props: ChangeDialogProps) {
     onClose();
     onDone();
   };
+  const dropReminder = ({ target }: FormEvent): void => {
+    if (refusal?.reason === "VALUE_MISSING" && (target as HTMLInputElement).type === "text") forget();
+  };
   const goesBack = Boolean(consequences && children);
   const showsEffects = consequences !== null || (!hasDryRun && !children);
   const next = children ? t("change.continue") : refusal ? t("page.tryAgain") : label;
@@ -65,7 +68,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
         </>
       }
     >
-      <form id={id} ref={form} className="change-form" onSubmit={(event) => void submit(event)}>
+      <form id={id} ref={form} className="change-form" onInput={dropReminder} onSubmit={(event) => void submit(event)}>
         <RefusalContext value={refusal}>{!consequences && children}</RefusalContext>
         {showsEffects && <Effects effects={[...effects, ...(consequences ? effectsOf(consequences) : [])]} />}
         {startsAtOnce && !consequences && !refusal && <p role="status">{t("change.checking")}</p>}

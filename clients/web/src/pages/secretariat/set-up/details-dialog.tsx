@@ -110,13 +110,17 @@ function describe(first: Values, values: Values): Effect[] {
     [t("form.timeZone"), ({ timeZone }) => timeZone],
     [t("form.languages"), ({ workingLanguages }) => list(workingLanguages.map((one) => enumLabel("language", one)))],
   ];
-  return changes
+  const effects = changes
     .filter(([, show]) => show(first) !== show(values))
-    .map(([label, show]) => ({
+    .map(([label, show]): Effect => ({
       icon: "pen",
       title: t("effect.value", { label, value: show(values) }),
       words: t("effect.before", { value: show(first) }),
     }));
+  const { city, timeZone } = values;
+  if (city && city === first.city && timeZone !== first.timeZone)
+    effects.push({ icon: "warning", title: t("effect.sameCity", { city }), words: t("effect.sameCityWords") });
+  return effects;
 }
 
 const isDay = (text: string): boolean => !Number.isNaN(Date.parse(`${text}T00:00:00Z`));

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type MouseEvent, useState } from "react";
 import { Link } from "wouter";
 import { PersonalDataCorrectNameDocument } from "../../../api/generated/personal-data.js";
 import {
@@ -86,6 +86,12 @@ interface FunctionRow {
   readonly toggle: Step | null;
 }
 
+/** Ignores the second click of a double click, which would undo the first or hit the row that has moved up. */
+const once =
+  (work: () => Promise<unknown>) =>
+  ({ detail }: MouseEvent): void =>
+    void (detail < 2 && work());
+
 function Functions({ person, isViewer }: { readonly person: Person; readonly isViewer: boolean }) {
   const { conference, onChanged } = useStructure();
   const mutate = useSend();
@@ -110,7 +116,7 @@ function Functions({ person, isViewer }: { readonly person: Person; readonly isV
           <li key={label}>
             {isHeld ? <strong>{label}</strong> : <span className="quiet">{t("staff.notHeld", { label })}</span>}
             {toggle && (
-              <button type="button" className="button is-small" onClick={() => void run(toggle)}>
+              <button type="button" className="button is-small" onClick={once(() => run(toggle))}>
                 {t(isHeld ? "appointment.end" : "appointment.appoint")}
                 <span className="unseen"> {label}</span>
               </button>
@@ -121,7 +127,7 @@ function Functions({ person, isViewer }: { readonly person: Person; readonly isV
       <AppointmentFields value={appointment} onChange={setAppointment} />
       {conference.roundTables.length > 0 && (
         <p>
-          <button type="button" className="button" onClick={() => void appoint()}>
+          <button type="button" className="button" onClick={once(appoint)}>
             {t("appointment.appoint")}
           </button>
         </p>
