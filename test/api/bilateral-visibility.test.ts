@@ -91,9 +91,7 @@ describe("a bilateral meeting", () => {
   }, 60_000);
 
   const type = publishedSchema.getType("Conference");
-  const paths = isObjectType(type) ? everySelection(type, 3) : [];
-  // The limit on rows lets an operation read the set-up only once.
-  const selections = ["setUpFile", ...paths.map((one) => one.replaceAll(" setUpFile", ""))];
+  const selections = isObjectType(type) ? ["setUpFile", ...everySelection(type, 3)] : [];
   /** Returns everything that a person can read of the conference. */
   const readConference = async (client: Client): Promise<string> => {
     const responses: string[] = [];

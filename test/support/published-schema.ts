@@ -109,6 +109,7 @@ export function minimalOperation(
 export function leafFields(type: GraphQLObjectType): string[] {
   return fieldsWithoutArguments(type)
     .filter((field) => isLeafType(getNamedType(field.type)))
+    .filter((field) => field.name !== "setUpFile") // the limit on rows lets an operation read it only once
     .map((field) => field.name);
 }
 
