@@ -206,6 +206,7 @@ describeInBrowser("open pages while the structure changes", () => {
     const { client: tanzania, delegationId } = members["TZ"]!;
     const idea = { breakoutId: breakout.id, kind: "CHALLENGE", locale: "EN", body: "Few boats." };
     await send("postIdea", idea, undefined, tanzania);
+    await expectText(pages.chair.locator("main"), "1 idea from 1 delegation");
     const { strawPoll } = await send("openStrawPoll", { agendaItemId }, "strawPoll { id }");
     await send("answerStrawPoll", { strawPollId: strawPoll.id, option: 1 }, undefined, tanzania);
     await expectText(pages.chair.locator("main"), "answered: 1 of 2");

@@ -31,7 +31,10 @@ export const STRUCTURE_FILLS: Readonly<Record<string, Fill>> = {
   },
   "round tables of a conference, without the drafting groups of chairs": {
     pages: [],
-    fill: (scene, limit) => repeat(scene, limit - 3, "createRoundTable", (n) => ({ title: `Panel ${n}` })),
+    async fill(scene, limit) {
+      const own = "round_table WHERE conference_id = $1 AND id NOT IN (SELECT round_table_id FROM drafting_group)";
+      return repeat(scene, limit - (await count(scene, own)), "createRoundTable", (n) => ({ title: `Panel ${n}` }));
+    },
   },
   "seats of a round table, with those that have ended": {
     pages: [],
