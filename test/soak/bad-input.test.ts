@@ -13,6 +13,7 @@ import { proposeText } from "../support/texts.js";
 const CANARY = "CANARYAFRICA";
 /** Operations that concern the whole server or conference return the same error for every input. */
 const SERVER_ERRORS: Readonly<Record<string, string>> = {
+  createConference: "NOT_ENTITLED",
   eraseText: "NOT_ENTITLED",
   importConference: "NOT_ENTITLED",
   previewConferenceImport: "NOT_ENTITLED",
@@ -84,6 +85,7 @@ describe("invalid input", () => {
       ),
     };
     const ids = {
+      agendaItem: roundTable.agendaItemId,
       amendment: amendment.id,
       ballot: ballotId,
       conference: conference.id,
