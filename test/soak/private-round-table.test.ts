@@ -154,7 +154,7 @@ describe("a round table that does not admit the viewer", () => {
     await Promise.all(
       queries.map(async (root) => documents.set(root.name, await documentsForEverything(observer, root, 4))),
     );
-    // The only fields that are one step further away, or whose type is an interface.
+    // The only fields that are one step further away, whose type is an interface, or that fit only once.
     for (const [query, selection] of [
       ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
       [
@@ -174,6 +174,7 @@ describe("a round table that does not admit the viewer", () => {
       ],
       ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
       ["readText", "{ problem { objects { id } } }"],
+      ["conference", "{ setUpFile }"],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
       const { query: document } = minimalOperation([...queries, ...subscriptions].find(({ name }) => name === query)!);
@@ -196,8 +197,8 @@ describe("a round table that does not admit the viewer", () => {
   }, 40_000);
 
   /**
-   * Subscribes a person to all events of all round tables, from the current position on. Without access, one document
-   * is enough for the test.
+   * Subscribes a person to all round tables, from the current position on. A person has five sockets with 20 operations
+   * each, so only one round table gets the documents of all events. Without access, one is enough for the test.
    */
   async function subscribeToAllTables(person: Person): Promise<void> {
     const { data } = await viewers.as[person].send(
@@ -206,18 +207,18 @@ describe("a round table that does not admit the viewer", () => {
     const visible: any[] = data.conferences.edges.flatMap((edge: any) => edge.node.roundTables);
     visibleTexts.set(person, visible[0].agendaItems[0].recommendations[0].id);
     const events = documents.get("roundTableEvents")!;
-    const newClient = (): Client => server.client(viewers.as[person].token);
-    const withoutAccess = newClient();
+    let client: Client;
+    let count = 0;
     for (const conference of [viewers.conference, viewers.other]) {
       for (const roundTableId of conference.roundTableIds.values()) {
         const after = visible.find(({ id }) => id === roundTableId)?.liveCursor;
-        let client = after ? newClient() : withoutAccess;
+        const all = roundTableId === visible.at(-1).id ? events : events.filter((one) => /RoundTableOpened/.test(one));
         const sent = after
-          ? events.map((one) => one.replace("(roundTableId:", `(after: "${after}", roundTableId:`))
+          ? all.map((one) => one.replace("(roundTableId:", `(after: "${after}", roundTableId:`))
           : events.slice(0, 1);
-        for (const [index, document] of sent.entries()) {
-          if (index % 20 === 19) client = newClient(); // the limit of a socket
-          subscribed.push({ hasAccess: after !== undefined, watch: client.subscribe(document, { roundTableId }) });
+        for (const document of sent) {
+          if (count++ % 20 === 0) client = server.client(viewers.as[person].token);
+          subscribed.push({ hasAccess: after !== undefined, watch: client!.subscribe(document, { roundTableId }) });
         }
       }
     }
