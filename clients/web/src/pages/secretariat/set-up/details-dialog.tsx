@@ -38,7 +38,7 @@ export function DetailsDialog({ onClose }: Closable) {
   const [first] = useState(() => valuesOf(conference));
   const [values, setValues] = useState(first);
   const set = (some: Partial<Values>): void => setValues((earlier) => ({ ...earlier, ...some }));
-  const { translations: _, number, workingLanguages, ...texts } = changedValues(first, values);
+  const { number, workingLanguages, ...texts } = changedValues(first, { ...values, translations: first.translations });
   const input = {
     ...texts,
     ...changedTranslations(first, values, conference),

@@ -127,9 +127,8 @@ export function RenameRoundTableDialog({ roundTable, onClose }: RoundTableDialog
   const current = conference.roundTables.find(({ id }) => id === roundTable.id) ?? roundTable;
   const first = { title: roundTable.title, translations: translationsOf(roundTable), code: roundTable.code };
   const [values, setValues] = useState(first);
-  const { translations: _, ...texts } = changedValues(first, values);
   const input = {
-    ...texts,
+    ...changedValues(first, { ...values, translations: first.translations }),
     ...changedTranslations(first, values, current),
     roundTableId: roundTable.id,
   };
