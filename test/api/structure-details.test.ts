@@ -52,6 +52,27 @@ it("corrects titles, and a series that is named after its conference follows", a
   );
 });
 
+it("a title that SQL has stored for conclusions before their publication is not published unnoticed", async () => {
+  const { conference, conferenceId, secretariat } = await buildStructure(server);
+  await change(secretariat, "changeRules", { conferenceId, bodies: [{ hasLanguageGate: false }] });
+  const plenary = await openRoundTable(conference, "plenary");
+  await voteAndDeclare(plenary, await openBallot(plenary), ["FOR"]);
+  const recommendationIds = [plenary.recommendationId];
+  await change(secretariat, "arrangeConclusions", {
+    conferenceId,
+    expectedVersion: 0,
+    preamble: [],
+    recommendationIds,
+  });
+  await server.sql("UPDATE conference SET conclusions_title = 'Forged' WHERE id = $1", [conferenceId]);
+  const shown = () => read(secretariat, "conference", conferenceId, "title conclusionsDocument { title isIntact }");
+  const { title, conclusionsDocument } = await shown();
+  expect(conclusionsDocument.title).toBe(title);
+  await change(secretariat, "publishConclusions", { conferenceId });
+  expect((await shown()).conclusionsDocument.isIntact).toBe(false);
+  expect((await verifiedTrail(server, conferenceId)).findings).not.toEqual([]);
+});
+
 it("published conclusions keep their title and their hash, and then nothing is reopened", async () => {
   const { conference, conferenceId, secretariat, tables } = await buildStructure(server);
   await change(secretariat, "changeRules", { conferenceId, bodies: [{ hasLanguageGate: false }] });

@@ -45,9 +45,10 @@ export async function documentOf(
   const [drafts, editions, preambles, rows] = await reader.read(async (tx) => [
     await tx.findBy(Conclusions, { conferenceId: In([...conferenceIds]) }),
     (await tx.query(
-      "SELECT c.id, s.code AS series, c.number, coalesce(c.conclusions_title, c.title) AS title FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)",
+      `SELECT c.id, s.code AS series, c.number, c.title, c.conclusions_title AS "publishedTitle"
+       FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)`,
       [conferenceIds],
-    )) as { id: string; series: string; number: number; title: string }[],
+    )) as { id: string; series: string; number: number; title: string; publishedTitle: string | null }[],
     (await tx.query(
       `SELECT conference_id AS "conferenceId", locale, text FROM conclusion_preamble WHERE conference_id = ANY($1) ORDER BY locale COLLATE "C"`,
       [conferenceIds],
@@ -69,7 +70,9 @@ export async function documentOf(
   const edition = orderByKey(conferenceIds, editions, (row) => row.id);
   return orderByKey(conferenceIds, drafts, (row) => row.conferenceId).map((conclusions, index) => {
     if (!conclusions) return null;
-    const { series, number, title } = edition[index]!;
+    const { series, number, title: current, publishedTitle } = edition[index]!;
+    // Only the hash of the publication proves `publishedTitle`, so a draft must not use it.
+    const title = conclusions.publishedAt ? (publishedTitle ?? current) : current;
     return { conclusions, series, number, title, preamble: preambleOf[index]!, items: byConference[index]! };
   });
 }
