@@ -19,6 +19,8 @@ it("refuses bad input with the name of the field, and changes nothing", async ()
   const add = (second: object) => ({ conferenceId, delegations: [botswana, second] });
   const mali = { countryCode: "ML", regionId: regions.africa };
   const nigeria = [{ locale: "FR", text: "Nigéria" }];
+  const source = { topic: "quorum", citation: "Rule 1" };
+  const question = { question: "AMENDMENT", majority: "SIMPLE" };
   const cases: [string, object, string][] = [
     ["changeConference", { conferenceId, title: " " }, "VALUE_MISSING title"],
     ["changeConference", { conferenceId, title: "Two\nlines" }, "VALUE_INVALID title"],
@@ -87,6 +89,17 @@ it("refuses bad input with the name of the field, and changes nothing", async ()
     ["changeRules", { conferenceId, bodies: [{ majority: "THREE_QUARTERS" }] }, "VALUE_INVALID bodies.0.majority"],
     ["changeRules", { conferenceId, bodies: [{ kind: "PANEL", modes: ["SECRET"] }] }, "VALUE_INVALID bodies.0.mode"],
     ["changeRules", { conferenceId, citations: [{ topic: "other", citation: "Rule 1" }] }, "VALUE_INVALID citations"],
+    [
+      "changeRules",
+      { conferenceId, citations: [{ topic: "__proto__", citation: "Rule 1" }] },
+      "VALUE_INVALID citations",
+    ],
+    ["changeRules", { conferenceId, citations: [source, source] }, "VALUE_REPEATED citations"],
+    [
+      "changeRules",
+      { conferenceId, bodies: [{ questions: [question, question] }] },
+      "VALUE_REPEATED bodies.0.questions",
+    ],
   ];
   const before = await eventCount(conferenceId);
   const found = [];

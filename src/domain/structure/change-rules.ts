@@ -1,11 +1,16 @@
 import { In } from "typeorm";
+import { requireDistinct } from "../../platform/graphql/input.js";
 import { Ballot } from "../ballot/ballot.entity.js";
 import { BallotMode } from "../ballot/ballot.enums.js";
 import { checkRuleSet } from "../conference/checks/check-rule-set.rules.js";
 import { messageFor, reportIssues } from "../conference/checks/issues.rules.js";
 import { parseLists } from "../conference/checks/list.rules.js";
 import { Findings } from "../conference/checks/problem.rules.js";
-import { ruleSet as format, type RuleSet as WrittenRuleSet } from "../conference/checks/rule-set-format.rules.js";
+import {
+  CITABLE_TOPICS,
+  ruleSet as format,
+  type RuleSet as WrittenRuleSet,
+} from "../conference/checks/rule-set-format.rules.js";
 import { SHIPPED_RULE_SETS } from "../conference/checks/shipped-rule-sets.rules.js";
 import { CONFERENCE_CONTENT } from "../conference/conference.audit.js";
 import { Conference } from "../conference/conference.entity.js";
@@ -32,7 +37,7 @@ export async function changeRules(change: StructureChange, input: ChangeRulesInp
   const before = await tx.findOneByOrFail(RuleSet, { id: conference.ruleSetId });
   if (await claimKey(change, "changeRules", input, id)) return before;
   requireConferenceNotClosed(change);
-  if (input.bodies?.length) requireLength("bodies", input.bodies, 8);
+  requireLists(input);
   const base = input.basedOn == null ? await readWrittenRuleSet(tx, before.id) : requireShipped(input.basedOn);
   const written = requireValid(mergeRules(base, input), input);
   await tx.query("SELECT FROM series WHERE id = $1 FOR NO KEY UPDATE", [seriesId]);
@@ -57,6 +62,19 @@ export async function changeRules(change: StructureChange, input: ChangeRulesInp
   for (const { entry, quorum } of await addRoundTableConsequences(change, quorumBefore))
     publishQuorumChange(tx, entry.roundTable.id, quorumBefore.get(entry.roundTable.id)!.quorum, quorum);
   return ruleSet;
+}
+
+/** `mergeRules()` turns these lists into objects, which would drop a repeated or unknown key without a word. */
+function requireLists({ bodies, citations }: ChangeRulesInput): void {
+  if (bodies?.length) requireLength("bodies", bodies, 8);
+  for (const [index, body] of (bodies ?? []).entries()) {
+    const questions = (body.questions ?? []).map(({ question }) => question);
+    requireDistinct(`bodies.${index}.questions`, questions, "Name each kind of question only once.");
+  }
+  const topics = (citations ?? []).map(({ topic }) => topic);
+  if (topics.some((topic) => !CITABLE_TOPICS.some((known) => known === topic)))
+    refuseInput("VALUE_INVALID", "citations", `The topic must be one of ${CITABLE_TOPICS.join(", ")}.`);
+  requireDistinct("citations", topics, "Name each topic only once.");
 }
 
 function requireShipped(code: string): WrittenRuleSet {
