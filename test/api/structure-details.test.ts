@@ -52,6 +52,35 @@ it("corrects titles, and a series that is named after its conference follows", a
   );
 });
 
+it("corrects the title of a series from one edition on", async () => {
+  const code = seriesCode("LAKE");
+  const create = async (): Promise<(input: object) => Promise<unknown>> => {
+    const input = { title: "Laeks", seriesCode: code };
+    const created = await change(
+      await server.administrator(),
+      "createConference",
+      input,
+      "accessCode conference { id }",
+    );
+    const secretariat = await server.signIn(created.accessCode);
+    return async (values) => {
+      const input = { conferenceId: created.conference.id, ...values };
+      const { conference } = await change(
+        secretariat,
+        "changeConference",
+        input,
+        "conference { seriesTitle series { title } }",
+      );
+      return [conference.seriesTitle, conference.series.title];
+    };
+  };
+  const [first, second] = [await create(), await create()];
+  expect(await second({ title: "Second meeting" })).toEqual(["Laeks", "Laeks"]);
+  expect(await second({ seriesTitle: "Great Lakes" })).toEqual(["Great Lakes", "Great Lakes"]);
+  expect(await first({})).toEqual(["Laeks", "Great Lakes"]);
+  expect(await first({ seriesTitle: "Lakes" })).toEqual(["Lakes", "Great Lakes"]);
+});
+
 it("a title that SQL has stored for conclusions before their publication is not published unnoticed", async () => {
   const { conference, conferenceId, secretariat } = await buildStructure(server);
   await change(secretariat, "changeRules", { conferenceId, bodies: [{ hasLanguageGate: false }] });

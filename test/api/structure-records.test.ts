@@ -11,8 +11,8 @@ import { idsByCode, succeed } from "../support/structure-changes.js";
 const server = useServer();
 
 /** A round table with six members, of which all but Uganda have checked in. */
-async function arrange(name = "africa") {
-  const conference = await buildConference(server);
+async function arrange(name = "africa", options = {}) {
+  const conference = await buildConference(server, options);
   const conferenceId = conference.id;
   const secretariat = await conference.as("secretariat");
   const roundTable = await openRoundTable(conference, name, conference.africanHeads.slice(0, 5));
@@ -147,7 +147,7 @@ describe("the masthead", () => {
   });
 
   it("keeps the title of published conclusions, also if the series is named after the conference", async () => {
-    const { conferenceId, secretariat, roundTable, change } = await arrange("plenary");
+    const { conferenceId, secretariat, roundTable, change } = await arrange("plenary", { series: "ONLY" });
     await change("changeConference", { conferenceId, title: "Test series", workingLanguages: ["EN"] });
     await decide(roundTable);
     await change("arrangeConclusions", {

@@ -18,7 +18,7 @@ export async function sendStructureTexts(
   const titles = { title: text, titleTranslations: translations };
   const details = { ...titles, theme: text, city: text };
   await send(await server.administrator(), "createConference", { ...details, secretariatName: text });
-  await send(secretariat, "changeConference", { conferenceId, ...details });
+  await send(secretariat, "changeConference", { conferenceId, ...details, seriesTitle: text });
   const names = { name: text, nameTranslations: translations };
   const regionId = await send(secretariat, "createRegion", { conferenceId, ...names }, "region");
   await send(secretariat, "changeRegion", { regionId, ...names });

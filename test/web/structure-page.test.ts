@@ -205,13 +205,14 @@ describeInBrowser("the secretariat's page for the structure", () => {
     await step("a correction of the title keeps what a colleague has changed meanwhile", async () => {
       await desk.press("Edit the details");
       await desk.field("Title").fill("Border conference");
+      await desk.field("Name of the series").fill("Border talks");
       await desk.dialog.getByText("Translations").click();
       await desk.field("In French").fill("Conférence des frontières");
       const titleTranslations = [{ locale: "ES", text: "Conferencia de fronteras" }];
       await send(secretariat, "changeConference", { conferenceId: conference.id, theme: "Trust", titleTranslations });
       await expectText(main, "Trust");
       await desk.confirm("Save the changes");
-      await expectText(main, /Border conference\s+Theme\s+Trust/);
+      await expectText(main, /Border conference\s+Theme\s+Trust[^]*Name of the series\s+Border talks/);
       const { data } = await secretariat.send(
         `{ conference(id: "${conference.id}") { fr: title(locale: FR) es: title(locale: ES) } }`,
       );

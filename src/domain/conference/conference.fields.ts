@@ -75,10 +75,7 @@ export class ConferenceResolver {
   }
 
   @shareable
-  @FieldResolver(() => String, {
-    description:
-      "The title that the series has at this edition. If it is that of the conference, it follows its corrections.",
-  })
+  @FieldResolver(() => String, { description: "The title that the series has at this edition." })
   async seriesTitle(@Root() conference: Conference, @Ctx() context: Context): Promise<string> {
     return conference.seriesTitle ?? (await context.load(seriesById, conference.seriesId))!.title;
   }

@@ -9,13 +9,13 @@ import { lockSeriesCodes } from "../conference/lock-series-codes.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
 import { rulesOf } from "../conference/rule-set.rules.js";
 import { Series } from "../conference/series.entity.js";
-import { SERIES_CODE } from "../conference/structure.rules.js";
+import { LENGTHS, SERIES_CODE } from "../conference/structure.rules.js";
 import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import type { ChangeConferenceInput } from "./conference-details.inputs.js";
 import { moveDates } from "./move-dates.js";
 import { requireDetails } from "./require-details.js";
-import { requireCode } from "./require-values.js";
+import { requireCode, requireLine } from "./require-values.js";
 import { claimKey, publishToAll, type StructureChange } from "./structure-change.js";
 import { ConferenceChangedEvent } from "./structure.events.js";
 
@@ -27,10 +27,11 @@ export async function changeConference(change: StructureChange, input: ChangeCon
   const details = requireDetails(input, before);
   await tx.auditChange(CONFERENCE_CONTENT, id);
   const hasNewCode = await changeSeriesCode(change, input.seriesCode, details.number);
+  const hasNewSeriesTitle = await changeSeriesTitle(change, input.seriesTitle, details.title);
   const hasMoved = await moveDates(change, details, input.moveSittingsByDays ?? null);
-  if (!hasNewCode && !hasMoved && canonicalJson(asJson({ ...before, ...details })) === canonicalJson(asJson(before)))
-    return before;
-  if (details.title !== before.title) await prepareNewTitle(change, details.title);
+  const hasNewDetails = canonicalJson(asJson({ ...before, ...details })) !== canonicalJson(asJson(before));
+  if (!hasNewCode && !hasNewSeriesTitle && !hasMoved && !hasNewDetails) return before;
+  if (details.title !== before.title) await keepPublishedTitle(change);
   await tx.update(Conference, { id }, details);
   if (details.workingLanguages.join() !== before.workingLanguages.join())
     await followLanguages(change, details.workingLanguages);
@@ -67,14 +68,31 @@ async function changeSeriesCode(
   return true;
 }
 
-/** Published conclusions keep the title. A series that is named after the conference follows it. */
-async function prepareNewTitle({ tx, conference }: StructureChange, title: string): Promise<void> {
-  const { id, seriesId, conclusionsTitle, title: before } = conference;
+/**
+ * Corrects the title that the series has at this edition, and returns whether it has changed. The series itself has that of
+ * its last edition. One that is named after its only conference follows the title of that.
+ */
+async function changeSeriesTitle(
+  { tx, conference }: StructureChange,
+  requested: string | null | undefined,
+  conferenceTitle: string,
+): Promise<boolean> {
+  const { id, seriesId, number } = conference;
+  const before = conference.seriesTitle ?? (await tx.findOneByOrFail(Series, { id: seriesId })).title;
+  const others = await tx.findBy(Conference, { seriesId, id: Not(id) });
+  const usual = before === conference.title && others.length === 0 ? conferenceTitle : before;
+  const title = requested == null ? usual : requireLine("seriesTitle", requested, LENGTHS.title);
+  if (title === before) return false;
+  await tx.update(Conference, { id }, { seriesTitle: title });
+  if (others.every((other) => other.number < number)) await tx.update(Series, { id: seriesId }, { title });
+  return true;
+}
+
+/** Call it before the title of the conference changes. */
+async function keepPublishedTitle({ tx, conference }: StructureChange): Promise<void> {
+  const { id, title, conclusionsTitle } = conference;
   if (conclusionsTitle === null && (await areConclusionsPublished(tx, id)))
-    await tx.update(Conference, { id }, { conclusionsTitle: before });
-  await tx.update(Conference, { id, seriesTitle: before }, { seriesTitle: title });
-  if (!(await tx.existsBy(Conference, { seriesId, id: Not(id) })))
-    await tx.update(Series, { id: seriesId, title: before }, { title });
+    await tx.update(Conference, { id }, { conclusionsTitle: title });
 }
 
 export function areConclusionsPublished(tx: EntityManager, conferenceId: string): Promise<boolean> {

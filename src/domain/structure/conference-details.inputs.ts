@@ -107,6 +107,13 @@ export class ChangeConferenceInput extends ConferenceDetailsInput {
   })
   seriesCode?: string | null;
 
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The title of the series at this edition, up to 300 characters. Other editions keep theirs. By default, a series that is named after its only conference follows `title`.",
+  })
+  seriesTitle?: string | null;
+
   @Field(() => Int, { nullable: true, description: "The number of the edition. It can change like `seriesCode`." })
   number?: number | null;
 

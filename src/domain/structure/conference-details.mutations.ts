@@ -70,7 +70,7 @@ export class ConferenceDetailsMutations {
 
   @mutation(
     ChangeConference,
-    `Changes the title, theme, city, dates, time zone or languages of a conference, also after its close. ${FOR_SECRETARIAT}`,
+    `Changes the title, theme, city, dates, time zone, languages or series of a conference, also after its close. ${FOR_SECRETARIAT}`,
   )
   async changeConference(@input(ChangeConferenceInput) input: ChangeConferenceInput, @currentViewer viewer: Viewer) {
     return this.structure.change(

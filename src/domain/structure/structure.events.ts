@@ -58,7 +58,7 @@ abstract class MembershipEvent<More extends Payload = NoPayload> extends Structu
 @roundTableEvent(
   "CONFERENCE_CHANGED",
   actorForStaff,
-  "The title, theme, city, dates, time zone or languages of the conference were changed.",
+  "The title, theme, city, dates, time zone, languages or series of the conference were changed.",
 )
 export class ConferenceChangedEvent extends StructureEvent {}
 

@@ -23,6 +23,7 @@ interface Values {
   readonly timeZone: string;
   readonly workingLanguages: readonly Locale[];
   readonly seriesCode: string;
+  readonly seriesTitle: string;
   readonly number: string;
 }
 
@@ -83,6 +84,13 @@ export function DetailsDialog({ onClose }: Closable) {
       <PlaceAndDays values={values} set={set} />
       <Languages values={values} set={set} />
       <Symbols values={values} set={set} />
+      <TextField
+        name="seriesTitle"
+        label={t("form.series")}
+        limit={300}
+        value={values.seriesTitle}
+        onChange={(seriesTitle) => set({ seriesTitle })}
+      />
     </ChangeDialog>
   );
 }
@@ -99,6 +107,7 @@ function valuesOf(conference: SetUpConference): Values {
     timeZone,
     workingLanguages,
     seriesCode: conference.series.code,
+    seriesTitle: conference.seriesTitle,
     number: String(conference.number),
   };
 }
