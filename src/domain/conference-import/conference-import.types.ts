@@ -67,6 +67,8 @@ export class ConferencePreview {
   startsOn: string;
   @Field(() => Day, { description: "Last day." })
   endsOn: string;
+  @Field(() => String, { description: "IANA time zone, for example Europe/Paris." })
+  timeZone: string;
   @Field(() => [Locale], { description: "Languages in which the texts of the conference are distributed." })
   workingLanguages: Locale[];
   @Field(() => ConferenceState, { description: "State of the conference after the import." })
@@ -93,12 +95,13 @@ export class ConferencePreview {
     this.seriesTitle = file.series.title;
     this.seriesExists = existing.series;
     this.editionExists = existing.edition;
-    const { number, title, city, startsOn, endsOn, workingLanguages } = file.conference;
+    const { number, title, city, startsOn, endsOn, timeZone, workingLanguages } = file.conference;
     this.number = number;
     this.title = title;
     this.city = city;
     this.startsOn = startsOn;
     this.endsOn = endsOn;
+    this.timeZone = timeZone;
     this.workingLanguages = workingLanguages.map((tag) => Locale[tag.toUpperCase() as Uppercase<typeof tag>]);
     this.state = ConferenceState[file.state];
     this.delegationCount = file.delegations.length;

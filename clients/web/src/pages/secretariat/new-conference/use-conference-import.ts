@@ -13,7 +13,6 @@ import { codeOf } from "../../../parts/failure.js";
 
 type Result = SecretariatPreviewConferenceImportMutation["importConference"];
 export type Preview = NonNullable<Extract<Result, { __typename: "ImportConferenceSuccess" }>["preview"]> & {
-  readonly timeZone: string;
   readonly asPracticeCopy: boolean;
 };
 export type FileProblem = Extract<Result, { __typename: "ConferenceFileRejected" }>["problems"][number];
@@ -49,7 +48,7 @@ export function useConferenceImport() {
     const result = data?.importConference;
     if (!result) return { kind: "unchecked", message: errorMessage(codeOf(error) ?? "UNANSWERED", {}, times) };
     if (result.__typename === "ImportConferenceSuccess")
-      return { kind: "valid", preview: { ...result.preview!, timeZone: timeZoneIn(file), asPracticeCopy } };
+      return { kind: "valid", preview: { ...result.preview!, asPracticeCopy } };
     if (result.__typename === "ConferenceFileRejected") return { kind: "invalid", problems: result.problems };
     return { kind: "unchecked", message: errorMessage(result.code, {}, times, result.message) };
   };
@@ -63,7 +62,3 @@ export function useConferenceImport() {
   };
   return { check, importFile, isBusy: action.isBusy, problem: action.problem, imported };
 }
-
-/** The server has found the file valid. */
-const timeZoneIn = (file: string): string =>
-  (JSON.parse(file.trim()) as { conference: { timeZone: string } }).conference.timeZone;
