@@ -3,7 +3,7 @@ import type { EntityManager } from "typeorm";
 import { lockTrail } from "../audit-trail/store.js";
 import { readConfig } from "../config.js";
 import { type ConferenceRows, conferenceRows } from "../domain/personal-data/conference-rows.js";
-import { sqlState } from "../platform/database/errors.js";
+import { FOREIGN_KEY_VIOLATION, sqlState } from "../platform/database/errors.js";
 import { commandLine, packageVersion } from "../platform/package-root.js";
 import { CommandRefused, say, tableOf, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
 import { readDatabase } from "./read-database.js";
@@ -72,7 +72,7 @@ async function deleteRows(tx: Connection, name: string, confirm: string): Promis
     [id, name],
   );
   await tx.query(deletionOf(await conferenceRows(tx)), [id]).catch((error: unknown) => {
-    if (sqlState(error) !== "23503" && sqlState(error) !== "40P01") throw error;
+    if (sqlState(error) !== FOREIGN_KEY_VIOLATION && sqlState(error) !== "40P01") throw error;
     throw new CommandRefused(`Nothing was deleted, because ${name} is in use: ${(error as Error).message}`);
   });
   await tx.query("COMMIT");

@@ -16,6 +16,9 @@ export interface AuditedContent {
   readonly values: string;
 }
 
+/** SQL for a time among `values`. As a text, it would depend on the time zone of the session. */
+export const microseconds = (column: string): string => `(extract(epoch FROM ${column}) * 1000000)::bigint`;
+
 /** Stands for the hash after a removal. It differs from null, so that the content cannot come back unnoticed. */
 const REMOVED = "removed";
 

@@ -1,5 +1,5 @@
 import type { AuditedTable, AuditRow } from "../../event-log/audit-rows.js";
-import type { AuditedContent } from "../../event-log/audit-content.js";
+import { type AuditedContent, microseconds } from "../../event-log/audit-content.js";
 import type { Transaction } from "../../event-log/transactions.js";
 
 /** The columns of a ballot that never change. The chair can change `closes_at` while the ballot is open. */
@@ -23,8 +23,6 @@ export const VOTE_ROWS: AuditedTable = {
   table: "vote_record",
   columns: ["ballot_id", "delegation_id", "number", "choice", "at", "participation_id", "source"],
 };
-
-const microseconds = (column: string): string => `(extract(epoch FROM ${column}) * 1000000)::bigint`;
 
 /** What is asked and by which rules, beyond `BALLOT_ROWS`. */
 const QUESTION_CONTENT: AuditedContent = {

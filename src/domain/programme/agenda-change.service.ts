@@ -1,6 +1,6 @@
 import { type EntityManager, In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
-import { sqlState } from "../../platform/database/errors.js";
+import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
 import { NotFound, StaleVersion } from "../../platform/graphql/domain-errors.js";
 import { requireDistinct, requireId, requireIdempotencyKey, requireText } from "../../platform/graphql/input.js";
 import { requireTranslations } from "../../platform/graphql/translations.js";
@@ -24,8 +24,6 @@ import type {
   RemoveAgendaItemInput,
 } from "./programme.inputs.js";
 import { Sitting } from "./sitting.entity.js";
-
-const FOREIGN_KEY_VIOLATION = "23503";
 
 /** Changes the agenda of a round table. `AgendaService` runs it during a sitting. */
 export class AgendaChangeService {

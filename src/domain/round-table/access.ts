@@ -42,6 +42,22 @@ export async function lockRoundTablesOf(tx: EntityManager, delegationId: string)
 }
 
 /**
+ * Takes the write lock of all round tables of a conference in ascending order, and then of those that chairs have formed
+ * during the wait. Returns them in their order.
+ */
+export async function lockAllRoundTables(tx: EntityManager, conferenceId: string): Promise<RoundTable[]> {
+  for (;;) {
+    const locked: unknown[] = await tx.query(
+      `SELECT ${LOCK.write}(hashtextextended(id::text, 0))
+       FROM (SELECT id FROM round_table WHERE conference_id = $1 ORDER BY id) t`,
+      [conferenceId],
+    );
+    const roundTables = await tx.find(RoundTable, { where: { conferenceId }, order: { position: "ASC", id: "ASC" } });
+    if (roundTables.length === locked.length) return roundTables;
+  }
+}
+
+/**
  * Locks a round table for a mutation and returns the viewer's access to it. Throws `NotFound` before taking a lock if the
  * viewer is not admitted. Ending an admission takes the write lock, so it cannot happen while a mutation of the same viewer
  * runs.

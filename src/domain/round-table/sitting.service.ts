@@ -37,8 +37,10 @@ export type SittingEndHook = (tx: Transaction, roundTableId: string, state: Roun
 const { SCHEDULED, OPEN, SUSPENDED, CLOSED, CANCELLED } = RoundTableState;
 const NOW = (): string => "clock_timestamp()";
 
-/** The states of a round table: SCHEDULED ⇄ OPEN ⇄ SUSPENDED; OPEN → CLOSED; SCHEDULED → CANCELLED.
- * The secretariat can reopen a closed one; see `reopenRoundTable()`. */
+/**
+ * The states of a round table: SCHEDULED ⇄ OPEN ⇄ SUSPENDED; OPEN → CLOSED; SCHEDULED → CANCELLED. The secretariat can
+ * reopen a closed one; see `reopenRoundTable()`.
+ */
 export class SittingService {
   constructor(
     private readonly transactions: Transactions,
@@ -177,7 +179,7 @@ async function requireQuorum(tx: EntityManager, roundTable: RoundTable, { ruleSe
   if (!isMet(quorum)) refuse(new QuorumNotMet(quorum.present, quorum.required, quorum.base), [roundTable]);
 }
 
-export async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {
+async function requireConferenceInSession(tx: EntityManager, roundTable: RoundTable): Promise<Conference> {
   const conference = await tx.findOneOrFail(Conference, {
     where: { id: roundTable.conferenceId },
     lock: { mode: "pessimistic_read" },

@@ -1,7 +1,7 @@
 import type { EntityManager, FindOptionsWhere } from "typeorm";
 import type { EventClass, Payload } from "../../event-log/declared-event.js";
 import type { Transaction } from "../../event-log/transactions.js";
-import { sqlState } from "../../platform/database/errors.js";
+import { FOREIGN_KEY_VIOLATION, sqlState } from "../../platform/database/errors.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import type { RetryableInput } from "../../platform/graphql/mutation.js";
@@ -101,5 +101,3 @@ export async function deleteIfUnused(tx: EntityManager, deletions: () => Promise
     return false;
   }
 }
-
-const FOREIGN_KEY_VIOLATION = "23503";

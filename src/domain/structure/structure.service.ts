@@ -14,7 +14,7 @@ import type { Hooks } from "../domain-module.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
-import { findAdmission } from "../round-table/access.js";
+import { findAdmission, lockAllRoundTables } from "../round-table/access.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { Consequences } from "./consequences.types.js";
 import type { FormedGroup, StructureChange } from "./structure-change.js";
@@ -45,7 +45,7 @@ export class StructureService {
     return this.transactions[dryRun ? "dryRun" : "run"](viewer, async (tx) => {
       const { conferenceId } = await requireSecretariatFor(tx, viewer, subject);
       await holdStructure(tx, conferenceId, "write");
-      const roundTables = await lockRoundTables(tx, conferenceId);
+      const roundTables = await lockAllRoundTables(tx, conferenceId);
       const conference = await lockConference(tx, viewer, conferenceId, ACTION); // also checks the viewer again
       if (await isTrailClosed(tx, conferenceId)) refuseViewer("TRAIL_CLOSED");
       if (!conference.isStructureAudited && !dryRun) await recordStructure(tx, conferenceId);
@@ -78,19 +78,6 @@ async function requireSecretariatFor(
   return isVisible
     ? refuseViewer("SECRETARIAT_ONLY", `${ACTION} is only for the secretariat.`)
     : refuse(new NotFound());
-}
-
-/** Locks all round tables in ascending order, and then those that chairs have formed during the wait. */
-async function lockRoundTables(tx: EntityManager, conferenceId: string): Promise<RoundTable[]> {
-  for (;;) {
-    const locked: unknown[] = await tx.query(
-      `SELECT pg_advisory_xact_lock(hashtextextended(id::text, 0))
-       FROM (SELECT id FROM round_table WHERE conference_id = $1 ORDER BY id) t`,
-      [conferenceId],
-    );
-    const roundTables = await tx.find(RoundTable, { where: { conferenceId }, order: { position: "ASC", id: "ASC" } });
-    if (roundTables.length === locked.length) return roundTables;
-  }
 }
 
 function groupsOf(tx: EntityManager, conferenceId: string): Promise<FormedGroup[]> {

@@ -5,6 +5,8 @@ export function sqlState(error: unknown): string | undefined {
   return typeof code === "string" ? code : undefined;
 }
 
+export const FOREIGN_KEY_VIOLATION = "23503";
+
 // Connection lost, too many connections, serialisation failure, deadlock, lock and statement timeouts, shutdown.
 const TEMPORARY_CODES =
   /^(08...|25P0[23]|40001|40P01|53...|55P03|57014|57P0.|ECONNREFUSED|ECONNRESET|EPIPE|ETIMEDOUT|EHOSTUNREACH)$/;

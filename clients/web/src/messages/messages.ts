@@ -110,6 +110,8 @@ export type Language = "ar" | "en" | "fr" | "es";
 export type Values = Readonly<Record<string, string | number>>;
 
 export const LANGUAGES: readonly Language[] = ["ar", "en", "fr", "es"];
+/** The same languages as the API names them. */
+export const LOCALES = ["AR", "EN", "FR", "ES"] as const;
 export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
   ar: "العربية",
   en: "English",

@@ -1,5 +1,5 @@
 import type { AuditedTable } from "../../../event-log/audit-rows.js";
-import type { AuditedContent } from "../../../event-log/audit-content.js";
+import { type AuditedContent, microseconds } from "../../../event-log/audit-content.js";
 
 /** Columns of decisions on delegations that the audit trail records. The reasons are recorded as salted hashes. */
 export const CREDENTIAL_DECISION_ROWS: AuditedTable = {
@@ -23,5 +23,5 @@ export const DELEGATION_CONTENT: AuditedContent = {
 export const MEMBERSHIP_CONTENT: AuditedContent = {
   kind: "membership",
   table: "delegation",
-  values: "x.conference_id, x.region_id, x.bureau, (extract(epoch FROM x.withdrawn_at) * 1000000)::bigint",
+  values: `x.conference_id, x.region_id, x.bureau, ${microseconds("x.withdrawn_at")}`,
 };

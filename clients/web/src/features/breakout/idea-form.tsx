@@ -1,7 +1,7 @@
 import { type FormEvent, type ReactNode, useId, useState } from "react";
 import { BreakoutEditIdeaDocument } from "../../api/generated/breakout.js";
 import type { IdeaKind, Locale } from "../../api/generated/types.js";
-import { locale, t } from "../../messages/messages.js";
+import { locale, LOCALES, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
@@ -10,7 +10,6 @@ import { Kind, writtenIn } from "./idea-parts.js";
 
 const MAX_LENGTH = 500;
 const KINDS: readonly IdeaKind[] = ["CHALLENGE", "GOOD_PRACTICE", "REQUEST"];
-const LOCALES: readonly Locale[] = ["AR", "EN", "FR", "ES"];
 
 export interface IdeaDraft {
   readonly words: DraftField;

@@ -1,7 +1,7 @@
 import { type FormEvent, useId, useState } from "react";
 import { SecretariatSetContactDocument } from "../../../api/generated/mail.js";
 import type { Locale, SecretariatMailRecipientsQuery } from "../../../api/generated/types.js";
-import { t } from "../../../messages/messages.js";
+import { LOCALES, t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
 import { Dialog } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
@@ -9,8 +9,6 @@ import { Select } from "../../../parts/select.js";
 
 type Conference = NonNullable<SecretariatMailRecipientsQuery["conference"]>;
 export type Recipient = NonNullable<Conference["mailRecipients"]>["nodes"][number];
-
-const LOCALES: readonly Locale[] = ["AR", "EN", "FR", "ES"];
 
 interface ContactDialogProps {
   readonly recipient: Recipient;

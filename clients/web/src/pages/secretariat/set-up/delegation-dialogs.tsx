@@ -7,14 +7,14 @@ import {
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import { FieldGroup, TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
-import { locale, t } from "../../../messages/messages.js";
+import { locale, LOCALES, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { Loading } from "../../../parts/loading.js";
 import { nameOf } from "../../../parts/names.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { useSend } from "../../../parts/use-send.js";
-import { type Delegation, LOCALES, nameOfRegion, type Region, useStructure } from "./structure.js";
+import { type Delegation, nameOfRegion, type Region, useStructure } from "./structure.js";
 import type { Translations } from "./translations.js";
 
 interface DelegationDialogProps extends Closable {

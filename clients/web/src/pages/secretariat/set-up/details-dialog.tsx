@@ -6,11 +6,11 @@ import type { Effect } from "../../../features/structure/effects.js";
 import { FieldGroup, RangeField, SelectField, TextField, Tick } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
 import { days, list, zoneName } from "../../../messages/formats.js";
-import { locale, t } from "../../../messages/messages.js";
+import { locale, LOCALES, t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useSend } from "../../../parts/use-send.js";
-import { changedValues, LOCALES, type SetUpConference, useStructure } from "./structure.js";
+import { changedValues, type SetUpConference, useStructure } from "./structure.js";
 import { changedTranslations, TranslationFields, type Translations, translationsOf } from "./translations.js";
 
 interface Values {

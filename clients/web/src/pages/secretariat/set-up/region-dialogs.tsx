@@ -8,10 +8,10 @@ import type { Locale } from "../../../api/generated/types.js";
 import { ChangeDialog } from "../../../features/structure/change-dialog.js";
 import { TextField } from "../../../features/structure/field.js";
 import type { SendChange } from "../../../features/structure/use-change.js";
-import { t } from "../../../messages/messages.js";
+import { LOCALES, t } from "../../../messages/messages.js";
 import type { Closable } from "../../../parts/form-dialog.js";
 import { useSend } from "../../../parts/use-send.js";
-import { changedValues, LOCALES, nameOfRegion, type Region, useStructure } from "./structure.js";
+import { changedValues, nameOfRegion, type Region, useStructure } from "./structure.js";
 import { toInput, TranslationFields, type Translations } from "./translations.js";
 
 /** Adds a region, or renames one. */

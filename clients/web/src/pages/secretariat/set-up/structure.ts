@@ -31,8 +31,6 @@ export function useStructure(): Structure {
   return structure;
 }
 
-export const LOCALES: readonly Locale[] = ["AR", "EN", "FR", "ES"];
-
 /** The title of a conference or a round table in the language of the page. */
 export const titleOf = (titled: SetUpConference | RoundTable): string => titled[language()];
 
