@@ -41,11 +41,14 @@ export function isTimeZone(value: string): boolean {
 /** Two organisations with the same key cannot both have a delegation. */
 export const organisationKey = (name: string): string => name.trim().toLowerCase();
 
-/** A member may sit only at the regional round table of its own region. Observers may sit at any. */
+/**
+ * A member may sit only at the regional round table of its own region, and without a region (null) at none. Observers may
+ * sit at any. A region that a file has wrong (undefined) is reported elsewhere.
+ */
 export function isFromOtherRegion(
   delegation: { readonly kind?: string | undefined; readonly region?: string | null | undefined },
   regionOfRoundTable: string | null | undefined,
 ): boolean {
   const { kind, region } = delegation;
-  return kind !== "OBSERVER" && region != null && regionOfRoundTable != null && region !== regionOfRoundTable;
+  return kind !== "OBSERVER" && region !== undefined && regionOfRoundTable != null && region !== regionOfRoundTable;
 }

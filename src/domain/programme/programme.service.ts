@@ -114,10 +114,10 @@ export async function moveSittings(
   if (moved.length === 0) return 0;
   await tx.upsert(Sitting, moved, ["id"]);
   await tx.increment(Conference, { id: conferenceId }, "programmeVersion", 1);
-  const heldIds = moved.flatMap(({ id, isCancelled }) => (isCancelled ? [] : id));
-  await notifyAboutSittings(tx, conferenceId, heldIds, tx.actorId);
+  const announcedIds = moved.flatMap(({ id, isCancelled }) => (isCancelled ? [] : id));
+  await notifyAboutSittings(tx, conferenceId, announcedIds, tx.actorId);
   await publishChange(tx, conferenceId, moved);
-  return heldIds.length;
+  return announcedIds.length;
 }
 
 function requireNotClosed({ id, state }: Conference): void {

@@ -18,7 +18,7 @@ import { recordBureaus } from "../consultation/record-bureaus.js";
 import { refuseInput, requireRoom } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { RoundTableKind } from "../round-table/round-table.enums.js";
-import { changeSeats, type Place } from "./change-seats.js";
+import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { AddDelegationsInput, NewDelegationInput } from "./delegations.inputs.js";
 import { nameOfDelegation, requireRegion, requireSeatable } from "./require-seatable.js";
 import { requireLength, requireLine, requireLines } from "./require-values.js";
@@ -51,14 +51,14 @@ export async function addDelegations(change: StructureChange, input: AddDelegati
   const added = delegations.filter((one) => !known.has(identityOf(one)));
   const message = "A conference can have {quota} delegations, with those that have left.";
   requireRoom("QUOTA_REACHED", existing.length + added.length - 1, MOST.delegations, message);
-  const places: Place[] = [];
+  const requests: SeatRequest[] = [];
   for (const [index, delegation] of delegations.entries())
-    places.push(
-      ...(await placesOf(change, delegation, input.delegations[index]!, `delegations.${index}.roundTableIds`)),
+    requests.push(
+      ...(await seatRequestsOf(change, delegation, input.delegations[index]!, `delegations.${index}.roundTableIds`)),
     );
   await recordBureaus(tx, conferenceId);
   await saveDelegations(change, delegations, added);
-  await changeSeats(change, { begin: places });
+  await beginAndEndSeats(change, { begin: requests });
   publishToAll(change, DelegationsAddedEvent, { delegationIds: delegations.map(({ id }) => id) });
   return delegations;
 }
@@ -159,23 +159,23 @@ function requireOwnName(field: string, name: string, countryCode: string): void 
   refuseInput("NAME_OF_OTHER_COUNTRY", field, message);
 }
 
-async function placesOf(
+async function seatRequestsOf(
   change: StructureChange,
   delegation: Delegation,
   { roundTableIds }: NewDelegationInput,
   field: string,
-): Promise<Place[]> {
+): Promise<SeatRequest[]> {
   if (roundTableIds == null)
     return change.roundTables.flatMap(({ id, kind, regionId, state }) => {
       const isUsual = kind === RoundTableKind.PLENARY || (regionId !== null && regionId === delegation.regionId);
       return isUsual && state !== RoundTableState.CANCELLED ? { roundTableId: id, delegation } : [];
     });
-  const places = [...new Set(roundTableIds.map((id) => id.toLowerCase()))].map((roundTableId) => ({
+  const requests = [...new Set(roundTableIds.map((id) => id.toLowerCase()))].map((roundTableId) => ({
     roundTableId,
     delegation,
   }));
-  await requireSeatable(change, field, places);
-  return places;
+  await requireSeatable(change, field, requests);
+  return requests;
 }
 
 async function saveDelegations(

@@ -10,7 +10,7 @@ import { asJson } from "../identity/idempotency.js";
 import { refuseInput } from "../refusals.js";
 import { type RoundTable, RoundTableState } from "../round-table/round-table.entity.js";
 import { requireCountryValues } from "./add-delegations.js";
-import { changeSeats, type Place } from "./change-seats.js";
+import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { ChangeDelegationInput } from "./delegations.inputs.js";
 import { requireRegion } from "./require-seatable.js";
 import { requireLine } from "./require-values.js";
@@ -83,9 +83,9 @@ async function moveSeat(change: StructureChange, delegation: Delegation, formerR
     delegation.kind === DelegationKind.MEMBER ? regionId !== delegation.regionId : regionId === formerRegionId;
   const isJoined = ({ regionId, state }: RoundTable): boolean =>
     regionId === delegation.regionId && state !== RoundTableState.CANCELLED;
-  const toPlace = ({ id }: RoundTable): Place => ({ roundTableId: id, delegation });
-  await changeSeats(change, {
-    begin: regional.filter(isJoined).map(toPlace),
-    end: regional.filter(isLeft).map(toPlace),
+  const toRequest = ({ id }: RoundTable): SeatRequest => ({ roundTableId: id, delegation });
+  await beginAndEndSeats(change, {
+    begin: regional.filter(isJoined).map(toRequest),
+    end: regional.filter(isLeft).map(toRequest),
   });
 }

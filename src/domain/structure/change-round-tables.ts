@@ -20,7 +20,7 @@ import { RoundTable, RoundTableState } from "../round-table/round-table.entity.j
 import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { admittedAt } from "./affected-round-tables.js";
-import { changeSeats, type Place } from "./change-seats.js";
+import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import { roundTableCodeFor } from "./derive-codes.rules.js";
 import { requireOwnRegion, requireRegion, requireSeatable } from "./require-seatable.js";
 import { requireCode, requireLine, requireLines } from "./require-values.js";
@@ -177,20 +177,20 @@ async function deleteRoundTable(tx: EntityManager, roundTableId: string): Promis
   await tx.delete(RoundTable, { id: roundTableId });
 }
 
-export async function changeSeatsOf(change: StructureChange, input: ChangeSeatsInput): Promise<RoundTable> {
+export async function changeSeats(change: StructureChange, input: ChangeSeatsInput): Promise<RoundTable> {
   const roundTable = await findOwn(change, RoundTable, input.roundTableId);
   if (await claimKey(change, "changeSeats", input, roundTable.id)) return roundTable;
   requireConferenceNotClosed(change);
-  const placesIn = async (field: "seatDelegationIds" | "unseatDelegationIds"): Promise<Place[]> =>
+  const requestsIn = async (field: "seatDelegationIds" | "unseatDelegationIds"): Promise<SeatRequest[]> =>
     (await requireDelegations(change, field, input[field])).map((delegation) => ({
       roundTableId: roundTable.id,
       delegation,
     }));
-  const [begin, end] = [await placesIn("seatDelegationIds"), await placesIn("unseatDelegationIds")];
+  const [begin, end] = [await requestsIn("seatDelegationIds"), await requestsIn("unseatDelegationIds")];
   const ids = [...begin, ...end].map(({ delegation }) => delegation.id);
   requireDistinct("unseatDelegationIds", ids, "A delegation cannot both get and lose its seat.");
   await requireSeatable(change, "seatDelegationIds", begin);
-  if (await changeSeats(change, { begin, end })) publishToAll(change, RoundTablesChangedEvent, {});
+  if (await beginAndEndSeats(change, { begin, end })) publishToAll(change, RoundTablesChangedEvent, {});
   return roundTable;
 }
 

@@ -19,8 +19,8 @@ import { endWithSeats } from "./end-with-seats.js";
 import type { StructureChange } from "./structure-change.js";
 import { SeatsChangedEvent } from "./structure.events.js";
 
-/** The place of a delegation at a round table. */
-export interface Place {
+/** A seat that is to begin or to end. */
+export interface SeatRequest {
   readonly roundTableId: string;
   readonly delegation: Delegation;
 }
@@ -29,12 +29,12 @@ export interface Place {
  * Begins and ends seats, with all that follows: presence, admission, quorum and events. The caller has checked that the
  * delegations may sit there. Seats that exist already, or do not exist, are skipped. Returns whether one has changed.
  */
-export async function changeSeats(
+export async function beginAndEndSeats(
   change: StructureChange,
-  request: { readonly begin?: readonly Place[]; readonly end?: readonly Place[] },
+  wanted: { readonly begin?: readonly SeatRequest[]; readonly end?: readonly SeatRequest[] },
 ): Promise<boolean> {
   const { tx, conference } = change;
-  const { begin, end, seatOf } = await planSeats(change, request.begin ?? [], request.end ?? []);
+  const { begin, end, seatOf } = await planSeats(change, wanted.begin ?? [], wanted.end ?? []);
   const ids = [...new Set([...begin, ...end].map(({ roundTableId }) => roundTableId))];
   if (ids.length === 0) return false;
   await requireBallotsDeclared(tx, ids);
@@ -46,8 +46,8 @@ export async function changeSeats(
   const admitted = await admittedAt(tx, ids);
   for (const { entry, quorum } of await addRoundTableConsequences(change, before)) {
     const { id } = entry.roundTable;
-    const here = (places: readonly Place[]): Delegation[] =>
-      places.flatMap(({ roundTableId, delegation }) => (roundTableId === id ? delegation : []));
+    const here = (requests: readonly SeatRequest[]): Delegation[] =>
+      requests.flatMap(({ roundTableId, delegation }) => (roundTableId === id ? delegation : []));
     entry.seatedDelegations = here(begin);
     entry.unseatedDelegations = here(end);
     const [seatedIds, unseatedIds] = [here(begin).map((one) => one.id), here(end).map((one) => one.id)];
@@ -64,25 +64,25 @@ export async function changeSeats(
 }
 
 /** A seat in a drafting group ends with that at the round table whose text the group has. */
-async function planSeats({ tx, groups }: StructureChange, begin: readonly Place[], end: readonly Place[]) {
+async function planSeats({ tx, groups }: StructureChange, begin: readonly SeatRequest[], end: readonly SeatRequest[]) {
   const delegationId = In([...new Set([...begin, ...end].map(({ delegation }) => delegation.id))]);
   const seats = new Map(
     (await tx.findBy(Seat, { delegationId })).map((seat) => [joinKey(seat.roundTableId, seat.delegationId), seat]),
   );
-  const keyOf = ({ roundTableId, delegation }: Place): string => joinKey(roundTableId, delegation.id);
+  const keyOf = ({ roundTableId, delegation }: SeatRequest): string => joinKey(roundTableId, delegation.id);
   const inGroups = end.flatMap(({ roundTableId, delegation }) =>
     groups.flatMap(({ id, parentId }) => (parentId === roundTableId ? { roundTableId: id, delegation } : [])),
   );
-  const ending = new Map([...end, ...inGroups].map((place) => [keyOf(place), place]));
+  const ending = new Map([...end, ...inGroups].map((request) => [keyOf(request), request]));
   return {
-    begin: begin.filter((place) => !seats.has(keyOf(place))),
-    end: [...ending.values()].filter((place) => seats.has(keyOf(place))),
-    seatOf: (place: Place): Seat => seats.get(keyOf(place))!,
+    begin: begin.filter((request) => !seats.has(keyOf(request))),
+    end: [...ending.values()].filter((request) => seats.has(keyOf(request))),
+    seatOf: (request: SeatRequest): Seat => seats.get(keyOf(request))!,
   };
 }
 
 /** A delegate chairs a drafting group as one of its members, unless also an officer of the round table that formed it. */
-async function endGroupChairs(change: StructureChange, ending: readonly Place[]): Promise<void> {
+async function endGroupChairs(change: StructureChange, ending: readonly SeatRequest[]): Promise<void> {
   const { tx, viewer, groups, codes, consequences } = change;
   for (const { roundTableId, delegation } of ending) {
     const group = groups.find(({ id }) => id === roundTableId);
@@ -101,9 +101,9 @@ async function endGroupChairs(change: StructureChange, ending: readonly Place[])
   }
 }
 
-async function beginSeats({ tx, roundTables }: StructureChange, places: readonly Place[]): Promise<void> {
+async function beginSeats({ tx, roundTables }: StructureChange, requests: readonly SeatRequest[]): Promise<void> {
   const byId = new Map(roundTables.map((roundTable) => [roundTable.id, roundTable]));
-  for (const [roundTableId, own] of groupBy(places, (place) => place.roundTableId)) {
+  for (const [roundTableId, own] of groupBy(requests, (request) => request.roundTableId)) {
     const count = await tx.count(Seat, { where: { roundTableId }, withDeleted: true });
     const message = "A round table can have {quota} seats, with those that have ended.";
     requireRoom("QUOTA_REACHED", count + own.length - 1, QUOTAS.seatsOfRoundTable, message);

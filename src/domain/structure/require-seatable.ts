@@ -5,13 +5,17 @@ import { isFromOtherRegion } from "../conference/structure.rules.js";
 import { refuseInput, refuseState } from "../refusals.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
-import { type Place } from "./change-seats.js";
+import { type SeatRequest } from "./change-seats.js";
 import type { StructureChange } from "./structure-change.js";
 
 /** Throws unless the delegations may get seats at these round tables. `field` names them in the input. */
-export async function requireSeatable(change: StructureChange, field: string, places: readonly Place[]): Promise<void> {
+export async function requireSeatable(
+  change: StructureChange,
+  field: string,
+  requests: readonly SeatRequest[],
+): Promise<void> {
   const { tx, roundTables, groups } = change;
-  for (const [id, own] of groupBy(places, ({ roundTableId }) => roundTableId)) {
+  for (const [id, own] of groupBy(requests, ({ roundTableId }) => roundTableId)) {
     const roundTable =
       roundTables.find((one) => one.id === id) ??
       refuseInput("VALUE_UNKNOWN", field, "This is not a round table of the conference.");
@@ -34,9 +38,7 @@ export async function requireSeatable(change: StructureChange, field: string, pl
 
 /** Throws `InvalidInput` if a member would sit at the round table of a region that is not its own. */
 export function requireOwnRegion(field: string, delegations: readonly Delegation[], regionId: string | null): void {
-  const others = delegations.filter(({ kind, regionId: own }) =>
-    isFromOtherRegion({ kind, region: own ?? "" }, regionId),
-  );
+  const others = delegations.filter(({ kind, regionId: own }) => isFromOtherRegion({ kind, region: own }, regionId));
   if (others[0])
     refuseInput(
       "OTHER_REGION",

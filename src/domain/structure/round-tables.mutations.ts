@@ -4,7 +4,7 @@ import { input, mutation, mutationResult } from "../../platform/graphql/mutation
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
-import { changeRoundTable, changeSeatsOf, createRoundTable, removeRoundTable } from "./change-round-tables.js";
+import { changeRoundTable, changeSeats, createRoundTable, removeRoundTable } from "./change-round-tables.js";
 import { CONSEQUENCES } from "./consequences.types.js";
 import { reopenRoundTable } from "./reopen.js";
 import {
@@ -107,7 +107,7 @@ export class RoundTableStructureMutations {
       viewer,
       [RoundTable, input.roundTableId],
       async (change) =>
-        ChangeSeats.success({ roundTable: await changeSeatsOf(change, input), consequences: change.consequences }),
+        ChangeSeats.success({ roundTable: await changeSeats(change, input), consequences: change.consequences }),
       input.dryRun,
     );
   }

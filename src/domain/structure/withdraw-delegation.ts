@@ -7,7 +7,7 @@ import { reorderDelegations } from "../conference/delegations/insert-delegations
 import { Participation } from "../conference/participation.entity.js";
 import { recordBureaus } from "../consultation/record-bureaus.js";
 import { withdrawDelegate } from "../round-table/appointment.service.js";
-import { changeSeats } from "./change-seats.js";
+import { beginAndEndSeats } from "./change-seats.js";
 import type { WithdrawDelegationInput } from "./delegations.inputs.js";
 import { endAccess, endFunctions } from "./end-access.js";
 import { endWithDelegation } from "./end-with-seats.js";
@@ -37,7 +37,9 @@ export async function withdrawDelegation(
   const people = await peopleOf(tx, id);
   // First, so that the end of the seats ends the subscriptions of these people too.
   for (const person of people) await endFunctions(change, person);
-  await changeSeats(change, { end: roundTables.map((roundTable) => ({ roundTableId: roundTable.id, delegation })) });
+  await beginAndEndSeats(change, {
+    end: roundTables.map((roundTable) => ({ roundTableId: roundTable.id, delegation })),
+  });
   for (const delegate of await tx.findBy(Delegate, { delegationId: id, withdrawnAt: IsNull() }))
     await withdrawDelegate(tx, change.viewer, delegate);
   await endAccess(change, people);

@@ -2,7 +2,7 @@ import { type EntityManager, In } from "typeorm";
 import { addDays, dayOf, sameTimeLater } from "../../conference/clock-times.rules.js";
 import { Conference } from "../../conference/conference.entity.js";
 import { RoundTable, RoundTableKind } from "../../round-table/round-table.entity.js";
-import { delegationOf, headOf, readStructure, roundTableOf, type Structure } from "../writing/file-parts.js";
+import { delegationOf, firstKeysOf, readStructure, roundTableOf, type Structure } from "../writing/file-parts.js";
 import { toLine } from "../writing/lines.rules.js";
 import { nextAgendas } from "./next-agendas.js";
 import { nextTitle } from "./next-edition.rules.js";
@@ -41,7 +41,7 @@ async function fileOf(tx: EntityManager, conferenceId: string, number: number): 
     endsOn: addDays(conference.endsOn, days),
   };
   return {
-    ...(await headOf(tx, structure, details)),
+    ...(await firstKeysOf(tx, structure, details)),
     delegations: structure.delegations.map((one) => ({ ...delegationOf(structure, one), delegates: [] })),
     // Without a secretariat, nobody could issue access codes.
     staff: [{ ref: "secretariat", name: "Secretariat", roles: [{ role: "SECRETARIAT" }] }],

@@ -80,13 +80,7 @@ function checkSeats(found: Findings, index: number, roundTable: FileRoundTable, 
     if (!file.delegations) continue;
     const delegation = file.delegations.find((one) => one?.ref === ref);
     if (!delegation) found.add(place, "The file has no delegation with this ref.");
-    else if (
-      kind === "REGIONAL" &&
-      isFromOtherRegion(
-        { ...delegation, region: delegation.region === null ? "" : delegation.region },
-        roundTable.region,
-      )
-    ) {
+    else if (kind === "REGIONAL" && isFromOtherRegion(delegation, roundTable.region)) {
       found.add(place, "This delegation belongs to another region.");
     }
   }

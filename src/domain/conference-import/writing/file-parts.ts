@@ -37,8 +37,8 @@ export async function readStructure(
   };
 }
 
-/** Returns the beginning of a file: its series, rules and regions, and the conference with `details` instead of its own. */
-export async function headOf(tx: EntityManager, structure: Structure, details: object): Promise<object> {
+/** Returns the first keys of a file: its series, rules and regions, and the conference with `details` instead of its own. */
+export async function firstKeysOf(tx: EntityManager, structure: Structure, details: object): Promise<object> {
   const { conference, regions, roundTables } = structure;
   const { number, title, city, startsOn, endsOn, timeZone } = conference;
   const series = await tx.findOneByOrFail(Series, { id: conference.seriesId });

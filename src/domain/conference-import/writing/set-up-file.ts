@@ -12,7 +12,14 @@ import { findClashes } from "../../programme/clashes.rules.js";
 import { Sitting } from "../../programme/sitting.entity.js";
 import { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
-import { delegationOf, headOf, readStructure, refOfRoundTable, roundTableOf, type Structure } from "./file-parts.js";
+import {
+  delegationOf,
+  firstKeysOf,
+  readStructure,
+  refOfRoundTable,
+  roundTableOf,
+  type Structure,
+} from "./file-parts.js";
 import { inWorkingLanguages, titlesIn, toLine, toLines } from "./lines.rules.js";
 import { type People, readPeople } from "./set-up-people.js";
 
@@ -32,7 +39,7 @@ export async function setUpFile(tx: EntityManager, conferenceId: string): Promis
     organisation: toLines(conference.organisationNames, LENGTHS.name),
   };
   const file = {
-    ...(await headOf(tx, structure, details)),
+    ...(await firstKeysOf(tx, structure, details)),
     delegations: structure.delegations.map((one) => ({
       ...delegationOf(structure, one),
       credentials: one.credentials,

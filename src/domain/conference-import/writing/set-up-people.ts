@@ -59,10 +59,10 @@ export async function readPeople(tx: EntityManager, structure: Structure): Promi
   const delegates = structure.delegations.map(({ id }) => [id, all.filter((one) => one.delegationId === id)] as const);
   const listed = [...delegates.flatMap(([, own]) => own), ...staff];
   const refs = new Map(listed.map(({ id }, index) => [id, `person-${index + 1}`]));
-  const entryOf = ({ id, name, function: place, roles }: (typeof all)[number]): object => ({
+  const entryOf = ({ id, name, roles, ...row }: (typeof all)[number]): object => ({
     ref: refs.get(id),
     name,
-    ...(place !== null && { function: place }),
+    ...(row.function !== null && { function: row.function }),
     ...(roles.length > 0 && { roles }),
   });
   return {

@@ -72,7 +72,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
         <RefusalContext value={refusal}>{!consequences && children}</RefusalContext>
         {showsEffects && <Effects effects={[...effects, ...(consequences ? effectsOf(consequences) : [])]} />}
         {startsAtOnce && !consequences && !refusal && <p role="status">{t("change.checking")}</p>}
-        {refusal?.place === null && <Problem message={refusal.message} />}
+        {refusal?.field === null && <Problem message={refusal.message} />}
       </form>
     </Dialog>
   );

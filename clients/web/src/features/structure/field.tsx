@@ -5,7 +5,7 @@ import { Problem } from "../../parts/problem.js";
 /** Why a change was not made. */
 export interface Refusal {
   /** The name of the field at which it is shown; null for the end of the form. */
-  readonly place: string | null;
+  readonly field: string | null;
   readonly reason: string;
   readonly message: string;
 }
@@ -60,7 +60,7 @@ export function FieldGroup(props: FieldProps & { readonly children: ReactNode })
 
 function useRefusal({ name, refusals }: FieldProps): string | null {
   const refusal = use(RefusalContext);
-  return refusal?.place === name ? (refusals?.[refusal.reason] ?? refusal.message) : null;
+  return refusal?.field === name ? (refusals?.[refusal.reason] ?? refusal.message) : null;
 }
 
 interface ValueProps<Value> extends FieldProps {

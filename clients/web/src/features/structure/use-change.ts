@@ -32,14 +32,14 @@ export function useChange(send: SendChange, form: RefObject<HTMLFormElement | nu
   const isRunning = useRef(false);
   const key = useRef<string | null>(null);
   /** The names of the fields. They are not in the page while the consequences are. */
-  const places = useRef<readonly string[]>([]);
+  const fieldNames = useRef<readonly string[]>([]);
   const run = async (dryRun: boolean): Promise<boolean> => {
     if (isRunning.current) return false;
     isRunning.current = true;
     setBusy(true);
     setRefusal(null);
     const fields = form.current?.querySelectorAll<HTMLElement>("[data-field]") ?? [];
-    if (!consequences) places.current = Array.from(fields, ({ dataset }) => dataset["field"]!);
+    if (!consequences) fieldNames.current = Array.from(fields, ({ dataset }) => dataset["field"]!);
     const stopWatching = watchEdits(form.current);
     const outcome = await send({ dryRun, idempotencyKey: dryRun ? null : (key.current ??= idempotencyKey()) });
     const isEdited = stopWatching();
@@ -47,7 +47,7 @@ export function useChange(send: SendChange, form: RefObject<HTMLFormElement | nu
     setBusy(false);
     if (!dryRun && outcome.kind !== "unanswered") key.current = null;
     if (outcome.kind === "refused") setConsequences(null);
-    if (outcome.kind !== "done") setRefusal(refusalOf(outcome, places.current));
+    if (outcome.kind !== "done") setRefusal(refusalOf(outcome, fieldNames.current));
     // After more typing, they would be the consequences of other values.
     else if (dryRun && !isEdited) setConsequences(outcome.success.consequences ?? null);
     return outcome.kind === "done" && !dryRun;
@@ -93,16 +93,16 @@ interface ErrorDetails {
   readonly objects?: readonly InTheWay[];
 }
 
-function refusalOf(outcome: Exclude<Outcome<unknown>, { kind: "done" }>, places: readonly string[]): Refusal {
-  if (outcome.kind === "unanswered") return { place: null, reason: "UNANSWERED", message: outcome.message };
+function refusalOf(outcome: Exclude<Outcome<unknown>, { kind: "done" }>, fieldNames: readonly string[]): Refusal {
+  if (outcome.kind === "unanswered") return { field: null, reason: "UNANSWERED", message: outcome.message };
   const { reason } = outcome;
-  const { field = "", objects = [] } = outcome.details as ErrorDetails;
+  const { field: refused = "", objects = [] } = outcome.details as ErrorDetails;
   const tables = objects.flatMap((one) => (one.ballot ?? one).roundTable ?? []).map(nameOfRoundTable);
   if (tables.length > 0) {
     const key = reason === "BALLOT_OPEN" ? "change.ballotOpen" : "change.notAnnounced";
-    return { place: null, reason, message: t(key, { tables: list([...new Set(tables)]) }) };
+    return { field: null, reason, message: t(key, { tables: list([...new Set(tables)]) }) };
   }
-  const place = places.find((name) => `${field}.`.startsWith(`${name}.`)) ?? null;
-  if (place === null) return { place, reason, message: outcome.message };
-  return { place, reason, message: reason === "VALUE_MISSING" ? t("change.missing") : outcome.message };
+  const field = fieldNames.find((name) => `${refused}.`.startsWith(`${name}.`)) ?? null;
+  if (field === null) return { field, reason, message: outcome.message };
+  return { field, reason, message: reason === "VALUE_MISSING" ? t("change.missing") : outcome.message };
 }

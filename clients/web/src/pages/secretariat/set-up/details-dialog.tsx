@@ -81,7 +81,7 @@ export function DetailsDialog({ onClose }: Closable) {
         value={values.theme}
         onChange={(theme) => set({ theme })}
       />
-      <PlaceAndDays values={values} set={set} />
+      <CityAndDayFields values={values} set={set} />
       <Languages values={values} set={set} />
       <Symbols values={values} set={set} />
       <TextField
@@ -136,7 +136,7 @@ const isDay = (text: string): boolean => !Number.isNaN(Date.parse(`${text}T00:00
 
 const DAY = { type: "date", min: "1971-01-01", max: "2999-12-31" } as const;
 
-function PlaceAndDays({ values, set }: FieldsProps) {
+function CityAndDayFields({ values, set }: FieldsProps) {
   const [zones] = useState(() => [...new Set([values.timeZone, ...Intl.supportedValuesOf("timeZone"), "UTC"])].sort());
   const refusals = { VALUE_OUT_OF_RANGE: t("details.endsTooEarly") };
   return (
