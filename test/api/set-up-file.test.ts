@@ -7,7 +7,8 @@ import { runCommand } from "../support/command.js";
 import { buildConference, importConference, seriesCode } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
-import { idsByCode, participationIdOf, succeed } from "../support/structure-changes.js";
+import { participationOf } from "../support/delegations.js";
+import { change, idsByCode } from "../support/structure.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
@@ -50,7 +51,7 @@ describe("the set-up file", () => {
     const conferenceId = conference.id;
     const secretariat = await conference.as("secretariat");
     const input = { conferenceId, name: "Program" };
-    const { token: secret } = await succeed(secretariat, "createApiToken", input, "token");
+    const { token: secret } = await change(secretariat, "createApiToken", input, "token");
     const others = [await conference.as("head-zm"), await conference.as("facilitator-plenary"), server.client(secret)];
     for (const client of others) expect(await setUpOf(client, conferenceId)).toBeNull();
     const file = JSON.stringify(await expectRoundTrip(secretariat, conferenceId));
@@ -62,20 +63,20 @@ describe("the set-up file", () => {
     const secretariat = await conference.as("secretariat");
     const africa = await openRoundTable(conference, "africa", ["head-zm"]);
     const idOf = await idsByCode(server, conference.id);
-    const participationId = await participationIdOf(await conference.as("head-ke"));
-    await succeed(secretariat, "appoint", { roundTableId: africa.id, participationId, role: "VICE_CHAIR" });
-    await succeed(secretariat, "changeStaff", { participationId, isSecretariat: true });
-    await succeed(secretariat, "correctName", { participationId, name: "Amani\nOtieno" });
-    await succeed(secretariat, "anonymisePerson", {
-      participationId: await participationIdOf(await conference.as("head-gh")),
+    const participationId = await participationOf(await conference.as("head-ke"));
+    await change(secretariat, "appoint", { roundTableId: africa.id, participationId, role: "VICE_CHAIR" });
+    await change(secretariat, "changeStaff", { participationId, isSecretariat: true });
+    await change(secretariat, "correctName", { participationId, name: "Amani\nOtieno" });
+    await change(secretariat, "anonymisePerson", {
+      participationId: await participationOf(await conference.as("head-gh")),
     });
-    await succeed(secretariat, "withdrawDelegation", { delegationId: idOf("NG") });
-    await succeed(secretariat, "cancelRoundTable", {
+    await change(secretariat, "withdrawDelegation", { delegationId: idOf("NG") });
+    await change(secretariat, "cancelRoundTable", {
       roundTableId: conference.roundTableIds.get("americas"),
       reason: "Too few",
     });
     const group = { recommendationId: africa.recommendationId, delegationIds: [idOf("ZM"), idOf("KE")] };
-    await succeed(africa.chair, "formDraftingGroup", group);
+    await change(africa.chair, "formDraftingGroup", group);
 
     const file = await expectRoundTrip(secretariat, conference.id);
     const delegation = (ref: string): any => file.delegations.find((one: any) => one.ref === ref);
@@ -93,20 +94,20 @@ describe("the set-up file", () => {
   it("imports what only the API can make", async () => {
     const administrator = await server.administrator();
     const details = { title: "Rivers", seriesCode: seriesCode("RIV"), startsOn: "2031-05-11" };
-    const created = await succeed(administrator, "createConference", details, "conference { id } accessCode");
+    const created = await change(administrator, "createConference", details, "conference { id } accessCode");
     const conferenceId = created.conference.id as string;
     const secretariat = await server.signIn(created.accessCode as string);
-    await succeed(secretariat, "addDelegations", { conferenceId, delegations: [{ countryCode: "AT" }] });
-    const { region } = await succeed(secretariat, "createRegion", { conferenceId, name: "Alps" }, "region { id }");
+    await change(secretariat, "addDelegations", { conferenceId, delegations: [{ countryCode: "AT" }] });
+    const { region } = await change(secretariat, "createRegion", { conferenceId, name: "Alps" }, "region { id }");
     const table = {
       conferenceId,
       title: "Alps",
       regionId: region.id,
       titleTranslations: [{ locale: "ES", text: "Alpes" }],
     };
-    const { roundTable } = await succeed(secretariat, "createRoundTable", table, "roundTable { id }");
-    await succeed(secretariat, "addAgendaItem", { roundTableId: roundTable.id, title: "Gauges\nand dams" });
-    await succeed(secretariat, "changeConference", { conferenceId, workingLanguages: ["EN", "FR"] });
+    const { roundTable } = await change(secretariat, "createRoundTable", table, "roundTable { id }");
+    await change(secretariat, "addAgendaItem", { roundTableId: roundTable.id, title: "Gauges\nand dams" });
+    await change(secretariat, "changeConference", { conferenceId, workingLanguages: ["EN", "FR"] });
     const sittings = [
       { roundTableId: roundTable.id, startsAt: "2031-05-09T09:00:00Z", room: "Room\n1" },
       ...Array.from({ length: 400 }, (_, index) => ({ title: `Break ${index}`, kind: "BREAK" })),
@@ -114,7 +115,7 @@ describe("the set-up file", () => {
     const [{ version }] = await server.sql("SELECT programme_version AS version FROM conference WHERE id = $1", [
       conferenceId,
     ]);
-    await succeed(secretariat, "changeProgramme", { conferenceId, expectedVersion: version, sittings });
+    await change(secretariat, "changeProgramme", { conferenceId, expectedVersion: version, sittings });
 
     const file = await expectRoundTrip(secretariat, conferenceId);
     expect(file.conference.city).toBeUndefined();
@@ -133,7 +134,7 @@ describe("the set-up file", () => {
       series: { code: seriesCode("EX"), title: "X" },
     });
     const secretariat = await server.signIn(codes.get("secretariat")!);
-    await succeed(secretariat, "createRoundTable", { conferenceId: id, title: "Floods" });
+    await change(secretariat, "createRoundTable", { conferenceId: id, title: "Floods" });
     const { bodies } = (await expectRoundTrip(secretariat, id)).ruleSet;
     expect(bodies.PANEL).toEqual(bodies.PLENARY);
   });
@@ -153,7 +154,7 @@ describe("a practice copy", () => {
       const secretariat = await server.signIn(copy.access[0].accessCode as string);
       const series = { code: conference.series + ending };
       expect(await setUpOf(secretariat, conferenceId)).toMatchObject({ series, conference: { title } });
-      await succeed(secretariat, "openConference", { conferenceId });
+      await change(secretariat, "openConference", { conferenceId });
     }
   });
 
@@ -197,14 +198,14 @@ describe("the JSON Schema", () => {
 
   it("rejects unknown keys, countries and rule sets, and long titles", () => {
     const file = JSON.parse(read("data/example-conference.json"));
-    for (const change of [
+    for (const slip of [
       { citty: "Lyon" },
       { ruleSet: "OURS" },
       { delegations: [{ ref: "xx", country: "XX", delegates: [] }] },
       { series: { code: "AB", title: "x".repeat(301) } },
       { staff: undefined },
     ])
-      expect(problemsOf({ ...file, ...change })).not.toEqual([]);
+      expect(problemsOf({ ...file, ...slip })).not.toEqual([]);
   });
 
   it("is served without sign-in, and a file can name it", async () => {

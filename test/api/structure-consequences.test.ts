@@ -6,7 +6,8 @@ import { agree, amendmentOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { followRoundTable, openBallot, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
-import { idsByCode, participationIdOf, succeed } from "../support/structure-changes.js";
+import { participationOf } from "../support/delegations.js";
+import { change, idsByCode } from "../support/structure.js";
 import { recommendationOf } from "../support/texts.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -26,14 +27,14 @@ async function arrange() {
     idOf,
     head,
     unseat: (code: string) =>
-      succeed(secretariat, "changeSeats", { roundTableId: africa.id, unseatDelegationIds: [idOf(code)] }),
+      change(secretariat, "changeSeats", { roundTableId: africa.id, unseatDelegationIds: [idOf(code)] }),
     /** Ghana proposes an amendment, which is in order. */
     async amend(words = "customs") {
       const amendmentId = await replaceWords(head("GH"), africa.recommendationId, "frontline", words);
-      await succeed(africa.chair, "ruleOnAmendment", { amendmentId, isInOrder: true });
+      await change(africa.chair, "ruleOnAmendment", { amendmentId, isInOrder: true });
       return amendmentId;
     },
-    oppose: (amendmentId: string) => succeed(head("KE"), "takePosition", { amendmentId, stance: "OPPOSE" }),
+    oppose: (amendmentId: string) => change(head("KE"), "takePosition", { amendmentId, stance: "OPPOSE" }),
   };
 }
 
@@ -41,17 +42,17 @@ describe("with a seat", () => {
   it("end its speech, requests, answer and positions, in events that its people do not receive", async () => {
     const { conference, africa, head, unseat, amend, oppose } = await arrange();
     const { agendaItemId, chair } = africa;
-    await succeed(chair, "openSpeakersList", { agendaItemId });
+    await change(chair, "openSpeakersList", { agendaItemId });
     const request = async (code: string, kind: string): Promise<string> =>
-      (await succeed(head(code), "requestFloor", { agendaItemId, kind }, "intervention { id }")).intervention.id;
+      (await change(head(code), "requestFloor", { agendaItemId, kind }, "intervention { id }")).intervention.id;
     const interventionId = await request("KE", "STATEMENT");
-    await succeed(chair, "callSpeaker", { agendaItemId, interventionId });
-    await succeed(head("KE"), "startSpeaking", { interventionId });
+    await change(chair, "callSpeaker", { agendaItemId, interventionId });
+    await change(head("KE"), "startSpeaking", { interventionId });
     await request("KE", "QUESTION");
     await request("NG", "STATEMENT");
-    const { strawPoll } = await succeed(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
+    const { strawPoll } = await change(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
     for (const code of ["KE", "NG"])
-      await succeed(head(code), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
+      await change(head(code), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
     const amendmentId = await amend();
     await oppose(amendmentId);
     const own = await followRoundTable(head("KE"), africa.id);
@@ -68,7 +69,7 @@ describe("with a seat", () => {
     expect(JSON.stringify(own.messages)).not.toMatch(/Speech|Floor|Straw|Position/);
     const { data } = await chair.send(`{ strawPoll(id: "${strawPoll.id}") { counts } }`);
     expect(data.strawPoll.counts[0]).toBe(1);
-    await succeed(chair, "callSpeaker", { agendaItemId });
+    await change(chair, "callSpeaker", { agendaItemId });
     await agree(chair, amendmentId);
     expect(await verifiedTrail(server, conference.id)).toMatchObject({ findings: [] });
   });
@@ -76,13 +77,13 @@ describe("with a seat", () => {
   it("ends a request that reopening its item would restore, but no answer to a closed straw poll", async () => {
     const { africa, head, unseat } = await arrange();
     const { agendaItemId, chair } = africa;
-    await succeed(chair, "openSpeakersList", { agendaItemId });
-    await succeed(head("KE"), "requestFloor", { agendaItemId, kind: "STATEMENT" });
-    const { strawPoll } = await succeed(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
-    await succeed(head("KE"), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
-    await succeed(chair, "deferAgendaItem", { agendaItemId });
+    await change(chair, "openSpeakersList", { agendaItemId });
+    await change(head("KE"), "requestFloor", { agendaItemId, kind: "STATEMENT" });
+    const { strawPoll } = await change(chair, "openStrawPoll", { agendaItemId }, "strawPoll { id }");
+    await change(head("KE"), "answerStrawPoll", { strawPollId: strawPoll.id, option: 1 });
+    await change(chair, "deferAgendaItem", { agendaItemId });
     await unseat("KE");
-    const events = await eventsDuring(africa, () => succeed(chair, "reopenAgendaItem", { agendaItemId }));
+    const events = await eventsDuring(africa, () => change(chair, "reopenAgendaItem", { agendaItemId }));
     expect(events).not.toContainEqual({ __typename: "InterventionRestoredEvent" });
     expect((await chair.send(`{ strawPoll(id: "${strawPoll.id}") { counts } }`)).data.strawPoll.counts[0]).toBe(1);
   });
@@ -91,7 +92,7 @@ describe("with a seat", () => {
     const { africa, idOf, head, unseat, amend, oppose } = await arrange();
     const amendmentId = await amend();
     await oppose(amendmentId);
-    await succeed(head("GH"), "withdrawAmendment", { amendmentId });
+    await change(head("GH"), "withdrawAmendment", { amendmentId });
     await unseat("KE");
     expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [idOf("KE")] });
     await agree(africa.chair, await amend());
@@ -102,11 +103,11 @@ describe("with a seat", () => {
     const amendmentId = await amend();
     await oppose(amendmentId);
     const ballotId = await openBallot(africa, { amendmentId });
-    await succeed(head("GH"), "castVote", { ballotId, choice });
-    for (const name of ["closeBallot", "declareDecision"]) await succeed(africa.chair, name, { ballotId });
+    await change(head("GH"), "castVote", { ballotId, choice });
+    for (const name of ["closeBallot", "declareDecision"]) await change(africa.chair, name, { ballotId });
     await unseat("KE");
-    await succeed(africa.chair, "proposeAnnulment", { ballotId, reason: "A mistake" });
-    await succeed(secretariat, "confirmAnnulment", { ballotId });
+    await change(africa.chair, "proposeAnnulment", { ballotId, reason: "A mistake" });
+    await change(secretariat, "confirmAnnulment", { ballotId });
     await agree(africa.chair, amendmentId);
   });
 
@@ -114,10 +115,10 @@ describe("with a seat", () => {
     const { secretariat, africa, idOf, unseat, amend, oppose } = await arrange();
     const amendmentId = await amend();
     await oppose(amendmentId);
-    await succeed(africa.chair, "closeRoundTable", { roundTableId: africa.id });
+    await change(africa.chair, "closeRoundTable", { roundTableId: africa.id });
     await unseat("KE");
     expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [idOf("KE")] });
-    await succeed(secretariat, "reopenRoundTable", { roundTableId: africa.id, reason: "Too early" });
+    await change(secretariat, "reopenRoundTable", { roundTableId: africa.id, reason: "Too early" });
     expect(await amendmentOf(africa.chair, amendmentId, "opponentIds")).toEqual({ opponentIds: [] });
   });
 
@@ -127,13 +128,13 @@ describe("with a seat", () => {
   ])("its text %s", async (_title, isSponsored, proposer) => {
     const { conference, africa, idOf, head, unseat, amend } = await arrange();
     const { recommendationId, chair } = africa;
-    if (isSponsored) await succeed(head("NG"), "sponsorRecommendation", { recommendationId });
+    if (isSponsored) await change(head("NG"), "sponsorRecommendation", { recommendationId });
     await unseat("ZM");
-    await succeed(head("NG"), "sponsorRecommendation", { recommendationId });
+    await change(head("NG"), "sponsorRecommendation", { recommendationId });
     expect(await recommendationOf(chair, recommendationId, "proposedBy { id }")).toEqual({
       proposedBy: { id: idOf(proposer) },
     });
-    const { amendment } = await succeed(
+    const { amendment } = await change(
       head("NG"),
       "acceptAmendment",
       { amendmentId: await amend() },
@@ -148,12 +149,12 @@ describe("with a delegation", () => {
   it("end its bilateral requests, which do not keep it from being removed", async () => {
     const { conference, secretariat, idOf, head } = await arrange();
     const input = { conferenceId: conference.id, delegations: [{ countryCode: "AO", regionId: idOf("AFRICA") }] };
-    const [{ id }] = (await succeed(secretariat, "addDelegations", input, "delegations { id }")).delegations;
+    const [{ id }] = (await change(secretariat, "addDelegations", input, "delegations { id }")).delegations;
     for (const delegationId of [id, idOf("KE"), idOf("NG")])
-      await succeed(head("ZM"), "requestBilateralMeeting", { delegationId });
-    const { delegation } = await succeed(secretariat, "withdrawDelegation", { delegationId: id }, "delegation { id }");
+      await change(head("ZM"), "requestBilateralMeeting", { delegationId });
+    const { delegation } = await change(secretariat, "withdrawDelegation", { delegationId: id }, "delegation { id }");
     expect(delegation).toBeNull();
-    await succeed(secretariat, "withdrawDelegation", { delegationId: idOf("KE") });
+    await change(secretariat, "withdrawDelegation", { delegationId: idOf("KE") });
     expect(await server.sql("SELECT id FROM bilateral_request WHERE conference_id = $1", [conference.id])).toHaveLength(
       1,
     );
@@ -165,11 +166,11 @@ describe("a corrected name", () => {
     const conference = await buildConference(server);
     const secretariat = await conference.as("secretariat");
     const africa = await openRoundTable(conference, "africa", ["head-zm"]);
-    const participationId = await participationIdOf(await conference.as("head-ke"));
-    const otherId = await participationIdOf(await conference.as("head-ca"));
+    const participationId = await participationOf(await conference.as("head-ke"));
+    const otherId = await participationOf(await conference.as("head-ca"));
     const rename = async (): Promise<void> => {
       for (const id of [otherId, participationId, participationId])
-        await succeed(secretariat, "correctName", { participationId: id, name: "Amani Otieno" });
+        await change(secretariat, "correctName", { participationId: id, name: "Amani Otieno" });
     };
     const selection = "... on PersonRenamedEvent { participationId actor { id } }";
     expect(await eventsDuring(africa, rename, selection, africa.heads.get("head-zm"))).toEqual([
@@ -181,12 +182,12 @@ describe("a corrected name", () => {
   it("is announced after the audit trail is closed", async () => {
     const conference = await buildConference(server, { series: "SHUT", state: "CLOSED" });
     const secretariat = await conference.as("secretariat");
-    const participationId = await participationIdOf(secretariat);
+    const participationId = await participationOf(secretariat);
     expect(await runCommand(server, "admin", ["close-trail", "--conference", `${conference.series}/1`])).toMatchObject({
       code: 0,
     });
     const watch = await followRoundTable(secretariat, conference.roundTableIds.get("africa")!);
-    await succeed(secretariat, "correctName", { participationId, name: "Amani Otieno" });
+    await change(secretariat, "correctName", { participationId, name: "Amani Otieno" });
     await watch.until(1);
     watch.stop();
     expect(watch.messages[0].data.roundTableEvents).toEqual({ __typename: "PersonRenamedEvent" });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openConsultation, timeIn } from "../support/consultation.js";
 import { useServer } from "../support/server.js";
-import { idsByCode, succeed } from "../support/structure-changes.js";
+import { change as succeed, idsByCode } from "../support/structure.js";
 
 const server = useServer();
 

@@ -6,7 +6,7 @@ import { docxParagraphs } from "../support/file-contents.js";
 import { download, downloadRows } from "../support/files.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
-import { idsByCode, succeed } from "../support/structure-changes.js";
+import { change as succeed, idsByCode } from "../support/structure.js";
 
 const server = useServer();
 

@@ -74,3 +74,13 @@ export async function buildStructure(server: TestServer, options: ConferenceOpti
     tables: Object.fromEntries(conference.roundTableIds) as Record<"africa" | "americas" | "plenary", string>,
   };
 }
+
+/** Returns a function that gives the id of a delegation or region of the conference by its code, such as ZM or AFRICA. */
+export async function idsByCode(server: TestServer, conferenceId: string): Promise<(code: string) => string> {
+  const rows = await server.sql<{ id: string; code: string }>(
+    `SELECT id, country_code AS code FROM delegation WHERE conference_id = $1
+     UNION SELECT id, code FROM region WHERE conference_id = $1`,
+    [conferenceId],
+  );
+  return (code) => rows.find((row) => row.code === code)!.id;
+}

@@ -1,5 +1,4 @@
 import type { Locator, Page } from "playwright-core";
-import type { Client } from "../support/client.js";
 import { type Browsers, expectAccessible, expectText } from "./environment.js";
 
 /** What the secretariat does under "Set-up", in English. */
@@ -47,11 +46,4 @@ export class SetUpPage {
     const field = this.field(label).and(this.page.locator("[aria-invalid=true]:focus"));
     await expectText(this.page.locator(`[id="${await field.getAttribute("aria-describedby")}"]`), message);
   }
-}
-
-/** Sends a mutation of somebody else through the API. Throws if it is refused. */
-export async function send(client: Client, name: string, input: object, fields?: string): Promise<any> {
-  const result = await client.mutate(name, input, fields);
-  if (!result.__typename.endsWith("Success")) throw new Error(`${name}: ${JSON.stringify(result)}`);
-  return result;
 }

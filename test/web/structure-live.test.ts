@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import type { Client } from "../support/client.js";
 import { openServer, type OpenServer } from "../support/server.js";
+import { change } from "../support/structure.js";
 import {
   type Browsers,
   describeInBrowser,
@@ -30,11 +31,8 @@ describeInBrowser("open pages while the structure changes", () => {
   const pages = {} as Record<"kenya" | "zambia" | "chair" | "hall" | "desk" | "home", Page>;
   const requests = new RequestLog();
 
-  const send = async (name: string, input: object, fields?: string, client = secretariat): Promise<any> => {
-    const result = await client.mutate(name, input, fields);
-    if (!result.__typename.endsWith("Success")) throw new Error(`${name}: ${JSON.stringify(result)}`);
-    return result;
-  };
+  const send = (name: string, input: object, fields?: string, client = secretariat): Promise<any> =>
+    change(client, name, input, fields);
   const createTable = async (title: string, more: object): Promise<void> => {
     const { roundTable } = await send("createRoundTable", { conferenceId, title, ...more }, "roundTable { id }");
     tables[title] = roundTable.id;

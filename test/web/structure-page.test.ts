@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import { buildConference } from "../support/conference.js";
 import { openRoundTable } from "../support/open-round-table.js";
 import { step } from "../support/step.js";
+import { change } from "../support/structure.js";
 import {
   describeInBrowser,
   expectAccessible,
@@ -12,7 +13,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
-import { send, SetUpPage } from "./set-up-page.js";
+import { SetUpPage } from "./set-up-page.js";
 
 describeInBrowser("the secretariat's page for the structure", () => {
   let environment: TestEnvironment;
@@ -21,7 +22,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
   it("fills an empty conference on a phone, shows a colleague's changes, and closes and reopens it", async () => {
     const administrator = await environment.server.administrator();
-    const created = await send(administrator, "createConference", { title: "Lakes" }, "accessCode conference { id }");
+    const created = await change(administrator, "createConference", { title: "Lakes" }, "accessCode conference { id }");
     const conferenceId = created.conference.id;
     const colleague = await environment.client(created.accessCode);
     const desk = await SetUpPage.open(environment, created.accessCode, conferenceId, 390);
@@ -29,7 +30,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
     await step("a colleague's region appears although there is no round table", async () => {
       await expectText(main, "No delegation takes part yet.");
-      await send(colleague, "createRegion", { conferenceId, name: "East" });
+      await change(colleague, "createRegion", { conferenceId, name: "East" });
       await expectText(main, /East\s+0 delegations, no round table/);
     });
 
@@ -70,7 +71,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
     });
 
     await step("a colleague's delegation is corrected and loses its seat", async () => {
-      await send(colleague, "addDelegations", { conferenceId, delegations: [{ countryCode: "TR" }] });
+      await change(colleague, "addDelegations", { conferenceId, delegations: [{ countryCode: "TR" }] });
       await desk.choose("Türkiye", "More for", "Correct the names");
       await desk.field("In English").fill("Tunisia");
       await desk.press("Save the changes");
@@ -107,7 +108,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
     });
 
     await step("a new time zone asks about the city", async () => {
-      await send(colleague, "changeConference", { conferenceId, city: "Lusaka" });
+      await change(colleague, "changeConference", { conferenceId, city: "Lusaka" });
       await expectText(main, "Lusaka");
       await desk.press(/^Edit the details/);
       await desk.field("Time zone").selectOption("Africa/Nairobi");
@@ -158,7 +159,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       const delegationIds = seats.flatMap(({ delegation }: any) =>
         delegation.country.code === "NG" ? [] : delegation.id,
       );
-      await send(africa.chair, "formDraftingGroup", { recommendationId: africa.recommendationId, delegationIds });
+      await change(africa.chair, "formDraftingGroup", { recommendationId: africa.recommendationId, delegationIds });
       await desk.page.goto(`${environment.origin}/en/table/${africa.id}/text/${africa.recommendationId}`);
       await desk.press("Add a member to the group …");
       await desk.field("Delegation").selectOption("Nigeria");
@@ -209,7 +210,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await desk.dialog.getByText("Translations").click();
       await desk.field("In French").fill("Conférence des frontières");
       const titleTranslations = [{ locale: "ES", text: "Conferencia de fronteras" }];
-      await send(secretariat, "changeConference", { conferenceId: conference.id, theme: "Trust", titleTranslations });
+      await change(secretariat, "changeConference", { conferenceId: conference.id, theme: "Trust", titleTranslations });
       await expectText(main, "Trust");
       await desk.confirm("Save the changes");
       await expectText(main, /Border conference\s+Theme\s+Trust[^]*Name of the series\s+Border talks/);
@@ -223,7 +224,7 @@ describeInBrowser("the secretariat's page for the structure", () => {
       // The form does not show a translation that equals the title.
       const titleTranslations = [{ locale: "EN", text: "Plenary" }];
       const roundTableId = conference.roundTableIds.get("plenary")!;
-      await send(secretariat, "changeRoundTable", { roundTableId, titleTranslations });
+      await change(secretariat, "changeRoundTable", { roundTableId, titleTranslations });
       await desk.press(/^Plenary /);
       await desk.press("Rename the round table …");
       await desk.field("Title").fill("Assembly");
@@ -250,7 +251,10 @@ describeInBrowser("the secretariat's page for the structure", () => {
       await expectText(main, "more than 4/5 of all members");
       await desk.press("Change the rules");
       await desk.field("Out of").selectOption("ACCREDITED");
-      await send(secretariat, "changeRules", { conferenceId: conference.id, quorum: { numerator: 2, denominator: 3 } });
+      await change(secretariat, "changeRules", {
+        conferenceId: conference.id,
+        quorum: { numerator: 2, denominator: 3 },
+      });
       await desk.press("See what changes");
       await desk.confirm("Change the rules", "The new rules apply");
       await expectText(main, /more than 2\/3 of .*credentials are in order/);
@@ -283,9 +287,9 @@ describeInBrowser("the secretariat's page for the structure", () => {
 
     await step("a sitting is reopened at its round table", async () => {
       const roundTableId = conference.roundTableIds.get("africa")!;
-      for (const ref of ["head-zm", "head-ng"]) await send(await conference.as(ref), "checkIn", { roundTableId });
+      for (const ref of ["head-zm", "head-ng"]) await change(await conference.as(ref), "checkIn", { roundTableId });
       const chair = await conference.as("facilitator-africa");
-      for (const name of ["openRoundTable", "closeRoundTable"]) await send(chair, name, { roundTableId });
+      for (const name of ["openRoundTable", "closeRoundTable"]) await change(chair, name, { roundTableId });
       await desk.page.goto(`${environment.origin}/en/table/${roundTableId}`);
       await desk.press(/^Reopen/);
       await desk.field("Reason").fill("Closed by mistake.");

@@ -4,6 +4,7 @@ import { buildConference, type TestConference } from "../support/conference.js";
 import { downloadRows } from "../support/files.js";
 import { openBallot, openRoundTable } from "../support/open-round-table.js";
 import { step } from "../support/step.js";
+import { change } from "../support/structure.js";
 import {
   type BrowserSession,
   describeInBrowser,
@@ -13,7 +14,7 @@ import {
   openEnvironment,
   type TestEnvironment,
 } from "./environment.js";
-import { send, SetUpPage } from "./set-up-page.js";
+import { SetUpPage } from "./set-up-page.js";
 
 describeInBrowser("changing the structure of a conference", () => {
   let environment: TestEnvironment;
@@ -45,8 +46,8 @@ describeInBrowser("changing the structure of a conference", () => {
     });
 
     for (const [ref, head] of africa.heads)
-      await send(head, "castVote", { ballotId, choice: ref === "head-ng" ? "AGAINST" : "FOR" });
-    for (const name of ["closeBallot", "declareDecision"]) await send(africa.chair, name, { ballotId });
+      await change(head, "castVote", { ballotId, choice: ref === "head-ng" ? "AGAINST" : "FOR" });
+    for (const name of ["closeBallot", "declareDecision"]) await change(africa.chair, name, { ballotId });
     const first = await readBallot(secretariat, ballotId);
     expect(first.api.decision).toMatchObject({ memberCount: 5, tally: { for: 4, against: 1 } });
     expect(first.sentences.join(" ")).toContain("4 for, 1 against");
@@ -111,7 +112,7 @@ describeInBrowser("changing the structure of a conference", () => {
     });
 
     await step("a closed sitting is reopened", async () => {
-      await send(africa.chair, "closeRoundTable", { roundTableId: africa.id });
+      await change(africa.chair, "closeRoundTable", { roundTableId: africa.id });
       await expectCount(kenya.getByText("Your delegation is checked in"), 0);
       await desk.press(/^Africa .*Closed/);
       await desk.press(/^Reopen/);
