@@ -146,6 +146,8 @@ describe("a round table that does not admit the viewer", () => {
   /** For each outsider a text that they can see. It belongs to another round table. */
   const visibleTexts = new Map<Person, string>();
   const subscribed: { readonly hasAccess: boolean; readonly watch: Watch }[] = [];
+  /** The subscriptions that do not fit on a person's sockets, with a live one to the same round table. */
+  const postponed: { readonly subscribe: () => Watch; readonly live: Watch }[] = [];
 
   beforeAll(async () => {
     viewers = await signInViewers(server, { canary: CANARY, africanDelegations: 4 });
@@ -198,7 +200,8 @@ describe("a round table that does not admit the viewer", () => {
 
   /**
    * Subscribes a person to all round tables, from the current position on. A person has five sockets with 20 operations
-   * each, so only one round table gets the documents of all events. Without access, one is enough for the test.
+   * each, so only one round table gets the documents of all events at once; the others replay them later. Without access,
+   * one is enough for the test.
    */
   async function subscribeToAllTables(person: Person): Promise<void> {
     const { data } = await viewers.as[person].send(
@@ -212,14 +215,17 @@ describe("a round table that does not admit the viewer", () => {
     for (const conference of [viewers.conference, viewers.other]) {
       for (const roundTableId of conference.roundTableIds.values()) {
         const after = visible.find(({ id }) => id === roundTableId)?.liveCursor;
-        const all = roundTableId === visible.at(-1).id ? events : events.filter((one) => /RoundTableOpened/.test(one));
-        const sent = after
-          ? all.map((one) => one.replace("(roundTableId:", `(after: "${after}", roundTableId:`))
+        const all = after
+          ? events.map((one) => one.replace("(roundTableId:", `(after: "${after}", roundTableId:`))
           : events.slice(0, 1);
+        const sent = after && roundTableId !== visible.at(-1).id ? all.slice(0, 1) : all;
         for (const document of sent) {
           if (count++ % 20 === 0) client = server.client(viewers.as[person].token);
           subscribed.push({ hasAccess: after !== undefined, watch: client!.subscribe(document, { roundTableId }) });
         }
+        const { watch: live } = subscribed.at(-1)!;
+        for (const document of all.slice(sent.length))
+          postponed.push({ live, subscribe: () => viewers.as[person].stream(document, { roundTableId }) });
       }
     }
   }
@@ -613,7 +619,14 @@ describe("a round table that does not admit the viewer", () => {
         if (hasAccess) expect(await Promise.race([watch.until(1), watch.ended])).toBeUndefined();
         else expect(JSON.stringify([watch.messages, await watch.ended])).toContain('"NOT_FOUND"');
       }
-      const received = JSON.stringify(subscribed.map(({ watch }) => watch.messages));
+      const watches = subscribed.map(({ watch }) => watch);
+      for (const { live, subscribe } of postponed) {
+        const watch = subscribe();
+        await watch.until(live.messages.length);
+        watch.stop();
+        watches.push(watch);
+      }
+      const received = JSON.stringify(watches.map(({ messages }) => messages));
       expect(received).toContain('"RoundTableOpenedEvent"');
       expect(received).not.toContain(CANARY);
       expect(received).not.toContain(roundTable.id);
