@@ -78,6 +78,7 @@ describeInBrowser("changing the structure of a conference", () => {
       await expectText(nigeria.page.locator("body"), /sign-in has ended|no longer have a seat|Access code/);
     });
     const framesBefore = nigeria.frames.length;
+    expect(nigeria.frames.some((frame) => frame.includes('"next"'))).toBe(true);
 
     await step("the dates move", async () => {
       await desk.press("Edit the details");
