@@ -85,6 +85,8 @@ describeInBrowser("the frame of the pages, the lobby and the secretariat's overv
     };
     for (const [path, names] of Object.entries(places)) {
       await goTo(page, conference + path);
+      // This address is shared with delegates. Its loading screen has the groups too, and is then replaced.
+      if (path === "/consultation") await page.locator(".desk-main").waitFor();
       await expectTexts(page.locator(".desk-groups [aria-current], .desk-pages [aria-current]"), names);
     }
     await context.close();
