@@ -154,6 +154,8 @@ export interface Config {
   readonly webhookAllowedNetworks: readonly string[];
   /** Null while e-mail is off. */
   readonly mail: MailSettings | null;
+  /** The origin of PUBLIC_URL; null if it is not set. */
+  readonly publicOrigin: string | null;
   readonly maxSockets: number;
   /** How many comments a delegation can post at a round table in ten minutes. */
   readonly commentRate: number;
@@ -301,6 +303,7 @@ function configOf(env: Variables): Config {
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
     mail: env.SMTP_URL ? mailSettings(readSmtpUrl(env.SMTP_URL, isLoopback)!, env) : null,
     playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
+    publicOrigin: env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null,
     maxSockets: env.MAX_SOCKETS,
     commentRate: env.COMMENT_RATE,
     textQuota: env.TEXT_QUOTA,

@@ -84,6 +84,10 @@ export interface Resources {
   readonly webhookDestinations: Destinations | null;
   /** Null unless SMTP_URL is set. */
   readonly mailSettings: MailSettings | null;
+  /** Returns the origin at which phones reach the web app, without a final slash; null if the server does not know it. */
+  readonly publicOrigin: () => string | null;
+  /** True if the server itself offers plain HTTP to a network, so that others there can read every request. */
+  readonly isUnencrypted: boolean;
   readonly signIns: SignInService;
   readonly codes: AccessCodeService;
   readonly apiTokens: ApiTokenService;

@@ -1,4 +1,4 @@
-import { createServer, type IncomingMessage, type Server } from "node:http";
+import type { IncomingMessage, Server } from "node:http";
 import { join } from "node:path";
 import type { GraphQLFormattedError, GraphQLSchema } from "graphql";
 import type { Logger } from "pino";
@@ -12,6 +12,7 @@ import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
 import { LIVE_QUERY_INTERVALS } from "../event-log/live-queries/limits.js";
 import { pruneEvents } from "../event-log/retention.js";
+import { createHttpServer } from "./http-server.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
@@ -19,7 +20,7 @@ import { Context, type Principal, type Services } from "../platform/graphql/cont
 import { maskError } from "../platform/graphql/errors.js";
 import { LIMITS } from "../platform/graphql/limits.js";
 import { startApollo } from "../platform/http/apollo.js";
-import { CONNECTION_INTERVALS, CONNECTION_LIMITS } from "../platform/http/limits.js";
+import { CONNECTION_INTERVALS } from "../platform/http/limits.js";
 import { GracefulStop } from "../platform/http/graceful-stop.js";
 import { HttpConnections } from "../platform/http/http-connections.js";
 import { originCheck } from "../platform/http/cors.js";
@@ -263,14 +264,4 @@ function commonOptions(
     mask: (formatted, thrown) => maskError(formatted, thrown, { revealSchema: introspection, log: report }),
     log: (message, error, ids) => log.error({ err: error, ...ids }, message),
   };
-}
-
-function createHttpServer({ headersTimeout, requestTimeout, keepAliveTimeout, checkRequests }: Intervals): Server {
-  return createServer({
-    headersTimeout,
-    requestTimeout,
-    keepAliveTimeout,
-    connectionsCheckingInterval: checkRequests,
-    maxHeaderSize: CONNECTION_LIMITS.headerBytes,
-  });
 }

@@ -88,6 +88,8 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       textQuota: config.textQuota,
       webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
       mailSettings: config.mail,
+      publicOrigin: () => config.publicOrigin,
+      isUnencrypted: false,
       transport,
       journal,
       transactions: new Transactions(database, transport, requireAllowedAfterTrail),
