@@ -33,6 +33,7 @@ const TITLES = {
   search: ["Search", "Finding texts, amendments, ideas, comments and earlier conclusions by their words."],
   documents: ["Documents", "Notes for the summary record."],
   "conference-import": ["Importing a conference", "Creating a conference from a conference file."],
+  joining: ["Starting and joining", "Starting one round table, and letting people join it with a QR code."],
   structure: [
     "The structure",
     "Creating and changing a conference: its regions, delegations, round tables, seats, staff and rules.",

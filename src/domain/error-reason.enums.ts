@@ -245,6 +245,16 @@ export const REASONS = {
   VALUE_UNKNOWN: "The value does not belong to this object.",
   VALUES_CONFLICT: "These fields cannot be used together.",
 
+  // Joining
+  COUNTRY_NOT_LISTED: "The country has no delegation, and joining adds none. Add the delegation first.",
+  FUNCTION_NEEDED: "The country has people, or somebody else asks for it. Admit one request alone, with a function.",
+  JOIN_REQUEST_GONE: "The request was changed or refused, has expired, or was admitted more than ten minutes ago.",
+  JOINING_CLOSED: "Joining is closed, or its code has expired. Ask the secretariat to open it.",
+  JOINING_CODE_UNKNOWN: "This joining code does not exist. Check it letter by letter, or scan the QR code.",
+  JOINING_FULL: "Too many people are waiting. Try again when the secretariat has admitted or refused some.",
+  NEW_COUNTRY_WAITS: "A new country must wait until the result of the ballot is declared.",
+  TOO_MANY_JOINING_CODES: "Too many wrong joining codes came from this network. Scan the QR code, or wait a minute.",
+
   // Workbooks
   WORKBOOK_IS_ODS: "This is an OpenDocument spreadsheet (.ods). Save it as .xlsx.",
   WORKBOOK_IS_XLS: "This file has the format of Office 97–2003 (.xls). Save it as .xlsx.",

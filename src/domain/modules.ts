@@ -16,6 +16,7 @@ import { feedModule } from "./feed/module.js";
 import { followUpModule } from "./follow-up/module.js";
 import { forwardingModule } from "./forwarding/module.js";
 import { identityModule } from "./identity/module.js";
+import { joiningModule } from "./joining/module.js";
 import { mailModule } from "./mail/module.js";
 import { nodesModule } from "./nodes/module.js";
 import { noticesModule } from "./notices/module.js";
@@ -75,6 +76,7 @@ export const MODULES: readonly DomainModule[] = [
   // Ways in and out
   conferenceImportModule,
   structureModule,
+  joiningModule,
   webhooksModule,
   rehearsalModule,
   feedModule,

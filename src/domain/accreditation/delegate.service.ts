@@ -148,7 +148,8 @@ function readPerson({ participationId, name }: AddDelegateInput): Person {
   };
 }
 
-async function requireVacancy(tx: EntityManager, delegationId: string, to: DelegateFunction): Promise<void> {
+/** Throws `InvalidState` if the delegation is full, or would have two heads. */
+export async function requireVacancy(tx: EntityManager, delegationId: string, to: DelegateFunction): Promise<void> {
   const head = to === DelegateFunction.HEAD && (await headOf(tx, delegationId));
   if (head)
     refuseState(

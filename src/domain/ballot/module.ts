@@ -71,8 +71,8 @@ export const ballotModule: DomainModule = {
     Annulment,
   ],
   events: [ballotEvents, procedureEvents, secretEvents, motionEvents],
-  create({ transactions, keys, keyStore, isDurable, log }) {
-    const sealing = new SealingService(transactions, keyStore, log, isDurable);
+  create({ transactions, keys, keyStore, isDurable, isUnencrypted, log }) {
+    const sealing = new SealingService(transactions, keyStore, log, isDurable, isUnencrypted);
     const opening = new BallotOpeningService(transactions, sealing);
     const closing = new BallotClosingService(transactions, sealing);
     const voting = new VotingService(transactions);

@@ -1,4 +1,4 @@
-import { In } from "typeorm";
+import { type EntityManager, In } from "typeorm";
 import type { Reader } from "../../platform/database/database.js";
 import { groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import type { Locale } from "../../platform/graphql/locale.js";
@@ -17,13 +17,14 @@ export interface ArrangedConclusion extends DocumentItem {
 
 /** A draft or published document with its database row. */
 export interface ArrangedConclusions extends ConclusionsDocument {
-  readonly conclusions: Conclusions;
+  readonly conclusions: Pick<Conclusions, "version" | "publishedAt" | "hash" | "paragraphsHash">;
   readonly items: readonly ArrangedConclusion[];
 }
 
 type ItemRow = Omit<ArrangedConclusion, "origins"> & { readonly conferenceId: string };
 
-const ITEMS = `
+/** `places` is SQL for rows with a conference, a position and a recommendation. */
+const itemsIn = (places: string): string => `
   SELECT i.conference_id AS "conferenceId", i.position AS number, r.id AS "recommendationId", r.symbol, v.title, v.id AS "versionId", v.original_locale AS "originalLocale",
     (SELECT json_agg(json_build_object('locale', x.locale, 'text', x.text) ORDER BY x.locale COLLATE "C")
      FROM recommendation_text x WHERE x.version_id = v.id AND x.conformity <> 'DRAFT') AS texts,
@@ -31,7 +32,7 @@ const ITEMS = `
      FROM recommendation_text x,
        LATERAL (SELECT CASE x.locale WHEN v.original_locale THEN v.title ELSE r.title_translations ->> lower(x.locale) END AS title) t
      WHERE x.version_id = v.id AND x.conformity <> 'DRAFT' AND t.title IS NOT NULL) AS titles
-  FROM conclusion_item i JOIN recommendation r ON r.id = i.recommendation_id
+  FROM ${places} i JOIN recommendation r ON r.id = i.recommendation_id
   JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
   WHERE i.conference_id = ANY($1) ORDER BY i.position`;
 
@@ -44,25 +45,14 @@ export async function documentOf(
 ): Promise<(ArrangedConclusions | null)[]> {
   const [drafts, editions, preambles, rows] = await reader.read(async (tx) => [
     await tx.findBy(Conclusions, { conferenceId: In([...conferenceIds]) }),
-    (await tx.query(
-      `SELECT c.id, s.code AS series, c.number, c.title, c.conclusions_title AS "publishedTitle"
-       FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)`,
-      [conferenceIds],
-    )) as { id: string; series: string; number: number; title: string; publishedTitle: string | null }[],
+    await editionsOf(tx, conferenceIds),
     (await tx.query(
       `SELECT conference_id AS "conferenceId", locale, text FROM conclusion_preamble WHERE conference_id = ANY($1) ORDER BY locale COLLATE "C"`,
       [conferenceIds],
     )) as (LocalizedText & { conferenceId: string })[],
-    (await tx.query(ITEMS, [conferenceIds])) as ItemRow[],
+    (await tx.query(itemsIn("conclusion_item"), [conferenceIds])) as ItemRow[],
   ]);
-  const lineages = await lineageOf(
-    reader,
-    rows.map((row) => row.recommendationId),
-  );
-  const items = rows.map((row, index) => ({
-    ...row,
-    origins: lineages[index]!.ancestors.map((step) => step.symbol),
-  }));
+  const items = await withOrigins(reader, rows);
   const [byConference, preambleOf] = [
     groupByKey(conferenceIds, items, (row) => row.conferenceId),
     groupByKey(conferenceIds, preambles, (row) => row.conferenceId),
@@ -75,6 +65,50 @@ export async function documentOf(
     const title = conclusions.publishedAt ? (publishedTitle ?? current) : current;
     return { conclusions, series, number, title, preamble: preambleOf[index]!, items: byConference[index]! };
   });
+}
+
+const ADOPTED_BY_ONLY_ROUND_TABLE = `(
+  SELECT t.conference_id, r.id AS recommendation_id, (row_number() OVER (PARTITION BY t.id ORDER BY r.number))::int AS position
+  FROM round_table t JOIN recommendation r ON r.round_table_id = t.id
+  WHERE t.conference_id = ANY($1) AND t.kind = 'PLENARY' AND r.state = 'ADOPTED' AND r.removed_at IS NULL
+    AND NOT EXISTS (SELECT FROM round_table o WHERE o.conference_id = t.conference_id AND o.kind NOT IN ('PLENARY', 'DRAFTING_GROUP'))
+    AND NOT EXISTS (SELECT FROM conclusions WHERE conference_id = t.conference_id AND published_at IS NOT NULL))`;
+
+/**
+ * Returns what the plenary has adopted as a document, for each conference that has no other round table and has published
+ * nothing. Null for the others, and until a text is adopted.
+ */
+export async function provisionalDocumentOf(
+  reader: Reader,
+  conferenceIds: readonly string[],
+): Promise<(ArrangedConclusions | null)[]> {
+  const rows: ItemRow[] = await reader.read((tx) => tx.query(itemsIn(ADOPTED_BY_ONLY_ROUND_TABLE), [conferenceIds]));
+  if (rows.length === 0) return conferenceIds.map(() => null);
+  const editions = orderByKey(conferenceIds, await reader.read((tx) => editionsOf(tx, conferenceIds)), ({ id }) => id);
+  const conclusions = { version: 0, publishedAt: null, hash: null, paragraphsHash: null };
+  return groupByKey(conferenceIds, await withOrigins(reader, rows), (row) => row.conferenceId).map((items, index) => {
+    const { series, number, title } = editions[index]!;
+    return items.length === 0 ? null : { conclusions, series, number, title, preamble: [], items };
+  });
+}
+
+function editionsOf(
+  tx: EntityManager,
+  conferenceIds: readonly string[],
+): Promise<{ id: string; series: string; number: number; title: string; publishedTitle: string | null }[]> {
+  return tx.query(
+    `SELECT c.id, s.code AS series, c.number, c.title, c.conclusions_title AS "publishedTitle"
+     FROM conference c JOIN series s ON s.id = c.series_id WHERE c.id = ANY($1)`,
+    [conferenceIds],
+  );
+}
+
+async function withOrigins(reader: Reader, rows: readonly ItemRow[]): Promise<(ItemRow & ArrangedConclusion)[]> {
+  const lineages = await lineageOf(
+    reader,
+    rows.map((row) => row.recommendationId),
+  );
+  return rows.map((row, index) => ({ ...row, origins: lineages[index]!.ancestors.map((step) => step.symbol) }));
 }
 
 /** Returns the paragraphs of each version in its original and its conformed languages. */

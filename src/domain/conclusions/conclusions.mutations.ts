@@ -56,7 +56,7 @@ export class ConclusionsMutations {
     const document = await this.conclusions.publish(viewer, input);
     return PublishConclusions.success({
       conclusions: new ConclusionsObject(document),
-      undecidedRecommendations: await context.load(undecidedOf, document.conclusions.conferenceId),
+      undecidedRecommendations: await context.load(undecidedOf, input.conferenceId.toLowerCase()),
     });
   }
 }

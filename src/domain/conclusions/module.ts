@@ -12,8 +12,9 @@ import {
 import { ConclusionsMutations } from "./conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions.service.js";
 import { ConclusionsHashesResolver } from "./hashes.fields.js";
+import { ProvisionalConclusionsResolver } from "./provisional.fields.js";
 
-/** Participants see the conclusions only after they are published or the conference is closed. */
+/** Participants see the arranged conclusions only after they are published, and their texts also after the close. */
 export const conclusionsModule: DomainModule = {
   entities: [Conclusions, ConclusionPreamble, ConclusionItem],
   events: [conclusionsEvents],
@@ -25,6 +26,7 @@ export const conclusionsModule: DomainModule = {
       new ConclusionsHashesResolver(),
       new ConclusionsItemResolver(),
       new ConferenceConclusionsResolver(),
+      new ProvisionalConclusionsResolver(),
       new AgendaItemConclusionsResolver(),
       new RecommendationConclusionsResolver(),
     ],

@@ -10,6 +10,7 @@ import { participationIn } from "../conference/conference.loaders.js";
 import { Consultation } from "../consultation/consultation.entity.js";
 import { maySeeConclusions } from "../conclusions/conclusions.fields.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
+import { provisionalConclusionsFor } from "../conclusions/provisional.fields.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { formatsOf, pathSegment } from "./available-files.js";
@@ -52,7 +53,8 @@ export class ConferenceFilesResolver {
     @Ctx() context: Context,
   ): Promise<DocumentFile[]> {
     const document = await context.load(documentOf, id);
-    const hasConclusions = document && maySeeConclusions(await participationIn(context, id), document.conclusions);
+    const isArranged = document && maySeeConclusions(await participationIn(context, id), document.conclusions);
+    const hasConclusions = isArranged || (await provisionalConclusionsFor(context, id));
     return filesOf([...(hasConclusions ? [FileKind.CONCLUSIONS] : []), FileKind.FOLLOW_UP], id, locale);
   }
 }

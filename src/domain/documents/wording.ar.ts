@@ -41,6 +41,7 @@ export const ar: typeof en = {
   "choice.ABSTAIN": "امتناع",
   "conclusions.title": "الاستنتاجات",
   "conclusions.draft": "هذه مسودة لا يراها إلا الأمانة.",
+  "conclusions.provisional": "هذه هي النصوص المعتمدة حتى الآن.",
   "conclusions.original": "باللغة الأصلية، لعدم وجود ترجمة مدقَّقة",
   "conclusions.published": "تاريخ النشر: {at}",
   "conclusions.hash": "بصمة الوثيقة:",

@@ -41,6 +41,7 @@ export const en = {
   "choice.ABSTAIN": "Abstain",
   "conclusions.title": "Conclusions",
   "conclusions.draft": "This is a draft. Only the secretariat can see it.",
+  "conclusions.provisional": "These are the texts that have been adopted so far.",
   "conclusions.original": "In the original language, because there is no checked translation",
   "conclusions.published": "Published on {at}",
   "conclusions.hash": "Hash of the document:",

@@ -42,6 +42,7 @@ export const es: typeof en = {
   "choice.ABSTAIN": "Abstención",
   "conclusions.title": "Conclusiones",
   "conclusions.draft": "Esto es un borrador. Solo la secretaría puede verlo.",
+  "conclusions.provisional": "Estos son los textos adoptados hasta ahora.",
   "conclusions.original": "En el idioma original, porque no hay traducción revisada",
   "conclusions.published": "Fecha de publicación: {at}",
   "conclusions.hash": "Huella del documento:",

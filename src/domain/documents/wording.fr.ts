@@ -42,6 +42,7 @@ export const fr: typeof en = {
   "choice.ABSTAIN": "Abstention",
   "conclusions.title": "Conclusions",
   "conclusions.draft": "Ceci est un projet. Seul le secrétariat peut le voir.",
+  "conclusions.provisional": "Voici les textes adoptés jusqu’à présent.",
   "conclusions.original": "Dans la langue originale, faute de traduction vérifiée",
   "conclusions.published": "Date de publication : {at}",
   "conclusions.hash": "Empreinte du document :",

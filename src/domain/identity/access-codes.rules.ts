@@ -12,7 +12,7 @@ const GROUP = 5;
 /**
  * Returns a new access code: 15 characters from an alphabet of 26, in groups of five (`K7F2H-…`).
  *
- * A correct code works even after many wrong ones from the same address (see `FailedAttempts`), so only the speed of the
+ * A correct code works even after many wrong ones from the same address (see `SignInService`), so only the speed of the
  * server limits guesses. In a year, the longest time for which a code is valid, somebody who tries 10,000 codes per second
  * makes 3 × 10¹¹ guesses, and each can match two forms of a code (see `accessCodeForms`). If 5,000 codes are valid, that is
  * 3 × 10¹⁵ chances to find one of 26¹⁵ = 1.7 × 10²¹ codes (70 random bits): 1 in 500,000.

@@ -2,7 +2,7 @@ import type { EntityManager } from "typeorm";
 import { forEachKey, queryPrepared } from "../../platform/database/prepared-statements.js";
 import type { Transaction } from "../../event-log/transactions.js";
 import { readApiToken, type SentApiToken } from "../../platform/auth/api-tokens.js";
-import { FailedAttempts } from "../../platform/auth/failed-attempts.js";
+import { AddressLimit } from "../../platform/auth/address-limit.js";
 import type { Keys } from "../../platform/auth/keys.js";
 import { type AccessTokens, hasExpired, type TokenClaims } from "../../platform/auth/tokens.js";
 import type { Database, Reader } from "../../platform/database/database.js";
@@ -41,9 +41,11 @@ type EndReason = "SIGNED_OUT" | "CODE_REVOKED";
 
 /** The maximum number of sign-ins in one transaction, and of sessions in one query. */
 const MAX_BATCH = 200;
+const FAILURES_PER_MINUTE = 20;
 
 export class SignInService {
-  private readonly failures: FailedAttempts;
+  /** It never blocks a correct access code: one person must not lock out 320 others who share the address. */
+  private readonly failures: AddressLimit;
   private readonly signIns: BatchQueue<TokenRequest, OpenedSession | null>;
   private readonly endedListeners: ((sessionIds: readonly string[]) => void)[] = [];
   /** Reads the sessions of all requests that arrive while the previous query runs with one query. Caches nothing. */
@@ -59,7 +61,7 @@ export class SignInService {
     private readonly keys: Keys,
     private readonly tokens: AccessTokens,
   ) {
-    this.failures = new FailedAttempts(database, keys);
+    this.failures = new AddressLimit(database, keys, "client-address", FAILURES_PER_MINUTE);
     this.sessions = new BatchQueue(
       async (_key, ids) => {
         const sessions = await this.checkSessions(ids);
@@ -106,7 +108,7 @@ export class SignInService {
       for (const form of accessCodeForms(accessCode))
         opened ??= await this.openSession({ secretHash: this.keys.hash("access-code", form), refreshTokenHash });
     if (!opened) {
-      const wait = await this.failures.recordFailure(source);
+      const wait = await this.failures.count(source);
       return refuse(wait > 0 ? new TooManyAttempts(wait) : new AccessCodeRejected());
     }
     return { ...(await this.issue(opened, refreshToken, null)), newCodes: opened.newCodes };

@@ -23,6 +23,7 @@ const TABLES = [
   "idea",
   "idea_topic",
   "intervention",
+  "join_request",
   "notice",
   "participation",
   "poll",

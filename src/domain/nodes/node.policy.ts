@@ -20,6 +20,7 @@ import { mayReadAnswer, mayReadConsultation } from "../consultation/consultation
 import { actionById } from "../follow-up/follow-up.loaders.js";
 import { mayReadAction } from "../follow-up/follow-up.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
+import { joinRequestById } from "../joining/joining.loaders.js";
 import * as notices from "../notices/notice.loaders.js";
 import * as presentations from "../presentations/presentation.loaders.js";
 import { mayReadPoll, mayReadQuestion } from "../presentations/presentation.policy.js";
@@ -82,6 +83,9 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   idea: reachable(breakouts.shownIdeaById, isAdmitted),
   idea_topic: reachable(breakouts.topicById, isAdmitted),
   intervention: reachable(interventionById, isAdmitted),
+  join_request: reachable(joinRequestById, async (context, { conferenceId }) =>
+    mayManage(await conferences.participationIn(context, conferenceId)),
+  ),
   motion: async (context, id) => {
     const ballot = await context.load(ballotByMotion, id);
     return ballot && (await isAdmitted(context, ballot)) ? new Motion(ballot) : null;

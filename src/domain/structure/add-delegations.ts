@@ -2,7 +2,7 @@ import { Not } from "typeorm";
 import { requireDistinct, requireOneOf } from "../../platform/graphql/input.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import type { Conference } from "../conference/conference.entity.js";
-import { COUNTRY_CODES, countryNames } from "../conference/country-names.rules.js";
+import { countryNames } from "../conference/country-names.rules.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import {
   CHAIR_POSITION,
@@ -21,7 +21,7 @@ import { RoundTableKind } from "../round-table/round-table.enums.js";
 import { beginAndEndSeats, type SeatRequest } from "./change-seats.js";
 import type { AddDelegationsInput, NewDelegationInput } from "./delegations.inputs.js";
 import { nameOfDelegation, requireRegion, requireSeatable } from "./require-seatable.js";
-import { requireLength, requireLine, requireLines } from "./require-values.js";
+import { requireCountry, requireLength, requireLine, requireLines } from "./require-values.js";
 import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { DelegationsAddedEvent } from "./structure.events.js";
 
@@ -73,14 +73,7 @@ function requireRepresented({ countryCode, organisation }: NewDelegationInput, f
   requireOneOf({ [`${field}.countryCode`]: countryCode, [`${field}.organisation`]: organisation });
   if (organisation != null)
     return { countryCode: null, organisation: requireLine(`${field}.organisation`, organisation, LENGTHS.name) };
-  const code = countryCode!.trim().toUpperCase();
-  if (!COUNTRY_CODES.includes(code))
-    refuseInput(
-      "VALUE_UNKNOWN",
-      `${field}.countryCode`,
-      "This is not an ISO 3166-1 alpha-2 code such as ZM. The query `countries` lists them.",
-    );
-  return { countryCode: code, organisation: null };
+  return { countryCode: requireCountry(`${field}.countryCode`, countryCode!), organisation: null };
 }
 
 /** `earlier` is the delegation that the country or organisation had or has. */

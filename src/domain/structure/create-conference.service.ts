@@ -47,7 +47,7 @@ export class CreateConferenceService {
         const conference = (await tx.findOneBy(Conference, { id: earlierId })) ?? refuse(new NotFound());
         return { conference, accessCode: null };
       }
-      const file = await fileOf(tx, input);
+      const file = await fileOfNewConference(tx, input);
       const options = { conferenceId: id, expiresAt: accessCodeExpiry(file, Date.now()) };
       const { access } = await this.loader.loadInto(tx, file, options).catch((error: unknown) => {
         if (!(error instanceof ConferenceExists)) throw error;
@@ -59,7 +59,8 @@ export class CreateConferenceService {
   }
 }
 
-async function fileOf(tx: EntityManager, input: CreateConferenceInput): Promise<ConferenceFile> {
+/** Checks the input, and returns the file of a conference that has only its secretariat. */
+export async function fileOfNewConference(tx: EntityManager, input: CreateConferenceInput): Promise<ConferenceFile> {
   const title = requireLine("title", input.title, LENGTHS.title);
   const taken = await lockSeriesCodes(tx);
   const code =

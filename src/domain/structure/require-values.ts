@@ -2,6 +2,7 @@ import { requireText } from "../../platform/graphql/input.js";
 import type { Translations } from "../../platform/graphql/locale.js";
 import { requireTranslations, type TranslationInput } from "../../platform/graphql/translations.js";
 import { line } from "../conference/checks/plain-text.rules.js";
+import { COUNTRY_CODES } from "../conference/country-names.rules.js";
 import type { CodeFormat } from "../conference/structure.rules.js";
 import { refuseInput } from "../refusals.js";
 
@@ -34,6 +35,13 @@ export function requireCode(
   if (!pattern.test(code)) refuseInput("VALUE_INVALID", field, `The code must be ${shape}.`);
   if (taken.includes(code)) refuseInput("CODE_IN_USE", field, `The code ${code} is already in use.`);
   return code;
+}
+
+/** Returns the code of a country in capitals. */
+export function requireCountry(field: string, value: string): string {
+  const code = value.trim().toUpperCase();
+  const message = "This is not an ISO 3166-1 alpha-2 code such as ZM. The query `countries` lists them.";
+  return COUNTRY_CODES.includes(code) ? code : refuseInput("VALUE_UNKNOWN", field, message);
 }
 
 /** Throws `InvalidInput` unless a list has at least one entry and at most `maximum`. */

@@ -157,7 +157,7 @@ function requireOtherOffice({ admission }: LockedBallot, { proposedById, propose
   if (proposedById === admission.participationId)
     refuse(
       new SecondPersonNeeded(
-        "You proposed this annulment, so another person must confirm it: the secretariat if you are the chair, otherwise the chair.",
+        "You proposed this annulment, so another person must confirm it: the secretariat if you are the chair, otherwise the chair. If you are alone, add one with addStaff.",
       ),
     );
   const isOther = proposedAs === AnnullingOffice.CHAIR ? admission.isSecretariat : isChair(admission);

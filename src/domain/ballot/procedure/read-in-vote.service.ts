@@ -101,7 +101,9 @@ export class ReadInVoteService {
       requirePending(readIn);
       if (readIn.proposedById === locked.admission.participationId)
         refuse(
-          new SecondPersonNeeded("You entered this vote. Another person who may conduct the ballot must confirm it."),
+          new SecondPersonNeeded(
+            "You entered this vote. Another person who may conduct the ballot must confirm it. If you are alone, add one with addStaff.",
+          ),
         );
       await requireVotingOpen(tx, locked);
       await requireNoVote(tx, readIn.ballotId, readIn.delegationId);

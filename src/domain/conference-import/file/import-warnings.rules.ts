@@ -92,7 +92,7 @@ function textWarnings(recommendation: Item["recommendations"][number]): string[]
 /**
  * Returns when the access codes expire: 14 days after the last day of the conference, or after `now` if that is later.
  */
-export function accessCodeExpiry(file: ConferenceFile, now: number): Date {
+export function accessCodeExpiry(file: { readonly conference: { readonly endsOn: string } }, now: number): Date {
   const end = Date.parse(`${file.conference.endsOn}T24:00:00Z`);
   return new Date(Math.max(end, now) + DAYS_OF_GRACE * DAY);
 }

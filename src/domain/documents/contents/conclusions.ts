@@ -10,7 +10,11 @@ import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } fro
 
 /** A text without a conformed translation appears in its original language, with a remark. */
 export async function readConclusions(query: Query, locale: Locale): Promise<Document> {
-  const conference = await query<Conference>(CONCLUSIONS);
+  const arranged = await query<Conference>(CONCLUSIONS);
+  // Not in one query: with both documents, a long draft could pass the limit of rows.
+  const conference = arranged.conclusionsDocument
+    ? arranged
+    : await query<Conference>(CONCLUSIONS, { isProvisional: true });
   const {
     title,
     publishedAt,
@@ -20,7 +24,8 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
     preamble: translated,
     preambles,
     items,
-  } = conference.conclusionsDocument ?? refuse(new NotFound());
+  } = conference.conclusionsDocument ?? conference.provisionalConclusions ?? refuse(new NotFound());
+  const unpublished = conference.conclusionsDocument ? "conclusions.draft" : "conclusions.provisional";
   const wording = new Wording(locale, conference.timeZone);
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
   const rows = items.flatMap(rowsOf);
@@ -32,7 +37,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   return {
     reference: referenceOf(conference),
     pages: pagesOf(wording, { title: wording.text("conclusions.title"), symbol }, { conference: titled }, [
-      ...optionalBlock("strong", !publishedAt && wording.text("conclusions.draft")),
+      ...optionalBlock("strong", !publishedAt && wording.text(unpublished)),
       ...optionalBlock("title", !isIntact && wording.text("conclusions.altered")),
       ...optionalBlock("small", preamble && !translated && wording.text("conclusions.original")),
       ...optionalBlock("paragraph", preamble),
@@ -90,17 +95,19 @@ function paragraphsOf({ original, translated }: Item): (Paragraph & { isTranslat
   });
 }
 
-const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!) {
+const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Boolean = false) {
   conference(id: $id) {
     ${CONFERENCE}
-    conclusionsDocument {
-      title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
-      items {
-        number symbol title(locale: $locale) origins
-        original: paragraphs { kind level number label text }
-        translated: paragraphs(locale: $locale) { label text }
-      }
-    }
+    conclusionsDocument { ...Document }
+    provisionalConclusions @include(if: $isProvisional) { ...Document }
+  }
+}
+fragment Document on Conclusions {
+  title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
+  items {
+    number symbol title(locale: $locale) origins
+    original: paragraphs { kind level number label text }
+    translated: paragraphs(locale: $locale) { label text }
   }
 }`);
 
@@ -115,6 +122,7 @@ interface Conference extends ConferenceData {
     preambles: { locale: string; text: string }[];
     items: Item[];
   } | null;
+  provisionalConclusions?: Conference["conclusionsDocument"];
 }
 
 interface Item {

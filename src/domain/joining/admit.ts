@@ -1,0 +1,146 @@
+import { In, IsNull } from "typeorm";
+import { insertInBatches } from "../../platform/database/batch-insert.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { DelegateAddedEvent } from "../accreditation/accreditation.events.js";
+import { requireRoomForDelegates } from "../accreditation/delegate-quota.js";
+import { roundTablesOf } from "../accreditation/delegation-rosters.js";
+import { requireVacancy } from "../accreditation/delegate.service.js";
+import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
+import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
+import type { Delegation } from "../conference/delegations/delegation.entity.js";
+import { insertPeople } from "../conference/insert-people.js";
+import { Participation } from "../conference/participation.entity.js";
+import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
+import { REASONS } from "../error-reason.enums.js";
+import { AccessCode } from "../identity/access-code.entity.js";
+import { lockOwnAccount } from "../identity/open-sessions.js";
+import { refuseInput, refuseState } from "../refusals.js";
+import { RoundTable } from "../round-table/round-table.entity.js";
+import { addDelegations } from "../structure/add-delegations.js";
+import { findOwn, requireConferenceNotClosed, type StructureChange } from "../structure/structure-change.js";
+import { checkInAdmitted } from "./check-in-admitted.js";
+import { JoinRequest } from "./join-request.entity.js";
+import { JoinObstacle } from "./joining.enums.js";
+import { JoinRequestAdmittedEvent } from "./joining.events.js";
+import type { AdmitJoinRequestsInput } from "./joining.inputs.js";
+import { delegationsByCountry, obstaclesOf } from "./joining.loaders.js";
+import { JOINING_LIMITS } from "./joining.rules.js";
+import { lockRequests } from "./lock-requests.js";
+
+/**
+ * Admits those of the requests that nothing keeps waiting, and returns them with those that were admitted before. Refuses
+ * if there are none, so that one request that was changed meanwhile does not keep 40 others waiting.
+ */
+export async function admit(change: StructureChange, input: AdmitJoinRequestsInput): Promise<JoinRequest[]> {
+  const { tx, conference } = change;
+  if (input.function && input.joinRequestIds.length > 1)
+    refuseInput("VALUES_CONFLICT", "function", "With a function, send only one request.");
+  const requests = await lockRequests(tx, conference.id, input);
+  const roundTable = input.checkInAt == null ? null : await findOwn(change, RoundTable, input.checkInAt);
+  const obstacles = (await findIn(tx, obstaclesOf, conference.id))!;
+  const obstacleOf = ({ countryCode }: JoinRequest): JoinObstacle | null => {
+    const obstacle = obstacles.get(countryCode) ?? null;
+    return input.function && obstacle && REASON_OF[obstacle] === "FUNCTION_NEEDED" ? null : obstacle;
+  };
+  const chosen = requests.filter((request) => request.isAdmitted || !obstacleOf(request));
+  if (chosen.length === 0) {
+    const reason = requests[0] ? REASON_OF[obstacleOf(requests[0])!] : "JOIN_REQUEST_GONE";
+    refuseState(reason, "WAITING", REASONS[reason], requests);
+  }
+  const waiting = chosen.filter(({ isAdmitted }) => !isAdmitted);
+  if (waiting.length === 0) return chosen;
+  requireConferenceNotClosed(change);
+  const delegates = await addDelegates(change, waiting, input.function ?? DelegateFunction.HEAD);
+  if (roundTable) await checkInAdmitted(tx, roundTable, delegates);
+  return tx.find(JoinRequest, { where: { id: In(chosen.map(({ id }) => id)) }, order: { askedAt: "ASC", id: "ASC" } });
+}
+
+const REASON_OF = {
+  [JoinObstacle.COUNTRY_HAS_PEOPLE]: "FUNCTION_NEEDED",
+  [JoinObstacle.SEVERAL_REQUESTS]: "FUNCTION_NEEDED",
+  [JoinObstacle.BALLOT]: "NEW_COUNTRY_WAITS",
+  [JoinObstacle.NO_DELEGATION]: "COUNTRY_NOT_LISTED",
+} as const;
+
+/** Makes a delegate of each request, whose secret becomes that person's access code. Each is for another country. */
+async function addDelegates(
+  change: StructureChange,
+  requests: readonly JoinRequest[],
+  to: DelegateFunction,
+): Promise<Delegate[]> {
+  const { tx, viewer, conference } = change;
+  const conferenceId = conference.id;
+  await lockOwnAccount(tx, viewer);
+  await requireRoomForDelegates(tx, conferenceId, requests.length);
+  const { delegations, addedIds } = await delegationsFor(change, requests);
+  if (requests.length === 1) await requireVacancy(tx, delegations[0]!.id, to);
+  const people = await peopleFor(change, requests);
+  const roundTables = await roundTablesOf(
+    tx,
+    delegations.map(({ id }) => id),
+  );
+  const expiresAt = accessCodeExpiry({ conference }, Date.now());
+  const delegates: Delegate[] = [];
+  const codes: Partial<AccessCode>[] = [];
+  for (const [index, { id, secretHash }] of requests.entries()) {
+    const [{ id: participationId, accountId }, { id: delegationId }] = [people[index]!, delegations[index]!];
+    const delegate = { id: uuidv7(), delegationId, participationId, conferenceId, function: to, withdrawnAt: null };
+    delegates.push(delegate);
+    codes.push({ id: uuidv7(), accountId, codeHash: secretHash, expiresAt, createdBy: viewer.accountId });
+    const until = (): string => `now() + interval '${JOINING_LIMITS.undoMinutes} minutes'`;
+    const hasAddedDelegation = addedIds.has(delegationId);
+    await tx.update(JoinRequest, id, {
+      isAdmitted: true,
+      name: null,
+      participationId,
+      hasAddedDelegation,
+      expiresAt: until,
+    });
+    tx.publish(JoinRequestAdmittedEvent, conferenceId, { accountId, delegationId });
+    const topicIds = [conferenceId, ...(roundTables.get(delegationId) ?? [])];
+    tx.publish(DelegateAddedEvent, topicIds, { delegationId, delegateId: delegate.id }, { rechecks: [accountId] });
+  }
+  await insertInBatches(tx, Delegate, delegates.map(withoutPath));
+  await insertInBatches(tx, AccessCode, codes.map(withoutPath));
+  return delegates;
+}
+
+const withoutPath = <Row>(row: Row): { path: never[]; row: Row } => ({ path: [], row });
+
+/** Returns the delegation for each request, and adds those that are missing. */
+async function delegationsFor(
+  change: StructureChange,
+  requests: readonly JoinRequest[],
+): Promise<{ delegations: Delegation[]; addedIds: Set<string> }> {
+  const conferenceId = change.conference.id;
+  const known = (await findIn(change.tx, delegationsByCountry, conferenceId))!;
+  const missing = requests.flatMap(({ countryCode }) => (known.has(countryCode) ? [] : { countryCode }));
+  const added = missing.length
+    ? await addDelegations(change, { conferenceId, delegations: missing, dryRun: false })
+    : [];
+  for (const delegation of added) known.set(delegation.countryCode!, delegation);
+  return {
+    delegations: requests.map(({ countryCode }) => known.get(countryCode)!),
+    addedIds: new Set(added.map(({ id }) => id)),
+  };
+}
+
+/** Returns a new person for each request, or the one that its own earlier admission has created. */
+async function peopleFor(
+  { tx, conference }: StructureChange,
+  requests: readonly JoinRequest[],
+): Promise<Pick<Participation, "id" | "accountId">[]> {
+  const earlierIds = requests.flatMap(({ participationId }) => participationId ?? []);
+  await requireNotAnonymised(tx, earlierIds);
+  const placed = await tx.findBy(Delegate, { participationId: In(earlierIds), withdrawnAt: IsNull() });
+  if (placed.length > 0) refuseState("PERSON_HAS_DELEGATION", "WAITING", REASONS.PERSON_HAS_DELEGATION, placed);
+  const earlier = new Map((await tx.findBy(Participation, { id: In(earlierIds) })).map((one) => [one.id, one]));
+  const people = requests.map(({ participationId, name }) =>
+    participationId
+      ? earlier.get(participationId)!
+      : { id: uuidv7(), accountId: uuidv7(), displayName: name!, isSecretariat: false, isCredentialsOfficer: false },
+  );
+  await insertPeople(tx, conference.id, people.filter(({ id }) => !earlier.has(id)).map(withoutPath));
+  return people;
+}

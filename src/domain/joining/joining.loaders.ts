@@ -1,0 +1,102 @@
+import { type EntityManager, In } from "typeorm";
+import type { Reader } from "../../platform/database/database.js";
+import { orderByKey } from "../../platform/graphql/context.js";
+import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
+import { groupBy } from "../../platform/kernel/group-by.js";
+import { alpha3, countryNames } from "../conference/country-names.rules.js";
+import { Country } from "../conference/country.types.js";
+import { Delegation, TAKING_PART } from "../conference/delegations/delegation.entity.js";
+import { JoinRequest } from "./join-request.entity.js";
+import type { Joining } from "./joining.entity.js";
+import { JoinObstacle } from "./joining.enums.js";
+import type { Titled } from "./joining.types.js";
+
+/** Joining as it works now: it ends with its code and its conference, and a new country cannot choose its region. */
+export type JoiningState = Joining & Titled & { readonly hasExpired: boolean };
+
+const JOININGS = `
+  SELECT j.conference_id AS "conferenceId", j.code, j.link_key AS "linkKey", j.expires_at AS "expiresAt",
+    j.expires_at <= now() AS "hasExpired", j.is_open AND j.expires_at > now() AND c.state <> 'CLOSED' AS "isOpen",
+    j.allows_new_countries AND NOT EXISTS (SELECT FROM round_table WHERE conference_id = c.id AND region_id IS NOT NULL)
+      AS "allowsNewCountries", c.title, c.title_translations AS "titleTranslations"
+  FROM joining j JOIN conference c ON c.id = j.conference_id`;
+
+/** Null for a conference in which joining was never opened. */
+export async function joiningOf(reader: Reader, conferenceIds: readonly string[]): Promise<(JoiningState | null)[]> {
+  const rows: JoiningState[] = await reader.read((tx) =>
+    tx.query(`${JOININGS} WHERE j.conference_id = ANY($1)`, [conferenceIds]),
+  );
+  return orderByKey(conferenceIds, rows, ({ conferenceId }) => conferenceId);
+}
+
+export async function findJoining(tx: EntityManager, code: string): Promise<JoiningState | null> {
+  const [row]: JoiningState[] = await tx.query(`${JOININGS} WHERE j.code = $1`, [code]);
+  return row ?? null;
+}
+
+const CURRENT = "expires_at > now()";
+
+export const joinRequestById = rowBy(JoinRequest, "id", { where: CURRENT });
+
+export const waitingRequestsOf = rowsBy(JoinRequest, "conferenceId", {
+  where: `${CURRENT} AND NOT is_admitted`,
+  orderBy: "asked_at, id",
+});
+
+/** The current delegations of countries in each conference, by country code. */
+export async function delegationsByCountry(
+  reader: Reader,
+  conferenceIds: readonly string[],
+): Promise<Map<string, Delegation>[]> {
+  const rows = await reader.read((tx) => tx.findBy(Delegation, { conferenceId: In(conferenceIds), ...TAKING_PART }));
+  const byConference = groupBy(rows, ({ conferenceId }) => conferenceId);
+  return conferenceIds.map(
+    (id) => new Map((byConference.get(id) ?? []).flatMap((one) => (one.countryCode ? [[one.countryCode, one]] : []))),
+  );
+}
+
+/** A country under the name that it has at the conference, and without its bureau. */
+export function countryFor(code: string, delegations: ReadonlyMap<string, Delegation>): Country {
+  return new Country(code, alpha3(code)!, delegations.get(code)?.countryNames ?? countryNames(code), null);
+}
+
+interface CountryRow {
+  conferenceId: string;
+  countryCode: string;
+  requestCount: number;
+  hasDelegation: boolean;
+  hasPeople: boolean;
+  hasBallot: boolean;
+}
+
+const WAITING_COUNTRIES = `
+  SELECT r.conference_id AS "conferenceId", r.country_code AS "countryCode", count(*)::int AS "requestCount",
+    d.id IS NOT NULL AS "hasDelegation",
+    EXISTS (SELECT FROM delegate WHERE delegation_id = d.id AND withdrawn_at IS NULL) AS "hasPeople",
+    d.id IS NULL AND EXISTS (SELECT FROM round_table t JOIN ballot b ON b.round_table_id = t.id
+      WHERE t.conference_id = r.conference_id AND t.kind = 'PLENARY' AND b.state IN ('OPEN', 'LOCKING', 'CLOSED')
+        AND NOT EXISTS (SELECT FROM decision WHERE ballot_id = b.id AND eligible = 0)) AS "hasBallot"
+  FROM join_request r
+  LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code AND d.withdrawn_at IS NULL
+  WHERE r.conference_id = ANY($1) AND r.${CURRENT} AND NOT r.is_admitted GROUP BY 1, 2, d.id`;
+
+/** What keeps the waiting requests of each conference from being admitted together, by country code. */
+export async function obstaclesOf(
+  reader: Reader,
+  conferenceIds: readonly string[],
+): Promise<Map<string, JoinObstacle | null>[]> {
+  const rows: CountryRow[] = await reader.read((tx) => tx.query(WAITING_COUNTRIES, [conferenceIds]));
+  const joinings = await joiningOf(reader, conferenceIds);
+  const byConference = groupBy(rows, ({ conferenceId }) => conferenceId);
+  return conferenceIds.map(
+    (id, index) =>
+      new Map((byConference.get(id) ?? []).map((row) => [row.countryCode, obstacleOf(row, joinings[index]!)])),
+  );
+}
+
+function obstacleOf(country: CountryRow, { allowsNewCountries }: JoiningState): JoinObstacle | null {
+  if (!country.hasDelegation && !allowsNewCountries) return JoinObstacle.NO_DELEGATION;
+  if (country.hasBallot) return JoinObstacle.BALLOT;
+  if (country.hasPeople) return JoinObstacle.COUNTRY_HAS_PEOPLE;
+  return country.requestCount > 1 ? JoinObstacle.SEVERAL_REQUESTS : null;
+}

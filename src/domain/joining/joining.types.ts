@@ -1,0 +1,82 @@
+import { Field, ID, ObjectType } from "type-graphql";
+import { guard, inherited } from "../../platform/graphql/policy.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { Country } from "../conference/country.types.js";
+import type { Translations } from "../../platform/graphql/locale.js";
+
+@ObjectType("Joining", { description: "How people without an access code can ask to join a conference." })
+@guard(inherited)
+@shareable
+export class JoiningObject {
+  @Field(() => Boolean, { description: "Whether people can ask now." })
+  isOpen!: boolean;
+
+  @Field(() => String, { nullable: true, description: "The six letters that people type; null unless it is open." })
+  code!: string | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The path of the link for a QR code, such as /join/HQWRPX-BCDFGHJKLM; null unless it is open.",
+  })
+  path!: string | null;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "Where phones reach the web app, such as https://example.org. Null if the server does not know: use the origin of the page then.",
+  })
+  origin!: string | null;
+
+  @Field(() => Date, { nullable: true, description: "When the code expires; null unless it is open." })
+  expiresAt!: Date | null;
+
+  @Field(() => Boolean, { description: "Whether countries without a delegation can ask while it is open." })
+  allowsNewCountries!: boolean;
+}
+
+/** What both types for people who are not admitted have. A resolver adds the field `title`. */
+export interface Titled {
+  readonly title: string;
+  readonly titleTranslations: Translations;
+}
+
+@ObjectType({ description: "All that a joining code shows of its conference." })
+@guard(inherited)
+export class JoiningInvitation implements Titled {
+  readonly title!: string;
+  readonly titleTranslations!: Translations;
+
+  @Field(() => String, { description: "The long form of the code, which works also while others guess codes." })
+  longCode!: string;
+
+  @Field(() => [Country], { description: "The countries for which people can ask, sorted by code." })
+  countries!: Country[];
+}
+
+@ObjectType({ description: "A request to join, as the device that has its secret sees it." })
+@guard(inherited)
+export class OwnJoinRequest implements Titled {
+  readonly title!: string;
+  readonly titleTranslations!: Translations;
+
+  @Field(() => Boolean, { description: "Once this is true, the secret is an access code for `signIn`." })
+  isAdmitted!: boolean;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "Four digits by which the secretariat recognises the request; null after admission.",
+  })
+  number!: string | null;
+
+  @Field(() => String, { description: "The name of the person." })
+  name!: string;
+
+  @Field(() => Country, { nullable: true, description: "The country for which the person asks; null after admission." })
+  country!: Country | null;
+
+  @Field(() => ID, {
+    nullable: true,
+    description: "After admission: the round table of the person, if there is exactly one.",
+  })
+  roundTableId!: string | null;
+}

@@ -1,0 +1,122 @@
+import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import { NotFound } from "../../platform/graphql/domain-errors.js";
+import { requireDistinct, requireIdempotencyKey } from "../../platform/graphql/input.js";
+import { uuidv7 } from "../../platform/kernel/ids.js";
+import { refuse } from "../../platform/kernel/refusal.js";
+import type { AdministrationService } from "../conference-import/administration.service.js";
+import type { ConferenceLoader } from "../conference-import/conference-loader.service.js";
+import type { ConferenceFile } from "../conference-import/file/format.rules.js";
+import { accessCodeExpiry } from "../conference-import/file/import-warnings.rules.js";
+import type { RuleSet } from "../conference/checks/rule-set-format.rules.js";
+import { GENERIC_RULE_SET } from "../conference/checks/shipped-rule-sets.rules.js";
+import { Conference } from "../conference/conference.entity.js";
+import { LENGTHS, MOST } from "../conference/structure.rules.js";
+import { asJson, claimIdempotencyKey } from "../identity/idempotency.js";
+import type { SignedIn, SignInService } from "../identity/sign-in.service.js";
+import type { Viewer } from "../identity/viewer.policy.js";
+import { refuseViewer } from "../refusals.js";
+import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
+import { fileOfNewConference } from "../structure/create-conference.service.js";
+import { requireCountry, requireLength, requireLine } from "../structure/require-values.js";
+import { DecisionMethod } from "./joining.enums.js";
+import { JoiningOpenedEvent } from "./joining.events.js";
+import type { StartRoundTableInput } from "./joining.inputs.js";
+import { storeJoining } from "./open-joining.js";
+
+export interface StartedRoundTable {
+  readonly conference: Conference;
+  readonly roundTable: RoundTable;
+  /** Null if an earlier request with the same idempotency key has started the round table. */
+  readonly accessCode: string | null;
+  /** A sign-in of the chair. */
+  readonly signedIn: SignedIn;
+}
+
+/** Creates a conference with one round table, opens joining, and signs the administrator in as secretariat and chair. */
+export class StartRoundTableService {
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly loader: ConferenceLoader,
+    private readonly administration: AdministrationService,
+    private readonly signIns: SignInService,
+  ) {}
+
+  async start(viewer: Viewer, input: StartRoundTableInput, address: string): Promise<StartedRoundTable> {
+    if (!viewer.isAdmin)
+      refuseViewer("ADMINISTRATOR_ONLY", "Only an administrator of the server may start a round table.");
+    const key = requireIdempotencyKey(input.idempotencyKey);
+    const started = await this.transactions.run(viewer, async (tx) => {
+      const newId = uuidv7();
+      const earlierId = await claimIdempotencyKey(tx, viewer, "startRoundTable", key, asJson(input), newId);
+      const accessCode = earlierId ? null : await this.create(tx, newId, input);
+      const conferenceId = earlierId ?? newId;
+      const conference = (await tx.findOneBy(Conference, { id: conferenceId })) ?? refuse(new NotFound());
+      const plenary = await tx.findOneBy(RoundTable, { conferenceId, kind: RoundTableKind.PLENARY });
+      return { conference, roundTable: plenary ?? refuse(new NotFound()), accessCode };
+    });
+    const oneTimeCode = await this.administration.continueAsSecretariat(viewer, started.conference.id);
+    return { ...started, signedIn: await this.signIns.signIn(oneTimeCode, address) };
+  }
+
+  /** Returns the access code of the chair. */
+  private async create(tx: Transaction, conferenceId: string, input: StartRoundTableInput): Promise<string> {
+    const file = await fileOf(tx, input);
+    const expiresAt = accessCodeExpiry(file, Date.now());
+    const { access } = await this.loader.loadInto(tx, file, { conferenceId, expiresAt });
+    const allowsNewCountries = file.delegations.length === 0;
+    await storeJoining(tx, conferenceId, allowsNewCountries);
+    tx.publish(JoiningOpenedEvent, conferenceId, { conferenceId, allowsNewCountries });
+    return access[0]!.code;
+  }
+}
+
+async function fileOf(tx: Transaction, input: StartRoundTableInput): Promise<ConferenceFile> {
+  const name = requireLine("chairName", input.chairName, LENGTHS.name);
+  const { timeZone, workingLanguages = null } = input;
+  const details = { title: input.title, timeZone, workingLanguages, secretariatName: name, requiresCredentials: false };
+  const file = await fileOfNewConference(tx, details);
+  const { title } = file.conference;
+  const titles = input.agenda?.length ? input.agenda : [title];
+  requireLength("agenda", titles, MOST.agendaItems);
+  const agenda = titles.map((one, index) => ({
+    title: requireLine(`agenda.${index}`, one, LENGTHS.title),
+    kind: "DECISION" as const,
+    recommendations: [],
+    earlierConclusions: [],
+  }));
+  const ref = "plenary";
+  return {
+    ...file,
+    ruleSet: rulesFor(input.decisionMethod),
+    delegations: requireCountries(input).map((country) => ({
+      ref: country.toLowerCase(),
+      country,
+      kind: "MEMBER",
+      credentials: "ACCEPTED",
+      delegates: [],
+    })),
+    staff: [{ ref: "chair", name, roles: [{ role: "SECRETARIAT" }, { role: "FACILITATOR", roundTable: ref }] }],
+    roundTables: [{ ref, code: "RT", kind: "PLENARY", title, seats: "ALL", agenda }],
+  };
+}
+
+function requireCountries({ countryCodes }: StartRoundTableInput): string[] {
+  if (countryCodes == null) return [];
+  requireLength("countryCodes", countryCodes, MOST.delegations);
+  const codes = countryCodes.map((code, index) => requireCountry(`countryCodes.${index}`, code));
+  requireDistinct("countryCodes", codes, "Name each country only once.");
+  return codes;
+}
+
+/** The generic rules, but the plenary can vote on a text that is not translated. */
+function rulesFor(method: DecisionMethod): RuleSet {
+  const { bodies } = GENERIC_RULE_SET;
+  const usual = method === DecisionMethod.CONSENSUS && ({ mode: "CONSENSUS", majority: "CONSENSUS" } as const);
+  return {
+    ...GENERIC_RULE_SET,
+    code: "ROTUNDA-ROUND-TABLE",
+    title: "Rotunda's rules for one round table",
+    citation: "Rotunda's own default; not the official rules of any organisation.",
+    bodies: { ...bodies, PLENARY: { ...bodies.PLENARY, languageGate: false, ...usual } },
+  };
+}
