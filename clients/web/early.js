@@ -3,10 +3,16 @@
 // Nor do visitors of the demo's start page, which has another form.
 if ("demo" in document.documentElement.dataset && /^\/(\w\w\/?)?$/.test(location.pathname))
   document.documentElement.dataset.inside = "";
+// Nor do people who open a joining link.
+if (/^(\/\w\w)?\/join/.test(location.pathname)) document.documentElement.dataset.inside = "";
 try {
   const theme = localStorage.getItem("rotunda.theme");
   if (theme) document.documentElement.dataset.theme = theme;
-  if (sessionStorage.getItem("rotunda.tokens") || /[#&]code=/.test(location.hash))
+  if (
+    sessionStorage.getItem("rotunda.tokens") ||
+    localStorage.getItem("rotunda.joined") ||
+    /[#&]code=/.test(location.hash)
+  )
     document.documentElement.dataset.inside = "";
 } catch {
   // This browser has no storage, so the form is shown.

@@ -100,18 +100,19 @@ function constant({ name: { value }, operation }) {
   return `export const ${value}Document = /* @__PURE__ */ gql<Types.${value}${kind}, Types.${value}${kind}Variables>(${text});`;
 }
 
-/** The sign-in page works before a GraphQL client is loaded, so its operations stay plain text. */
-const PLAIN_TEXT = "sign-in.graphql";
+/** The pages for signing in and joining work before a GraphQL client is loaded, so their operations stay plain text. */
+const PLAIN_TEXT = ["sign-in.graphql", "join.graphql"];
 
-function text({ name: { value } }) {
-  const operation = JSON.stringify(stripIgnoredCharacters(print(separate[value])));
-  return `export const ${value}: Text<Types.${value}Mutation, Types.${value}MutationVariables> = ${operation};`;
+function text({ name: { value }, operation }) {
+  const type = `Types.${value}${operation[0].toUpperCase()}${operation.slice(1)}`;
+  const document = JSON.stringify(stripIgnoredCharacters(print(separate[value])));
+  return `export const ${value}: Text<${type}, ${type}Variables> = ${document};`;
 }
 
 function documentsOf({ document, location }) {
   const operations = document.definitions.filter(({ kind }) => kind === Kind.OPERATION_DEFINITION);
   if (operations.length === 0) return null;
-  if (location === PLAIN_TEXT)
+  if (PLAIN_TEXT.includes(location))
     return `${NOTE}\nimport type * as Types from "./types.js";\n\n${TEXT_TYPE}\n\n${operations.map(text).join("\n")}\n`;
   return `${NOTE}\nimport { gql } from "urql";\nimport type * as Types from "./types.js";\n\n${operations.map(constant).join("\n")}\n`;
 }

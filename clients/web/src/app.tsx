@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { Redirect, Router, useLocation } from "wouter";
-import type { Session } from "./api/session.js";
-import { languageOfPath } from "./parts/routes.js";
+import { JOINED_KEY, type Session } from "./api/session.js";
+import { languageOfPath, pathIn } from "./parts/routes.js";
 import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
 import { isDemo, useVisit } from "./parts/demo-visit.js";
@@ -19,6 +19,7 @@ const loadSignedIn = () => import("./signed-in.js");
 const SignedIn = lazy(loadSignedIn);
 const StartPage = lazy(() => withMessages("demo", import("./pages/demo/start-page.js")));
 const Invitation = lazy(() => withMessages("mail", import("./pages/sign-in/invitation.js")));
+const Join = lazy(() => withMessages("join", withMessages("refusals", import("./pages/join/join.js"))));
 const DemoMenu = lazy(() => withMessages("demo", import("./pages/demo/demo-menu.js")));
 
 interface AppProps {
@@ -44,7 +45,7 @@ export function WebApp({ typed: typedBefore, invitation: opened, ...props }: Web
   useEffect(() => {
     if (chosen !== loaded) void setLanguage(chosen).then(() => setLoaded(chosen));
   }, [chosen, loaded]);
-  if (path === "/") return <Redirect to={`/${chosen}`} replace />;
+  if (path.split("/")[1] !== chosen) return <Redirect to={pathIn(chosen, path)} replace />;
   return (
     <Router base={`/${chosen}`} key={loaded}>
       <DownloadNotice />
@@ -77,6 +78,13 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
     return (
       <Suspense fallback={<VisitorStrip />}>
         <StartPage {...form} />
+      </Suspense>
+    );
+  const hasJoined = !isSignedIn && code === null && !path.startsWith("/hall/") && localStorage.getItem(JOINED_KEY);
+  if (hasJoined || path.startsWith("/join"))
+    return (
+      <Suspense fallback={<VisitorStrip />}>
+        <Join session={session} signIn={<SignIn {...form} />} />
       </Suspense>
     );
   if (!isSignedIn) return <SignIn {...form} />;

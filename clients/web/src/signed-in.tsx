@@ -19,6 +19,7 @@ const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pag
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
 const OwnData = lazy(() => withMessages("privacy", import("./pages/own-data/own-data.js")));
 const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
+const Start = lazy(() => withMessages("start", withMessages("conference", import("./pages/start/start.js"))));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {
   const page = withMessages("planning", import("./pages/agenda/agenda-page.js"));
@@ -58,6 +59,9 @@ export default function SignedIn({ session }: { readonly session: Session }) {
               <Route path="/conference/:id">{({ id }) => <ConferencePage id={id} key={id} />}</Route>
               <Route path="/conference/:id/:page/*?">
                 {({ id, page, "*": path }) => <ConferencePage id={id} page={page} path={path} key={id} />}
+              </Route>
+              <Route path="/start">
+                <Start />
               </Route>
               <Route path="/my-data">
                 <OwnData />

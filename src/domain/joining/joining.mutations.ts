@@ -6,6 +6,7 @@ import { input, mutation, mutationResult, returnDomainErrors } from "../../platf
 import { anyone, guard } from "../../platform/graphql/policy.js";
 import { Conference } from "../conference/conference.entity.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
+import { ViewerObject } from "../identity/viewer.types.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { FOR_SECRETARIAT, REFUSALS } from "../structure/structure-results.js";
 import type { StructureService } from "../structure/structure.service.js";
@@ -35,6 +36,7 @@ const StartRoundTable = mutationResult(
   {
     conference: [Conference, "The new conference. `joining` has the code for the QR code."],
     roundTable: [RoundTable, "Its only round table, which is the plenary."],
+    viewer: [ViewerObject, "The chair."],
     accessToken: [String, "Send this token from now on, to act as secretariat and chair. It is valid for ten minutes."],
     accessTokenExpiresAt: [Date, "When the access token expires."],
     refreshToken: [String, "The token for `refreshSession`."],
@@ -103,7 +105,7 @@ export class JoiningMutations {
   ) {
     const { signedIn, ...started } = await this.starting.start(viewer, input, context.clientAddress);
     context.signInAs(signedIn.viewer);
-    return StartRoundTable.success({ ...started, ...signedIn });
+    return StartRoundTable.success({ ...started, ...signedIn, viewer: new ViewerObject(signedIn.viewer) });
   }
 
   @mutation(

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { fileSender, quality } from "./assets.js";
 
-/** The web app: a page at `/` and below each language (`/ar/…`), and its files under `/web/`. */
+/** The web app: a page at `/`, `/start`, `/join` and below each language (`/ar/…`), and its files under `/web/`. */
 export interface WebApp {
   /** Responds and returns true if the request is for the web app. Otherwise does nothing and returns false. */
   handle(req: IncomingMessage, res: ServerResponse): boolean;
@@ -11,6 +11,8 @@ export interface WebApp {
 
 /** The first one is the default. */
 const LANGUAGES = ["en", "ar", "fr", "es"];
+/** The home page, and the addresses that are printed for people of all languages. */
+const WITHOUT_LANGUAGE = /^\/(start\/?|join(\/.*)?)?$/;
 const FILE = /^\/web\/(assets\/\w[\w.-]{0,200})$/;
 
 /** Returns null if the web app was not built. `isDemo`: its pages begin with the start page of the demo. */
@@ -21,7 +23,7 @@ export function loadWebApp(directory: string, isDemo = false): WebApp | null {
     handle(req, res) {
       if (req.method !== "GET" && req.method !== "HEAD") return false;
       const [path] = (req.url ?? "/").split("?", 1) as [string];
-      const language = path === "/" ? preferredLanguage(req) : (path.split("/", 2)[1] ?? "");
+      const language = WITHOUT_LANGUAGE.test(path) ? preferredLanguage(req) : (path.split("/", 2)[1] ?? "");
       const file = LANGUAGES.includes(language)
         ? `${isDemo ? "demo" : "index"}.${language}.html`
         : FILE.exec(path)?.[1];

@@ -17,8 +17,12 @@ export interface NewCode {
   readonly isForMail: boolean;
 }
 
+type SignedIn = Omit<Extract<WebSignInMutation["signIn"], { accessToken: string }>, "__typename">;
+
 const STORAGE_KEY = "rotunda.tokens";
 const NEW_CODES_KEY = "rotunda.new-codes";
+/** In localStorage: the secrets with which this browser has asked to join. */
+export const JOINED_KEY = "rotunda.joined";
 export const API = "/graphql";
 /** How long signing in and out wait for a response, in milliseconds. */
 const TIMEOUT = 10_000;
@@ -42,7 +46,7 @@ export class Session {
 
   constructor(
     private readonly storage: Storage = sessionStorage,
-    lasting: Storage = localStorage,
+    private readonly lasting: Storage = localStorage,
   ) {
     this.drafts = new Drafts(storage, lasting);
     this.tokens = new SessionTokens({ url: API, key: STORAGE_KEY, storage, onSignedOut: () => this.clear() });
@@ -73,8 +77,12 @@ export class Session {
   /** Signs in as somebody else. The current sign-in ends only if this succeeds. */
   async switchTo(accessCode: string): Promise<SignInResult> {
     const { signIn } = await post(WebSignIn, { accessCode });
-    if (!("accessToken" in signIn)) return signIn;
-    await this.signOutOnServer();
+    return "accessToken" in signIn ? this.switchWith(signIn) : signIn;
+  }
+
+  /** The same with the tokens of a sign-in that the server has already made. */
+  async switchWith(signIn: SignedIn): Promise<"SIGNED_IN"> {
+    if (this.isSignedIn) await this.signOutOnServer();
     this.switchCount += 1;
     return this.begin(signIn);
   }
@@ -88,6 +96,7 @@ export class Session {
   async signOut(): Promise<void> {
     // Before the request, because the next person may already use the computer while the server does not answer.
     this.drafts.clear();
+    this.lasting.removeItem(JOINED_KEY);
     await this.signOutOnServer();
     this.clear();
   }
@@ -98,7 +107,7 @@ export class Session {
     this.showNewCodes([]);
   }
 
-  private begin(signIn: Extract<WebSignInMutation["signIn"], { accessToken: string }>): "SIGNED_IN" {
+  private begin(signIn: SignedIn): "SIGNED_IN" {
     this.drafts.open(signIn.viewer.id);
     this.tokens.store(signIn);
     this.showNewCodes(signIn.newAccessCodes);
@@ -133,11 +142,20 @@ function read<Value>(storage: Storage, key: string): Value | null {
 }
 
 /** Sends a mutation that needs no sign-in. Throws if there is no usable response. */
-export async function post<Data, Input>(query: Text<Data, { input: Input }>, input: Input): Promise<Data> {
-  const body = JSON.stringify({ query, variables: { input } });
+export function post<Data, Input>(query: Text<Data, { input: Input }>, input: Input): Promise<Data> {
+  return send(query, { input });
+}
+
+/** The same for any operation that needs no sign-in. */
+export async function send<Data, Variables>(
+  query: Text<Data, Variables>,
+  variables: NoInfer<Variables>,
+): Promise<Data> {
+  const body = JSON.stringify({ query, variables });
   const headers = { "content-type": "application/json" };
   const response = await fetch(API, { method: "POST", headers, body, signal: AbortSignal.timeout(TIMEOUT) });
-  const { data } = (await response.json()) as { data?: Data | null };
-  if (!data) throw new Error("The server returned no data.");
+  const { data, errors } = (await response.json()) as { data?: Data | null; errors?: unknown };
+  // A field that has failed is null, which must not pass for an answer.
+  if (!data || errors) throw new Error("The server returned no data.");
   return data;
 }

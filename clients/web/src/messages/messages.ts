@@ -14,6 +14,10 @@ import type files from "../../messages/files/en.json";
 import type groups from "../../messages/groups/en.json";
 import type hall from "../../messages/hall/en.json";
 import type identity from "../../messages/identity/en.json";
+import type join from "../../messages/join/en.json";
+import type joining from "../../messages/joining/en.json";
+import type start from "../../messages/start/en.json";
+import type takingPart from "../../messages/takingPart/en.json";
 import type mail from "../../messages/mail/en.json";
 import type notices from "../../messages/notices/en.json";
 import type planning from "../../messages/planning/en.json";
@@ -48,6 +52,10 @@ export type Part =
   | "groups"
   | "hall"
   | "identity"
+  | "join"
+  | "joining"
+  | "start"
+  | "takingPart"
   | "mail"
   | "search"
   | "secretariat"
@@ -82,6 +90,10 @@ export type Key = keyof (typeof shell &
   typeof groups &
   typeof hall &
   typeof identity &
+  typeof join &
+  typeof joining &
+  typeof start &
+  typeof takingPart &
   typeof mail &
   typeof search &
   typeof secretariat &

@@ -6,8 +6,8 @@ import { useAction } from "./action.js";
 import { useApp } from "./app-context.js";
 
 interface ContinueAsSecretariat {
-  /** Opens a page of the secretariat, such as `list`. The sign-in of the administrator ends. */
-  readonly run: (page?: string) => Promise<void>;
+  /** Opens a page of the secretariat, such as `list`, or with null the home page. The sign-in of the administrator ends. */
+  readonly run: (page?: string | null) => Promise<void>;
   readonly isBusy: boolean;
   readonly problem: string | null;
 }
@@ -18,12 +18,12 @@ export function useContinueAsSecretariat(conferenceId: string): ContinueAsSecret
   const [, navigate] = useLocation();
   const action = useAction(ContinueAsSecretariatDocument);
   const [state, setState] = useState<"idle" | "signingIn" | "failed">("idle");
-  const run = async (page = "overview"): Promise<void> => {
+  const run = async (page: string | null = "overview"): Promise<void> => {
     const outcome = await action.run({ input: { conferenceId } });
     if (outcome?.kind !== "done") return;
     setState("signingIn");
     const result = await session.switchTo(outcome.success.accessCode).catch(() => null);
-    if (result === "SIGNED_IN") navigate(`/conference/${conferenceId}/${page}`);
+    if (result === "SIGNED_IN") navigate(page === null ? "/" : `/conference/${conferenceId}/${page}`);
     else setState("failed");
   };
   return {

@@ -7,6 +7,8 @@ export interface Situation {
   readonly mayTakeChair: boolean;
   /** The ballot that is open, or whose result is not announced yet. */
   readonly ballot: { readonly state: BallotState; readonly mode: BallotMode } | null;
+  /** Whether people wait whom the viewer can admit together. */
+  readonly mayAdmit?: boolean;
   /** Whether a roll-call vote has delegations left to call. */
   readonly isCalling: boolean;
   /** The open breakout of the item under discussion. "HIDDEN": the page shows something else than its board. */
@@ -45,6 +47,7 @@ const BREAKOUT_PLACES = {
  */
 export const PLACES = {
   takeChair: 1,
+  admit: 1,
   openSitting: 1,
   resumeSitting: 1,
   callNext: 1,
@@ -76,7 +79,7 @@ export function nextStep(situation: Situation): Step | null {
   if (sitting === "CLOSED" || sitting === "CANCELLED") return null;
   // The chair cannot change while a ballot is open.
   if (situation.mayTakeChair && (!ballot || ballot.state === "CLOSED")) return "takeChair";
-  if (sitting === "SCHEDULED") return "openSitting";
+  if (sitting === "SCHEDULED") return situation.mayAdmit ? "admit" : "openSitting";
   if (sitting === "SUSPENDED") return "resumeSitting";
   if (ballot?.state === "LOCKING") return "countdown";
   if (ballot?.state === "CLOSED") return "announce";

@@ -69,6 +69,7 @@ const GROUPS: readonly DeskGroup[] = [
       { path: "list", label: "desk.list" },
       { path: "mail", label: "desk.mail", needs: ["isSecretariat"] },
       { path: "badges", label: "desk.badges" },
+      { path: "joining", label: "desk.joining", needs: ["isSecretariat"] },
       { path: "personal-data", label: "desk.personalData", needs: ["isSecretariat"] },
     ],
   },

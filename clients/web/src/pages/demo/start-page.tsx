@@ -1,6 +1,6 @@
 import "./start-page.css";
 import type { CSSProperties } from "react";
-import { t } from "../../messages/messages.js";
+import { language, t } from "../../messages/messages.js";
 import { Mark } from "../../parts/ballot/mark.js";
 import { Icon } from "../../parts/icon.js";
 import { VisitorStrip } from "../../parts/strip.js";
@@ -67,6 +67,7 @@ export default function StartPage(form: Omit<AccessCodeFormProps, "isNextStep">)
         <div className="start-ways">
           <AccessCodeForm {...form} isNextStep={false} />
           {singleSignOn}
+          <a href={`/${language()}/start#code=demo-admin`}>{t("demo.startOwn")}</a>
           <a href="/graphql#role=live">{t("demo.playground")}</a>
         </div>
       </main>

@@ -1,5 +1,6 @@
 import "./facilitator.css";
 import { lazy, Suspense, useEffect, useState } from "react";
+import { Link } from "wouter";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import { useRoomFeed } from "../../parts/use-round-table-feed.js";
 import { FeedProvider, useApp, useFeedState, useTimes } from "../../parts/app-context.js";
@@ -17,6 +18,7 @@ import { BallotPanel } from "./ballot-panel.js";
 import { useGoToItem } from "./use-go-to-item.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
+import { JoiningPart, JoiningProvider, useIsGathering } from "./lazy-joining.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
 import { PAGE_PARTS } from "./page-parts.js";
 import {
@@ -28,7 +30,7 @@ import {
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "../../features/chair/undo.js";
-import { StaffDraft } from "./writing-steps.js";
+import { ChairsTextDialog, StaffDraft } from "./writing-steps.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const loadBoard = () => withMessages("breakout", import("../../features/breakout/board.js"));
@@ -74,21 +76,23 @@ function FacilitatorPage({ roundTable }: { readonly roundTable: RoundTable }) {
   return (
     <UndoProvider>
       <Announcements />
-      <Dialogs>
-        {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
-          <ErrorBoundary>
-            {boardItem && board ? (
-              <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
-            ) : draftedId && drafting ? (
-              <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
-            ) : (
-              <LoadingPage />
-            )}
-          </ErrorBoundary>
-        ) : (
-          <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
-        )}
-      </Dialogs>
+      <JoiningProvider>
+        <Dialogs>
+          {(boardItem && board !== null) || (draftedId && drafting !== null) ? (
+            <ErrorBoundary>
+              {boardItem && board ? (
+                <board.default item={boardItem} page={PAGE_PARTS} key={boardItem.id} />
+              ) : draftedId && drafting ? (
+                <drafting.default id={draftedId} page={PAGE_PARTS} key={draftedId} />
+              ) : (
+                <LoadingPage />
+              )}
+            </ErrorBoundary>
+          ) : (
+            <Sitting roundTable={roundTable} lacksBoard={Boolean(boardItem ?? draftedId)} />
+          )}
+        </Dialogs>
+      </JoiningProvider>
     </UndoProvider>
   );
 }
@@ -120,6 +124,7 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
   const { clock } = useApp();
   const times = useTimes();
   const { liveBallotId } = useRoundTable();
+  const isGathering = useIsGathering();
   const [tab, setTab] = useState<keyof typeof TABS>("now");
   const hasSpeakers = roundTable.state === "OPEN" && !liveBallotId;
   const tabs = (Object.keys(TABS) as (keyof typeof TABS)[]).filter((one) => one !== "speakers" || hasSpeakers);
@@ -144,6 +149,7 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
       </main>
       <aside className="side">
         <ErrorBoundary>
+          {isGathering && <JoiningPart place="side" />}
           {hasSpeakers && <Speakers roundTable={roundTable} />}
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
@@ -194,6 +200,7 @@ function OtherItem({ roundTable, textId, current }: OtherItemProps) {
 function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
   const { liveBallotId, textId, currentTextId, mayPreside, draftId } = useRoundTable();
   const openDialog = useDialogs();
+  const isGathering = useIsGathering();
   // While people vote, another text is shown only below the ballot.
   const isReadingOn = textId !== currentTextId;
   if (liveBallotId)
@@ -223,6 +230,7 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
       </>
     );
   if (table) return table;
+  if (isGathering) return <JoiningPart place="main" />;
   if (roundTable.state === "SCHEDULED")
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
@@ -239,6 +247,20 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
     <section aria-label={t("text.title")}>
       <h1 dir="auto">{current?.title ?? roundTable.title}</h1>
       <p className="quiet">{t(roundTable.state === "CLOSED" ? "steps.over" : "text.none")}</p>
+      {current && roundTable.state === "OPEN" && (
+        <button
+          type="button"
+          className="button after-result"
+          onClick={() => openDialog((close) => <ChairsTextDialog item={current} onClose={close} />)}
+        >
+          {t("text.write")} …
+        </button>
+      )}
+      {roundTable.state === "CLOSED" && (
+        <Link className="button after-result" href={`/conference/${roundTable.conference.id}/files`}>
+          {t("other.files")}
+        </Link>
+      )}
       {current && !current.breakout?.isOpen && mayPreside && roundTable.state === "OPEN" && (
         <div className="notice after-result">
           <p>{t("text.askForIdeas")}</p>

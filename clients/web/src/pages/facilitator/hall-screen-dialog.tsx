@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { FacilitatorOpenHallScreenDocument } from "../../api/generated/facilitator.js";
+import { usePublicOrigin } from "../../features/joining/use-public-origin.js";
 import { useAction } from "../../parts/action.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { Dialog } from "../../parts/dialog.js";
@@ -20,11 +21,13 @@ export function HallScreenDialog({
   readonly onClose: () => void;
 }) {
   const open = useAction(FacilitatorOpenHallScreenDocument);
-  const [link, setLink] = useState<string | null>(null);
+  const origin = usePublicOrigin();
+  const [code, setCode] = useState<string | null>(null);
+  const path = `/${language()}/hall/${roundTable.id}`;
+  const link = code && signInLink(code, path, origin);
   const make = async (): Promise<void> => {
     const outcome = await open.run({ input: { roundTableId: roundTable.id } });
-    if (outcome?.kind === "done")
-      setLink(signInLink(outcome.success.accessCode, `/${language()}/hall/${roundTable.id}`));
+    if (outcome?.kind === "done") setCode(outcome.success.accessCode);
   };
   return (
     <Dialog
@@ -35,12 +38,12 @@ export function HallScreenDialog({
           <button type="button" className="button" onClick={onClose}>
             {t("page.close")}
           </button>
-          {link === null ? (
+          {code === null ? (
             <button type="button" className="button is-main" disabled={open.isBusy} onClick={() => void make()}>
               {t("hallScreen.make")}
             </button>
           ) : (
-            <a className="button is-main" href={link} target="_blank" rel="noopener noreferrer">
+            <a className="button is-main" href={signInLink(code, path)} target="_blank" rel="noopener noreferrer">
               {t("hallScreen.open")}
             </a>
           )}

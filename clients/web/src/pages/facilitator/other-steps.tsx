@@ -1,3 +1,4 @@
+import { useLocation } from "wouter";
 import {
   FacilitatorCloseBreakoutDocument,
   FacilitatorDeferAgendaItemDocument,
@@ -25,6 +26,8 @@ import {
   MotionDialog,
   SuspendDialog,
 } from "./lazy-dialogs.js";
+import { JoiningDialog } from "./lazy-joining.js";
+import { useJoining } from "../../features/joining/use-joining.js";
 import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
 import { ReadInDialog } from "./read-ins.js";
 import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
@@ -40,6 +43,8 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
   const simple = useSimpleSteps(roundTable);
   const finish = useNextItem(roundTable);
   const writing = useWritingSteps(text);
+  const joining = useJoining();
+  const [, navigate] = useLocation();
   useShortcuts();
   const { presidingOfficer, myAdmission } = roundTable;
   const { mayTakeChair, isPresiding } = myAdmission;
@@ -109,6 +114,16 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       isOpen || roundTable.state === "SCHEDULED",
       t("delegations.allHere"),
       () => openDialog((close) => <AllPresentDialog onClose={close} />),
+    ],
+    [
+      joining !== null && !isOver,
+      `${t("desk.joining")} …`,
+      () => openDialog((close) => <JoiningDialog onClose={close} />),
+    ],
+    [
+      joining !== null && !takesVotes,
+      t("other.files"),
+      () => navigate(`/conference/${roundTable.conference.id}/files`),
     ],
     [true, t("other.hall"), () => openDialog((close) => <HallScreenDialog roundTable={roundTable} onClose={close} />)],
     [true, t("shortcuts.title"), () => openDialog((close) => <ShortcutsDialog onClose={close} />)],

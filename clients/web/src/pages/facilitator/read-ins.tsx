@@ -16,6 +16,7 @@ import type { Ballot } from "../../features/chair/types.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
+import { AddSecondPerson } from "./second-person.js";
 
 /**
  * Returns the spoken votes that a second person has neither confirmed nor rejected. A confirmed one arrives as the vote of
@@ -81,6 +82,7 @@ function PendingReadIn({ readIn }: { readonly readIn: ReadIn }) {
         >
           {t(isOwn ? "readIn.remove" : "readIn.reject")}
         </button>
+        {isOwn && <AddSecondPerson />}
       </p>
       <Problem message={problem} />
     </div>

@@ -14,6 +14,7 @@ import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { t } from "../../messages/messages.js";
 import type { Ballot } from "../../features/chair/types.js";
 import { nameOf } from "../../parts/names.js";
+import { AddSecondPerson } from "./second-person.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { numberOf, useText } from "../../features/chair/text-query.js";
 import { Problem } from "../../parts/problem.js";
@@ -126,6 +127,7 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
   const withdraw = useAction(FacilitatorWithdrawAnnulmentDocument);
   const openDialog = useDialogs();
   const { annulment } = ballot;
+  const isOwn = useRoundTable().roundTable.conference.myParticipation?.id === annulment?.proposedBy.id;
   const problem = confirm.problem ?? withdraw.problem;
   const input = { ballotId: ballot.id };
   if (annulment && !annulment.confirmedAt)
@@ -150,6 +152,7 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
             >
               {t("annulment.withdraw")}
             </button>
+            {isOwn && <AddSecondPerson />}
           </p>
         )}
         <Problem message={problem} />

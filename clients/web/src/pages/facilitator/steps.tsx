@@ -25,6 +25,8 @@ import {
   textStep,
 } from "../../features/chair/next-step.js";
 import { CloseSittingDialog, ForwardDialog, MotionDialog } from "./lazy-dialogs.js";
+import { JoiningPart } from "./lazy-joining.js";
+import { useJoining } from "../../features/joining/use-joining.js";
 import { rollCallState } from "./roll-call.js";
 import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { StepButton } from "../../parts/step-button.js";
@@ -39,6 +41,7 @@ import { currentItem, useNextItem } from "./use-next-item.js";
 export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
   const { liveBallotId, currentTextId, mayPreside, seats, boardItem, draftId } = useRoundTable();
   const draft = useItemDraft();
+  const joining = useJoining();
   const ballot = useBallot(liveBallotId);
   const { text } = useText(currentTextId);
   const { label, run } = useStep(roundTable, ballot, text);
@@ -56,13 +59,15 @@ export function Steps({ roundTable, breakout, lacksBoard }: StepsProps) {
   const hasBreakout = item?.breakout?.isOpen && !lacksBoard;
   const situation: Situation = {
     ...situationOf(roundTable, ballot, text, seats),
+    mayAdmit: Boolean(joining?.firsts.length),
     draft: draft ? (draft === draftId ? "OPEN" : "WAITING") : undefined,
     breakout: hasBreakout ? (breakout?.situation ?? (boardItem === item ? "LOADING" : "HIDDEN")) : undefined,
   };
   const step = isLoading ? null : nextStep(situation);
   const onText =
     (hasBreakout || step === "showText") && roundTable.state === "OPEN" && !liveBallotId && textStep(situation);
-  const first: readonly OtherStep[] = onText ? [[true, label(onText), () => run(onText)]] : [];
+  const displaced = step === "admit" ? "openSitting" : onText;
+  const first: readonly OtherStep[] = displaced ? [[true, label(displaced), () => run(displaced)]] : [];
   const place = step ? PLACES[step] : 0;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
@@ -147,6 +152,7 @@ interface StepProps {
 function CurrentStep({ step, alternative, roundTable, ballot, text }: StepProps) {
   const { label, run, problem, isBusy } = useStep(roundTable, ballot, text);
   const seconds = useSecondsUntil(step === "countdown" ? (ballot?.closesAt ?? null) : null);
+  if (step === "admit") return <JoiningPart place="step" />;
   if (step === "countdown") return <p className="countdown-step">{t("steps.closingIn", { seconds: seconds ?? 0 })}</p>;
   return (
     <>
@@ -186,6 +192,7 @@ function OtherPlace({
       )
     );
   }
+  if (step === "admit" && number === 2) return <span className="later">{t("steps.thenOpen")}</span>;
   const first = firstItem(roundTable, textId);
   if (step === "openSitting" && number === 2 && first)
     return <span className="later">{t("steps.itemOpensToo", { number: first.position })}</span>;
@@ -227,7 +234,7 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
     else openDialog((close) => <CloseVoteDialog opened={opened} onClose={close} />);
   };
 
-  const steps: Readonly<Record<Exclude<Step, "countdown" | BreakoutStep>, () => unknown>> = {
+  const steps: Readonly<Record<Exclude<Step, "admit" | "countdown" | BreakoutStep>, () => unknown>> = {
     takeChair: () => takeChair.run({ input }),
     openSitting: async () => {
       if ((await open.run({ input }))?.kind !== "done") return;
@@ -276,7 +283,8 @@ function useStep(roundTable: RoundTable, ballot: Ballot | null, text: TextDetail
   };
   return {
     label,
-    run: (step: Step): unknown => (step === "countdown" || isBreakoutStep(step) ? undefined : steps[step]()),
+    run: (step: Step): unknown =>
+      step === "admit" || step === "countdown" || isBreakoutStep(step) ? undefined : steps[step](),
     problem: all.map(({ problem }) => problem).find((one) => one !== null) ?? changeItem.problem,
     isBusy: all.some(({ isBusy }) => isBusy) || changeItem.isBusy,
   };

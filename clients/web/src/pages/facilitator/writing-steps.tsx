@@ -10,7 +10,7 @@ const load = () => withMessages("writing", import("../../features/writing/staff-
 
 export const StaffDraft = lazy(async () => ({ default: (await load()).StaffDraft }));
 export const ShowTextDialog = lazy(async () => ({ default: (await load()).ShowTextDialog }));
-const ChairsTextDialog = lazy(async () => ({ default: (await load()).ChairsTextDialog }));
+export const ChairsTextDialog = lazy(async () => ({ default: (await load()).ChairsTextDialog }));
 const SaidAloudDialog = lazy(async () => ({ default: (await load()).SaidAloudDialog }));
 const ReviseDialog = lazy(async () => ({ default: (await load()).ReviseDialog }));
 const WithdrawDialog = lazy(async () => ({ default: (await load()).WithdrawDialog }));

@@ -17,6 +17,9 @@ const StrawPollScene = lazy(() => withMessages("strawPoll", import("../../featur
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
 const DraftingScene = lazy(() => withMessages("drafting", import("../../features/drafting/scene.js")));
+const loadTakingPart = () => withMessages("takingPart", import("./taking-part.js"));
+const Welcome = lazy(async () => ({ default: (await loadTakingPart()).Welcome }));
+const TakingPartLine = lazy(async () => ({ default: (await loadTakingPart()).TakingPartLine }));
 const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
 
 /** A scene with all data that it needs. */
@@ -27,14 +30,19 @@ export interface HallContent {
   readonly text: HallTextQuery["recommendation"];
 }
 
-/** The main area of the hall screen, which shows one scene. */
+/** The main area of the hall screen, which shows one scene, and the line that says how to take part. */
 export function Stage(content: HallContent) {
   return (
-    <section className="hall-stage">
-      <ErrorBoundary key={content.scene.kind}>
-        <SceneOrStrawPoll {...content} />
-      </ErrorBoundary>
-    </section>
+    <>
+      <section className="hall-stage">
+        <ErrorBoundary key={content.scene.kind}>
+          <SceneOrStrawPoll {...content} />
+        </ErrorBoundary>
+      </section>
+      <Suspense>
+        <TakingPartLine roundTable={content.roundTable} />
+      </Suspense>
+    </>
   );
 }
 
@@ -99,8 +107,15 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       ) : (
         <BallotScene ballot={ballot} roundTable={roundTable} />
       );
-    default:
-      return <BreakScene kind={scene.kind} roundTable={roundTable} />;
+    default: {
+      const pause = <BreakScene kind={scene.kind} roundTable={roundTable} />;
+      if (scene.kind !== "welcome") return pause;
+      return (
+        <Suspense fallback={pause}>
+          <Welcome roundTable={roundTable}>{pause}</Welcome>
+        </Suspense>
+      );
+    }
   }
 }
 

@@ -59,9 +59,12 @@ export function Lobby() {
           </>
         )}
         {data?.viewer.isAdmin && (
-          <p>
+          <p className="row-of-buttons">
             <Link className={participation ? "button" : "button is-main"} href="/conference/new">
               {t("lobby.import")}
+            </Link>
+            <Link className="button" href="/start">
+              {t("lobby.start")}
             </Link>
           </p>
         )}

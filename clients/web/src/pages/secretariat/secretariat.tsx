@@ -34,6 +34,7 @@ const PriorityDesk = lazy(() => withMessages("priorities", withMessages("files",
 const PersonalData = lazy(() => withMessages("privacy", withMessages("search", import("./personal-data/desk.js"))));
 const ApiTokens = lazy(() => withMessages("tokens", import("./api-tokens/api-tokens.js")));
 const Mail = lazy(() => withMessages("mail", import("./mail/mail.js")));
+const Joining = lazy(() => withMessages("joining", import("./joining/joining.js")));
 const Webhooks = lazy(() => withMessages("webhooks", import("./webhooks/webhooks.js")));
 const ConferenceForm = lazy(() => withMessages("conference", import("./new-conference/new-conference.js")));
 const StructureChanges = lazy(() => import("./parts/structure-changes.js"));
@@ -51,6 +52,7 @@ const PAGES = [
   "list",
   "mail",
   "badges",
+  "joining",
   "personal-data",
   "set-up",
   "api-tokens",
@@ -67,6 +69,7 @@ const SECRETARIAT_ONLY: readonly string[] = [
   "texts",
   "follow-up",
   "mail",
+  "joining",
   "personal-data",
   "api-tokens",
   "webhooks",
@@ -138,7 +141,8 @@ function ConferencePage({ id, current, path }: ConferencePageProps) {
             {current === "api-tokens" && isSecretariat && <ApiTokens id={id} />}
             {current === "mail" && isSecretariat && <Mail id={id} path={path} />}
             {current === "webhooks" && isSecretariat && <Webhooks id={id} />}
-            {current === "set-up" && <SetUp conference={conference} />}
+            {current === "joining" && isSecretariat && <Joining id={id} />}
+            {current === "set-up" && <SetUp conference={conference} addsStaff={path === "add-staff"} />}
             {current === "delegations" && <Delegations conference={conference} />}
             {current === "list" && <Enrolment conference={conference} />}
             {current === "badges" &&

@@ -1,4 +1,5 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
+import { useLocation } from "wouter";
 import type { SignInResult, Session } from "../../api/session.js";
 import { errorMessage } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
@@ -25,6 +26,7 @@ export interface AccessCodeFormProps {
 export function AccessCodeForm({ session, code: fromLink, typed: code, onType, isNextStep }: AccessCodeFormProps) {
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
+  const [, navigate] = useLocation();
   const times = useTimes();
   const label = useId();
   const field = useRef<HTMLInputElement>(null);
@@ -51,7 +53,10 @@ export function AccessCodeForm({ session, code: fromLink, typed: code, onType, i
   }, []);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    void signIn(codeIn(code));
+    // No access code has only six letters.
+    const letters = code.replaceAll(/[\s-]/g, "");
+    if (/^[a-z]{6}$/i.test(letters)) navigate(`/join/${letters}`);
+    else void signIn(codeIn(code));
   };
   return (
     <form className="code-form" onSubmit={submit} noValidate>

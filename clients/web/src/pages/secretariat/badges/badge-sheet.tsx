@@ -1,6 +1,7 @@
 import "./badges.css";
 import { type Language, type Part, t } from "../../../messages/messages.js";
 import { type Translator, useTranslators } from "../../../messages/use-translators.js";
+import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
 import { signInLink } from "../../../parts/routes.js";
 import { LeaveWarning } from "./leave-warning.js";
 import { Qr } from "../../../parts/qr-code.js";
@@ -99,14 +100,15 @@ const LONG_FRONT = 220;
 
 /** The half that its owner cuts off and keeps. */
 function Slip({ badge, translators }: HalfProps) {
+  const origin = usePublicOrigin();
   return (
     <div className="badge-slip">
       <p className="badge-owner" dir="auto">
         {badge.name}
       </p>
-      <Qr text={signInLink(badge.accessCode)} label={t("badge.qr", { name: badge.name })} />
+      <Qr text={signInLink(badge.accessCode, "/", origin)} label={t("badge.qr", { name: badge.name })} />
       <div dir="ltr">
-        <p className="badge-address">{location.origin}</p>
+        <p className="badge-address">{origin}</p>
         <p className="badge-code">{badge.accessCode}</p>
       </div>
       <div className="badge-words">

@@ -13,12 +13,12 @@ import { BadgeLink } from "./person-dialog.js";
 import { useStructure } from "./structure.js";
 
 /** Adds a person who belongs to no delegation, and then offers their badge. */
-export function AddStaffDialog({ onClose }: Closable) {
+export function AddStaffDialog({ isSecondPerson = false, onClose }: Closable & { readonly isSecondPerson?: boolean }) {
   const { conference, onChanged } = useStructure();
   const mutate = useSend();
   const openDialog = useDialogs();
   const [name, setName] = useState("");
-  const [isSecretariat, setSecretariat] = useState(false);
+  const [isSecretariat, setSecretariat] = useState(isSecondPerson);
   const [isCredentialsOfficer, setOfficer] = useState(false);
   const [appointment, setAppointment] = useState(NO_APPOINTMENT);
   const appointments = appointment.roundTableId ? [appointment] : [];

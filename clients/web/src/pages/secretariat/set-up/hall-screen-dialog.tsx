@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { SecretariatOpenHallScreenDocument } from "../../../api/generated/secretariat.js";
+import { usePublicOrigin } from "../../../features/joining/use-public-origin.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { CopyButton } from "../../../parts/copy-button.js";
 import { useAction } from "../../../parts/action.js";
@@ -18,12 +19,13 @@ export function HallScreenDialog(props: {
   const { roundTableId, title, onClose } = props;
   const open = useAction(SecretariatOpenHallScreenDocument);
   const times = useTimes();
+  const origin = usePublicOrigin();
   const [access, setAccess] = useState<{ readonly link: string; readonly expiresAt: string } | null>(null);
   const createLink = async (replace: boolean): Promise<void> => {
     const outcome = await open.run({ input: { roundTableId, replace } });
     if (outcome?.kind !== "done") return;
     const { accessCode, expiresAt } = outcome.success;
-    setAccess({ link: signInLink(accessCode, `/${language()}/hall/${roundTableId}`), expiresAt });
+    setAccess({ link: signInLink(accessCode, `/${language()}/hall/${roundTableId}`, origin), expiresAt });
   };
   return (
     <Dialog

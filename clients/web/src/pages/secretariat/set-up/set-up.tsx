@@ -1,12 +1,14 @@
 import "./set-up.css";
+import { useEffect } from "react";
 import { days, list, zoneName } from "../../../messages/formats.js";
 import { t } from "../../../messages/messages.js";
 import { enumLabel } from "../../../parts/action.js";
 import { announceNow } from "../../../parts/announcer.js";
-import { Dialogs } from "../../../parts/dialog.js";
+import { Dialogs, useDialogs } from "../../../parts/dialog.js";
 import { Icon } from "../../../parts/icon.js";
 import { LoadingContent } from "../../../parts/loading.js";
 import type { Conference } from "../parts/types.js";
+import { AddStaffDialog } from "./add-staff-dialog.js";
 import { ConferenceState } from "./conference-state.js";
 import { Delegations } from "./delegations.js";
 import { DetailsDialog } from "./details-dialog.js";
@@ -18,8 +20,14 @@ import { Staff } from "./staff.js";
 import { type Structure, StructureContext, titleOf, useStructure } from "./structure.js";
 import { useLiveStructure } from "./use-live-structure.js";
 
+interface SetUpProps {
+  readonly conference: Conference;
+  /** Whether the page opens with the dialog that adds a member of the staff. */
+  readonly addsStaff: boolean;
+}
+
 /** The structure of a conference: its details, regions, round tables, delegations, staff and rules. */
-export default function SetUp({ conference }: { readonly conference: Conference }) {
+export default function SetUp({ conference, addsStaff }: SetUpProps) {
   const { loaded, error, reload } = useLiveStructure(conference.id);
   if (!loaded) return <LoadingContent error={error} retry={reload} />;
   const isSecretariat = conference.myParticipation?.isSecretariat ?? false;
@@ -35,6 +43,7 @@ export default function SetUp({ conference }: { readonly conference: Conference 
   return (
     <StructureContext value={structure}>
       <Dialogs>
+        {addsStaff && isSecretariat && <AddingStaff />}
         <div className="structure">
           <Details />
           <div className="structure-side">
@@ -51,6 +60,12 @@ export default function SetUp({ conference }: { readonly conference: Conference 
       </Dialogs>
     </StructureContext>
   );
+}
+
+function AddingStaff(): null {
+  const openDialog = useDialogs();
+  useEffect(() => openDialog((close) => <AddStaffDialog isSecondPerson onClose={close} />), [openDialog]);
+  return null;
 }
 
 function Details() {

@@ -1,0 +1,34 @@
+import { JoiningAdmitDocument, JoiningUndoDocument } from "../../api/generated/joining.js";
+import type { DelegateFunction } from "../../api/generated/types.js";
+import { list } from "../../messages/formats.js";
+import { locale, t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { useSend } from "../../parts/use-send.js";
+import { useReportChange } from "../chair/undo.js";
+import type { Joining, JoinRequest } from "./use-joining.js";
+
+/** More countries are only counted. */
+const MOST_NAMED = 3;
+
+/** Admits exactly the given requests, and offers to undo it. */
+export function useAdmitting({ conferenceId, roundTableId: checkInAt }: Joining) {
+  const action = useAction(JoiningAdmitDocument);
+  const send = useSend();
+  const report = useReportChange();
+  const admit = async (requests: readonly JoinRequest[], as: DelegateFunction | null = null): Promise<void> => {
+    const input = { conferenceId, joinRequestIds: requests.map(({ id }) => id), function: as, checkInAt };
+    const outcome = await action.run({ input, locale: locale() });
+    // The request may leave the list, and its row with it.
+    if (outcome && outcome.kind !== "done") report(outcome.message, null);
+    if (outcome?.kind !== "done") return;
+    const admitted = outcome.success.joinRequests;
+    const joinRequestIds = admitted.map(({ id }) => id);
+    report(
+      admitted.length > MOST_NAMED
+        ? t("joining.admittedCount", { count: admitted.length })
+        : t("joining.admitted", { names: list(admitted.map(({ country }) => country.name)) }),
+      () => send(JoiningUndoDocument, { input: { conferenceId, joinRequestIds }, locale: locale() }),
+    );
+  };
+  return { admit, isBusy: action.isBusy };
+}

@@ -1,0 +1,140 @@
+import "./joining.css";
+import { useId } from "react";
+import { JoiningColleaguesDocument, JoiningRefuseDocument } from "../../api/generated/joining.js";
+import { list } from "../../messages/formats.js";
+import { locale, t } from "../../messages/messages.js";
+import { StepButton } from "../../parts/step-button.js";
+import { useQuery } from "../../parts/use-query.js";
+import { useSend } from "../../parts/use-send.js";
+import { useReportChange } from "../chair/undo.js";
+import { useAdmitting } from "./use-admitting.js";
+import type { Joining, JoinRequest } from "./use-joining.js";
+
+export interface JoiningProps {
+  readonly joining: Joining;
+}
+
+/** Each question loads the people of its country, so the others follow as these are decided. */
+const SHOWN_QUESTIONS = 10;
+
+/** The people who wait: those who can be admitted together, and those on whom the secretariat must decide alone. */
+export function Waiting({ joining }: JoiningProps) {
+  const { requests, firsts } = joining;
+  const blocked = requests.filter(({ obstacle }) => obstacle === "BALLOT" || obstacle === "NO_DELEGATION");
+  const questions = requests.filter((request) => request.obstacle && !blocked.includes(request));
+  return (
+    <div className="waiting">
+      {firsts.length > 0 && <p className="quiet">{t("joining.firsts", { count: firsts.length })}</p>}
+      <Rows joining={joining} requests={firsts} />
+      {questions.slice(0, SHOWN_QUESTIONS).map((request) => (
+        <Question key={`${request.id} ${request.obstacle}`} joining={joining} request={request} />
+      ))}
+      {questions.length > SHOWN_QUESTIONS && (
+        <p className="quiet">{t("joining.moreQuestions", { count: questions.length - SHOWN_QUESTIONS })}</p>
+      )}
+      {(["BALLOT", "NO_DELEGATION"] as const).map((obstacle) => {
+        const own = blocked.filter((request) => request.obstacle === obstacle);
+        return (
+          own.length > 0 && (
+            <div key={obstacle}>
+              <p className="quiet">{t(`joining.waitsFor.${obstacle}`)}</p>
+              <Rows joining={joining} requests={own} />
+            </div>
+          )
+        );
+      })}
+    </div>
+  );
+}
+
+/** Admits those who are listed as the first of their country. */
+export function AdmitButton({ joining }: JoiningProps) {
+  const { admit, isBusy } = useAdmitting(joining);
+  const { firsts } = joining;
+  if (firsts.length === 0) return null;
+  const label = t("joining.admit", { count: firsts.length });
+  return <StepButton label={label} isBusy={isBusy} onPress={() => void admit(firsts)} />;
+}
+
+function Rows({ joining, requests }: JoiningProps & { readonly requests: readonly JoinRequest[] }) {
+  if (requests.length === 0) return null;
+  return (
+    <ul className="waiting-rows">
+      {requests.map((request) => (
+        <li key={request.id}>
+          <div>
+            <strong>{request.country.name}</strong>
+            <p className="small quiet">
+              <bdi>{request.name}</bdi>
+            </p>
+          </div>
+          <span className="waiting-number number">{request.number}</span>
+          <Refuse joining={joining} request={request} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+type RequestProps = JoiningProps & { readonly request: JoinRequest };
+
+function Question({ joining, request }: RequestProps) {
+  const { id, name, number, obstacle } = request;
+  const country = request.country.name;
+  const { admit, isBusy } = useAdmitting(joining);
+  const [{ data }] = useQuery({ query: JoiningColleaguesDocument, variables: { id }, requestPolicy: "network-only" });
+  const colleagues = (data?.node && "delegation" in data.node && data.node.delegation?.delegates) || [];
+  const isSecond = obstacle === "COUNTRY_HAS_PEOPLE";
+  const heading = useId();
+  return (
+    <div className="notice is-warning waiting-question" role="group" aria-labelledby={heading}>
+      <p className="waiting-top">
+        <strong id={heading}>{t(isSecond ? "joining.second" : "joining.rival", { country, name })}</strong>
+        <span className="waiting-number number">{number}</span>
+      </p>
+      <p className="small">
+        {!isSecond && t("joining.rivalWords")}
+        {colleagues.length > 0 &&
+          t("joining.secondWords", { names: list(colleagues.map(({ participation }) => participation.displayName)) })}
+      </p>
+      <p className="row-of-buttons">
+        {(isSecond ? (["ADVISER", "ALTERNATE"] as const) : (["HEAD"] as const)).map((as) => (
+          <button
+            key={as}
+            type="button"
+            className="button is-small"
+            disabled={isBusy}
+            onClick={() => void admit([request], as)}
+          >
+            {t(`joining.admitAs.${as}`)}
+          </button>
+        ))}
+        <Refuse joining={joining} request={request} />
+      </p>
+      {isSecond && <p className="small quiet">{t("joining.functions")}</p>}
+    </div>
+  );
+}
+
+/** The person can ask again, so it needs neither a question nor an undo. */
+function Refuse({ joining: { conferenceId }, request: { id, name, country } }: RequestProps) {
+  const send = useSend();
+  const report = useReportChange();
+  const refuse = async (): Promise<void> => {
+    const outcome = await send(JoiningRefuseDocument, {
+      input: { conferenceId, joinRequestIds: [id] },
+      locale: locale(),
+    });
+    report(outcome.kind === "done" ? t("joining.refused", { name }) : outcome.message, null);
+  };
+  // The next row takes this place, and must not get the second half of a double click.
+  return (
+    <button type="button" className="button is-plain is-small" onClick={({ detail }) => void (detail < 2 && refuse())}>
+      {t("joining.refuse")}
+      <span className="unseen">
+        {" "}
+        <bdi>{name}</bdi>, {country.name}
+      </span>
+    </button>
+  );
+}

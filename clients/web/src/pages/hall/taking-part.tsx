@@ -1,0 +1,107 @@
+import "./taking-part.css";
+import type { ReactNode } from "react";
+import { JoiningStateDocument } from "../../api/generated/joining-state.js";
+import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../../features/hall/hall-languages.js";
+import { PageNumber, usePagination } from "../../features/hall/pagination.js";
+import type { HallRoundTable } from "../../features/hall/types.js";
+import { addressOf } from "../../features/joining/address.js";
+import { ofType } from "../../live/event-subjects.js";
+import { t } from "../../messages/messages.js";
+import { Icon } from "../../parts/icon.js";
+import { nameOf, sortNames } from "../../parts/names.js";
+import { Qr } from "../../parts/qr-code.js";
+import { useNow } from "../../parts/use-now.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+
+interface Props {
+  readonly roundTable: HallRoundTable;
+}
+
+type Address = ReturnType<typeof addressOf>;
+
+/** The code is undefined unless joining is open. */
+function useAddress({ conference: { id } }: HallRoundTable): Address | undefined {
+  const { data } = useRoundTableQuery(JoiningStateDocument, { id }, { changedBy: ofType(/^Joining/) });
+  const now = useNow();
+  const joining = data?.conference?.joining;
+  const hasExpired = joining?.expiresAt && Date.parse(joining.expiresAt) <= now;
+  return joining && addressOf(hasExpired ? { ...joining, code: null } : joining);
+}
+
+/** One line at the foot of every scene, for people who come late. */
+export function TakingPartLine({ roundTable }: Props) {
+  const address = useAddress(roundTable);
+  const { state } = roundTable;
+  if (!address || state === "CLOSED" || state === "CANCELLED") return null;
+  const { host, code } = address;
+  return (
+    <p className="hall-taking-part">
+      {code
+        ? t("takingPart.joinLine", { address: `${host}/join`, code })
+        : t("takingPart.badgeLine", { address: host })}
+    </p>
+  );
+}
+
+/** Before the sitting: the QR code while joining is open, and otherwise `children`. */
+export function Welcome({ roundTable, children }: Props & { readonly children: ReactNode }) {
+  const address = useAddress(roundTable);
+  const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
+  if (!address?.code || !languages) return children;
+  return (
+    <HallLanguagesProvider value={languages}>
+      <div className="hall-join">
+        <Qr text={address.link} label={t("takingPart.scan")} />
+        <div>
+          <h2>
+            <Multilingual text={({ t }) => t("takingPart.scan")} />
+          </h2>
+          <dl>
+            <dt>
+              <Multilingual text={({ t }) => t("takingPart.open")} />
+            </dt>
+            <dd>
+              <bdi>{`${address.host}/join`}</bdi>
+            </dd>
+            <dt>
+              <Multilingual text={({ t }) => t("takingPart.code")} />
+            </dt>
+            <dd className="hall-join-code">
+              <bdi>{address.code}</bdi>
+            </dd>
+          </dl>
+        </div>
+        <Present roundTable={roundTable} />
+      </div>
+    </HallLanguagesProvider>
+  );
+}
+
+/** Countries, never people. */
+function Present({ roundTable: { seats } }: Props) {
+  const names = sortNames(seats.filter(({ isPresent }) => isPresent).map(({ delegation }) => nameOf(delegation)));
+  const { box, page, pages } = usePagination(names.join());
+  return (
+    <section className="hall-present">
+      <div>
+        <h2>
+          <Multilingual text={({ t }) => t("takingPart.present", { count: names.length })} />
+        </h2>
+        <PageNumber page={page} pages={pages} />
+      </div>
+      <div ref={box} className="hall-present-pages">
+        {Array.from({ length: Math.ceil(names.length / PER_PAGE) }, (_, index) => (
+          <ul key={index}>
+            {names.slice(index * PER_PAGE, (index + 1) * PER_PAGE).map((name) => (
+              <li key={name}>
+                <Icon name="check" /> <bdi>{name}</bdi>
+              </li>
+            ))}
+          </ul>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+const PER_PAGE = 15;

@@ -1,0 +1,145 @@
+import { type FormEvent, type ReactNode, useId, useState } from "react";
+import { Link } from "wouter";
+import { JoinAsk, JoinInvitation } from "../../api/generated/join.js";
+import type { JoinInvitationQuery } from "../../api/generated/types.js";
+import { send } from "../../api/session.js";
+import { locale, t, tag } from "../../messages/messages.js";
+import { errorMessage } from "../../parts/action.js";
+import { useTimes } from "../../parts/app-context.js";
+import { LimitedInput } from "../../parts/limited-field.js";
+import { Problem } from "../../parts/problem.js";
+import { CodeForm } from "./code-form.js";
+import { isSameCode, newSecret, type OwnRequest, ownRequests, remember } from "./own-requests.js";
+import { useAnswer } from "./use-answer.js";
+
+export interface Typed {
+  readonly countryCode: string;
+  readonly name: string;
+}
+
+interface AskFormProps {
+  readonly code: string;
+  /** The request that this one replaces. */
+  readonly earlier: OwnRequest | undefined;
+  readonly typed: Typed;
+  readonly onType: (typed: Typed) => void;
+  readonly onAsked: (request: OwnRequest) => void;
+  readonly children: ReactNode;
+}
+
+type Invitation = Extract<JoinInvitationQuery["joiningInvitation"], { title: string }>;
+
+/** Shows what a joining code invites to, and asks for a country and a name. */
+export function AskForm(props: AskFormProps) {
+  const { code, earlier, onAsked, children } = props;
+  const times = useTimes();
+  const { value, hasFailed } = useAnswer(
+    async () => (await send(JoinInvitation, { code, locale: locale() })).joiningInvitation,
+    (answer) => "reason" in answer && answer.reason !== "JOINING_CODE_UNKNOWN",
+  );
+  if (!value) return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
+  if ("title" in value) return <Fields {...props} invitation={value} />;
+  const problem = errorMessage("JOINING_REFUSED", value, times);
+  if (!earlier)
+    return (
+      <>
+        {children}
+        <CodeForm tried={code} problem={problem} />
+      </>
+    );
+  return (
+    <>
+      <Problem message={problem} />
+      <button type="button" className="button" onClick={() => onAsked(earlier)}>
+        {t("join.keep")}
+      </button>
+    </>
+  );
+}
+
+function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFormProps & { invitation: Invitation }) {
+  const { ask, isBusy, problem } = useAsking(invitation.longCode, earlier, onAsked);
+  const id = useId();
+  const { compare } = new Intl.Collator(tag());
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (!isBusy) void ask(typed);
+  };
+  return (
+    <form onSubmit={submit}>
+      {children}
+      <div>
+        <p className="quiet">{t("join.joining")}</p>
+        <h1 dir="auto">{invitation.title}</h1>
+      </div>
+      <div className="join-field">
+        <label htmlFor={`${id}-country`}>{t("join.country")}</label>
+        <select
+          id={`${id}-country`}
+          required
+          value={typed.countryCode}
+          onChange={({ target }) => onType({ ...typed, countryCode: target.value })}
+        >
+          <option value="">{t("join.choose")}</option>
+          {invitation.countries
+            .toSorted((one, other) => compare(one.name, other.name))
+            .map(({ code, name }) => (
+              <option key={code} value={code}>
+                {name}
+              </option>
+            ))}
+        </select>
+      </div>
+      <div className="join-field">
+        <label htmlFor={`${id}-name`}>{t("join.name")}</label>
+        <LimitedInput
+          id={`${id}-name`}
+          limit={200}
+          required
+          dir="auto"
+          autoComplete="name"
+          enterKeyHint="go"
+          value={typed.name}
+          onChange={({ target }) => onType({ ...typed, name: target.value })}
+          aria-describedby={`${id}-hint`}
+        />
+        <p id={`${id}-hint`} className="small quiet">
+          {t("join.nameHint")}
+        </p>
+      </div>
+      <Problem message={problem} />
+      <div className="join-bottom">
+        <p className="small quiet">{t("join.noAccount")}</p>
+        <button type="submit" className="button is-main is-wide" data-busy={isBusy || undefined}>
+          {t("join.ask")}
+        </button>
+        {ownRequests().some(({ code }) => !isSameCode(code, invitation.longCode)) && (
+          <Link href="/" className="button is-plain is-wide">
+            {t("join.back")}
+          </Link>
+        )}
+      </div>
+    </form>
+  );
+}
+
+/** All attempts have one secret, so a lost response makes no second request. */
+function useAsking(code: string, earlier: OwnRequest | undefined, onAsked: (request: OwnRequest) => void) {
+  const times = useTimes();
+  const [request] = useState(() => ({ code, secret: earlier?.secret ?? newSecret() }));
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const ask = async (typed: Typed): Promise<void> => {
+    if (typed.name.trim() === "") return setProblem(t("join.nameMissing"));
+    setBusy(true);
+    setProblem(null);
+    remember(request);
+    const response = await send(JoinAsk, { input: { ...request, ...typed }, locale: locale() }).catch(() => null);
+    setBusy(false);
+    const result = response?.askToJoin;
+    if (!result) setProblem(t("join.notSent"));
+    else if ("joinRequest" in result) onAsked(request);
+    else setProblem(errorMessage(result.code, result, times, result.message));
+  };
+  return { ask, isBusy, problem };
+}

@@ -1,0 +1,93 @@
+import "./join.css";
+import { type ReactNode, useState } from "react";
+import { useLocation } from "wouter";
+import type { Session } from "../../api/session.js";
+import { t } from "../../messages/messages.js";
+import { VisitorStrip } from "../../parts/strip.js";
+import { AskForm, type Typed } from "./ask-form.js";
+import { CodeForm } from "./code-form.js";
+import { forget, isSameCode, type OwnRequest, ownRequests, requestOfTab } from "./own-requests.js";
+import { Ticket } from "./ticket.js";
+
+interface JoinProps {
+  readonly session: Session;
+  /** The page for people who are not signed in, and have no request that could sign them in. */
+  readonly signIn: ReactNode;
+}
+
+/**
+ * `/join` and `/join/CODE`: asking to join, and waiting. At any other address, it signs a device in again that was admitted
+ * before.
+ */
+export default function Join({ session, signIn }: JoinProps) {
+  const [path] = useLocation();
+  const [isJoining, code = ""] = /^\/join(?:\/([^/]*))?/.exec(path) ?? [];
+  if (!isJoining) return <Returning session={session} signIn={signIn} />;
+  return <Page>{code ? <Joining session={session} code={code} key={code} /> : <CodeForm />}</Page>;
+}
+
+function Page({ children }: { readonly children: ReactNode }) {
+  return (
+    <>
+      <VisitorStrip />
+      <main className="join">{children}</main>
+    </>
+  );
+}
+
+function Returning({ session, signIn }: JoinProps) {
+  const [, navigate] = useLocation();
+  const [request, setRequest] = useState(() => requestOfTab() ?? ownRequests()[0]);
+  if (!request) return signIn;
+  const end = (): void => {
+    forget(request);
+    setRequest(undefined);
+  };
+  return (
+    <Page>
+      <Ticket session={session} request={request} onGone={end} onChange={() => navigate(`/join/${request.code}`)} />
+    </Page>
+  );
+}
+
+/** What somebody has typed outlives a change of language, which replaces all components. */
+let lastTyped: Typed = { countryCode: "", name: "" };
+
+function Joining({ session, code }: { readonly session: Session; readonly code: string }) {
+  const [, navigate] = useLocation();
+  const own = requestOfTab();
+  const [request, setRequest] = useState(() =>
+    [own, ...ownRequests()].find((one) => one && isSameCode(one.code, code)),
+  );
+  const [view, setView] = useState<"ticket" | "form" | "refused">(request ? "ticket" : "form");
+  const [typed, setTyped] = useState(lastTyped);
+  const type = (next: Typed): void => setTyped((lastTyped = next));
+  const show = (next: typeof view, of: OwnRequest | undefined): void => {
+    setView(next);
+    setRequest(of);
+  };
+  if (view !== "ticket" || !request)
+    return (
+      <AskForm code={code} earlier={request} typed={typed} onType={type} onAsked={(asked) => show("ticket", asked)}>
+        {view === "refused" && (
+          <p className="notice is-warning" role="alert">
+            {t("join.gone")}
+          </p>
+        )}
+      </AskForm>
+    );
+  const end = (): void => {
+    forget(request);
+    show("refused", undefined);
+  };
+  return (
+    <Ticket
+      session={session}
+      request={request}
+      onGone={end}
+      onChange={(shown) => (type(shown), show("form", request))}
+      onEntered={(roundTableId) => navigate(roundTableId ? `/table/${roundTableId}` : "/", { replace: true })}
+      onOtherPerson={request.secret === own?.secret ? undefined : () => show("form", undefined)}
+    />
+  );
+}

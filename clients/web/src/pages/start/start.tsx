@@ -1,0 +1,69 @@
+import "./start.css";
+import { Link } from "wouter";
+import { StartPageDocument } from "../../api/generated/joining.js";
+import { MissingPage } from "../../features/frame/missing-page.js";
+import { PageStrip } from "../../features/frame/page-strip.js";
+import { number } from "../../messages/formats.js";
+import { t } from "../../messages/messages.js";
+import { Problem } from "../../parts/problem.js";
+import { useContinueAsSecretariat } from "../../parts/use-continue-as-secretariat.js";
+import { useQuery } from "../../parts/use-query.js";
+import { StartForm } from "./start-form.js";
+
+const STAGES = ["start.hall", "start.scan", "start.admit"] as const;
+const MOST_EARLIER = 3;
+
+/** The page on which an administrator starts a round table, or goes on with one, for example after a restart. */
+export default function Start() {
+  const [{ data, error }, refetch] = useQuery({ query: StartPageDocument, requestPolicy: "network-only" });
+  if (!data?.viewer.isAdmin)
+    return <MissingPage isLoading={!data && !error} error={error} reason="start.adminOnly" retry={refetch} />;
+  const earlier = data.conferenceSummaries!.nodes.filter(
+    (one) => one.mayContinueAsSecretariat && one.state !== "CLOSED",
+  );
+  return (
+    <div>
+      <PageStrip />
+      <main className="page quick-start">
+        <h1>{t("start.title")}</h1>
+        <div className="quick-start-main">
+          {earlier.slice(0, MOST_EARLIER).map(({ conferenceId, title }) => (
+            <Earlier key={conferenceId} id={conferenceId} title={title} />
+          ))}
+          <StartForm />
+        </div>
+        <aside>
+          <section className="panel">
+            <h2>{t("start.next")}</h2>
+            <ol>
+              {STAGES.map((key, index) => (
+                <li key={key} className="numbered">
+                  <b>{number(index + 1)}</b> {t(key)}
+                </li>
+              ))}
+            </ol>
+          </section>
+          <p className="small quiet">
+            {t("start.more")} <Link href="/conference/new">{t("start.fullConference")}</Link>
+          </p>
+        </aside>
+      </main>
+    </div>
+  );
+}
+
+function Earlier({ id, title }: { readonly id: string; readonly title: string }) {
+  const enter = useContinueAsSecretariat(id);
+  return (
+    <div className="notice">
+      <p className="quick-start-earlier">
+        <span>{t("start.earlier", { title })}</span>
+        <button type="button" className="button is-small" disabled={enter.isBusy} onClick={() => void enter.run(null)}>
+          {t("start.goOn")}
+          <span className="unseen"> {title}</span>
+        </button>
+      </p>
+      <Problem message={enter.problem} />
+    </div>
+  );
+}
