@@ -4,6 +4,14 @@ import { z } from "zod";
 import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
 import { checkMailVariables, mailSettings } from "./domain/mail/mail-variables.rules.js";
 import { FORMER_VARIABLES } from "./former-names/table.js";
+import {
+  checkMeetingVariables,
+  DEMO_DATA_DIR,
+  isHostName,
+  MEETING_DEFAULTS,
+  type MeetingSettings,
+  meetingSettings,
+} from "./meeting-variables.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { packageFile } from "./platform/package-root.js";
 import { QUOTAS } from "./domain/quotas.rules.js";
@@ -19,6 +27,7 @@ const wholeNumber = (what: string, least: number, most: number) =>
 
 const SECURE_URL = "must be an https URL without a password, ? or #; http is allowed only for this machine";
 const MAILBOX = "must be one address, such as Secretariat <conference@example.org>, with only ASCII before the @";
+const HOST_NAME = "must be a host name or an IPv4 address without http:// and port, such as --address 192.168.1.20";
 const SMTP_URL =
   "must be a URL such as smtp://user:password@host:587 or smtps://host, with special characters of the password percent-encoded; smtp:// may end with ?tls=off";
 
@@ -39,10 +48,14 @@ export const Environment = z.object({
   METRICS: flag.optional(),
   METRICS_TOKEN: z.string().min(16, "must have at least 16 characters").optional(),
   METRICS_TOKEN_FILE: z.string().optional(),
-  DATA_DIR: z.string().min(1).default(".data"),
+  DATA_DIR: z.string().min(1).default(DEMO_DATA_DIR),
   KEY_DIR: z.string().min(1).optional(),
   BALLOT_KEY_DIR: z.string().min(1).optional(),
   DEMO: z.enum(["auto", "on", "off"]).default("auto"),
+  MEETING: flag.default("off"),
+  MEETING_ADDRESS: z.string().refine(isHostName, HOST_NAME).optional(),
+  MEETING_CERTIFICATE: z.string().optional(),
+  MEETING_KEY: z.string().optional(),
   TRUST_PROXY: flag.default("off"),
   ALLOWED_ORIGINS: z.string().default(""),
   OIDC_ISSUER: z.string().refine(isSecureUrl, SECURE_URL).optional(),
@@ -137,6 +150,10 @@ export interface Config {
   /** Where the keys of open secret ballots are written. */
   readonly ballotKeyDir: string;
   readonly demo: "auto" | "on" | "off";
+  /** Null unless the server serves a meeting from one laptop, or a command uses the data of one. */
+  readonly meeting: MeetingSettings | null;
+  /** True for a meeting that has neither a certificate nor a TLS proxy as its only entrance. */
+  readonly isUnencrypted: boolean;
   /** Use the last entry of X-Forwarded-For as the client's address. */
   readonly trustProxy: boolean;
   /** Further origins whose pages may use the API. */
@@ -211,7 +228,7 @@ export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; p
     problems.push({ variable: formerNames.get(variable) ?? variable, message });
     delete given[variable];
   }
-  const env = Environment.parse(given);
+  const env = Environment.parse(given["MEETING"] === "on" ? { ...MEETING_DEFAULTS, ...given } : given);
   const isReported = (name: string): boolean => problems.some(({ variable }) => variable.startsWith(name));
   problems.push(...conflictsIn(env).filter(({ variable }) => !isReported(variable)));
   return { config: configOf(env), problems };
@@ -252,7 +269,8 @@ function conflictsIn(env: Variables): ConfigProblem[] {
   const production = env.NODE_ENV === "production";
   const problems: ConfigProblem[] = [];
   const report = (variable: string, message: string): void => void problems.push({ variable, message });
-  if (env.DEMO === "on" && (production || !isLoopback(env.HOST)))
+  if (env.MEETING === "on") checkMeetingVariables(env, report);
+  else if (env.DEMO === "on" && (production || !isLoopback(env.HOST)))
     report("DEMO", "must not be on in production, or if other machines can reach the server: its codes are public");
   if (env.TRANSPORT === "redis" && !env.REDIS_URL)
     report("REDIS_URL", "is needed for TRANSPORT=redis, for example redis://host:6379");
@@ -273,6 +291,10 @@ function conflictsIn(env: Variables): ConfigProblem[] {
 
 function configOf(env: Variables): Config {
   const production = env.NODE_ENV === "production";
+  const meeting = env.MEETING === "on" ? meetingSettings(env) : null;
+  const isForDevelopers = !production && !meeting;
+  const publicOrigin = env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null;
+  const isBehindTlsProxy = publicOrigin?.startsWith("https:") && isLoopback(env.HOST);
   const dataDir = resolve(env.DATA_DIR);
   const keyDir = env.KEY_DIR ? resolve(env.KEY_DIR) : resolve(dataDir, "keys");
   return Object.freeze({
@@ -285,25 +307,27 @@ function configOf(env: Variables): Config {
     transport: env.TRANSPORT === "auto" ? defaultTransport(env) : env.TRANSPORT,
     redisUrl: env.REDIS_URL ?? null,
     eventRetentionDays: env.EVENT_RETENTION_DAYS,
-    metrics: env.METRICS ? env.METRICS === "on" : !production || env.METRICS_TOKEN !== undefined,
+    metrics: env.METRICS ? env.METRICS === "on" : isForDevelopers || env.METRICS_TOKEN !== undefined,
     metricsToken: env.METRICS_TOKEN ?? null,
     dataDir,
     keyDir,
     ballotKeyDir: env.BALLOT_KEY_DIR ? resolve(env.BALLOT_KEY_DIR) : resolve(keyDir, "ballots"),
     demo: env.DEMO,
+    meeting,
+    isUnencrypted: meeting !== null && !meeting.tls && !isBehindTlsProxy,
     trustProxy: env.TRUST_PROXY === "on",
     allowedOrigins: env.ALLOWED_ORIGINS.split(",")
       .map((origin) => origin.trim())
       .filter((origin) => origin !== ""),
     identityProvider: providerSettings(env),
-    introspection: env.INTROSPECTION ? env.INTROSPECTION === "on" : !production,
+    introspection: env.INTROSPECTION ? env.INTROSPECTION === "on" : isForDevelopers,
     web: env.WEB === "on",
     sharedReads: env.SHARED_READS === "on",
     webhooks: env.WEBHOOKS === "on",
     webhookAllowedNetworks: env.WEBHOOK_ALLOWED_NETWORKS,
     mail: env.SMTP_URL ? mailSettings(readSmtpUrl(env.SMTP_URL, isLoopback)!, env) : null,
-    playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : !production,
-    publicOrigin: env.PUBLIC_URL ? new URL(env.PUBLIC_URL).origin : null,
+    playground: env.PLAYGROUND ? env.PLAYGROUND === "on" : isForDevelopers,
+    publicOrigin,
     maxSockets: env.MAX_SOCKETS,
     commentRate: env.COMMENT_RATE,
     textQuota: env.TEXT_QUOTA,

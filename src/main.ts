@@ -1,12 +1,16 @@
 import "reflect-metadata";
-import { type App, createApp } from "./server/app.js";
-import { readConfig } from "./config.js";
+import type { AddressInfo } from "node:net";
+import { type App, createApp, INTERVALS } from "./server/app.js";
+import { type Config, readConfig } from "./config.js";
 import { loadDemoIfWanted } from "./server/demo-data.js";
 import { openInfrastructure } from "./server/infrastructure.js";
 import { logDestination } from "./platform/log-destination.js";
 import { createLog } from "./platform/monitoring/log.js";
 import { loggableError } from "./platform/monitoring/loggable-error.js";
 import { stopAfterDraining } from "./server/drain.js";
+import { ensureAdministrator } from "./server/meeting/administrator.js";
+import { announceMeeting, watchAddress } from "./server/meeting/announce.js";
+import { MeetingNetwork } from "./server/meeting/network.js";
 import { secretariatNotices } from "./server/secretariat-notices.js";
 import { explainStartupError, listen } from "./server/startup-errors.js";
 import { startupBanner } from "./server/startup-banner.js";
@@ -18,17 +22,21 @@ process.on("uncaughtException", (error) => {
 });
 
 const startedAt = Date.now();
+let config: Config | undefined;
 try {
-  const config = readConfig(process.env);
+  config = readConfig(process.env);
+  const network = config.meeting ? new MeetingNetwork(config) : undefined;
   const log = createLog(config.logLevel, logDestination());
   const infrastructure = await openInfrastructure(config, {
     log: (message, error) => (error === undefined ? log.debug(message) : log.warn({ err: error }, message)),
+    publicOrigin: network && (() => network.publicOrigin()),
   });
   let demo: boolean;
   let app: App;
   try {
     demo = await loadDemoIfWanted(config, infrastructure);
-    app = await createApp(config, infrastructure, log);
+    if (config.meeting) await ensureAdministrator(infrastructure.database);
+    app = await createApp(config, infrastructure, log, INTERVALS, network?.certificate);
   } catch (error) {
     await infrastructure.close();
     throw error;
@@ -59,7 +67,13 @@ try {
   try {
     const notices = await infrastructure.database.read(secretariatNotices);
     const address = await listen(app.server, config);
-    const banner = await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
+    if (network) {
+      network.port = (app.server.address() as AddressInfo).port;
+      watchAddress(network, console.log);
+    }
+    const banner = network
+      ? await announceMeeting(config, infrastructure, network)
+      : await startupBanner({ config, infrastructure, address, demo, milliseconds: Date.now() - startedAt });
     // The notices come last, because the banner of the demo fills a small terminal.
     console.log([banner, ...notices.map((notice) => `  Warning: ${notice.replaceAll("\n", "\n    ")}\n`)].join("\n"));
   } catch (error) {
@@ -68,6 +82,6 @@ try {
     throw error;
   }
 } catch (error) {
-  console.error(explainStartupError(error));
+  console.error(explainStartupError(error, config));
   process.exit(1);
 }

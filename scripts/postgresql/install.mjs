@@ -14,7 +14,7 @@ const CONDA_TOOLS = ["micromamba", "mamba", "conda"];
 const searchPath = () => (process.env.PATH ?? "").split(delimiter).filter(Boolean);
 
 /** The commands of `rotunda` that start the embedded server if there is no DATABASE_URL. */
-const WITH_DATABASE = ["start", "import", "admin", "token", "backup", "restore", "recount", "audit"];
+const WITH_DATABASE = ["start", "meeting", "import", "admin", "token", "backup", "restore", "recount", "audit"];
 
 /** `command`: the command of `rotunda` that runs next; undefined for tests. On Windows there is no embedded server. */
 export function needsPostgres(root, command) {

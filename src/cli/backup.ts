@@ -5,10 +5,11 @@ import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { Sequencer } from "../audit-trail/sequencer.js";
 import { type Config, readConfig } from "../config.js";
+import { commandLineFor } from "../server/meeting/hints.js";
 import { trailTerms } from "../server/trail-terms.js";
 import { WrongKeys } from "../platform/auth/key-binding.js";
 import { KEY_FILES, loadKeys } from "../platform/auth/keys.js";
-import { commandLine, packageVersion } from "../platform/package-root.js";
+import { packageVersion } from "../platform/package-root.js";
 import { publishDurably, syncDirectory } from "../platform/sealing/durable-files.js";
 import {
   CommandRefused,
@@ -109,8 +110,9 @@ export async function restore(file: string, { keys: keyFolder }: { keys?: string
     await prepareForServers(config, url);
   };
   await withDatabaseUrl(config, work, { create: true });
+  const next = config.meeting ? `the meeting with \`${commandLineFor(config, "meeting")}\`` : "the servers";
   say(
-    `Check the result with \`${commandLine("recount")}\` and \`${commandLine("audit", "verify")}\`, then start the servers.`,
+    `Check the result with \`${commandLineFor(config, "recount")}\` and \`${commandLineFor(config, "audit", "verify")}\`, then start ${next}.`,
   );
 }
 

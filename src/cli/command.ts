@@ -86,7 +86,9 @@ export async function withDatabaseUrl<T>(
   requireDatabaseServer(config);
   if (config.databaseUrl) return work(config.databaseUrl);
   if (!create && !hasEmbeddedDatabase(config))
-    throw new CommandRefused(`There is no database in ${config.dataDir}. Set DATABASE_URL or DATA_DIR.`);
+    throw new CommandRefused(
+      `There is no database in ${config.dataDir}. ${config.meeting ? "Run this in the folder in which you have started the meeting, or set DATA_DIR." : "Set DATABASE_URL or DATA_DIR. For the data of a meeting, set MEETING=on."}`,
+    );
   const dataDir = join(config.dataDir, DATABASE_DIRECTORY);
   const running = await runningServerUrl(dataDir);
   if (running) return work(running);

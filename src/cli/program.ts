@@ -35,6 +35,24 @@ program
   .action(async () => void (await import("../main.js")));
 
 program
+  .command("meeting")
+  .summary("serves a round table to the phones in the room, from this laptop")
+  .description(
+    `Serves the local network, with a database of its own and without the demo, and prints a link to start a round table. With MEETING=on, the other commands use its data. See ${packageFile("docs/using/one-laptop.md")}.`,
+  )
+  .option("--address <name>", "the host name or IPv4 address at which phones reach this laptop")
+  .option("--certificate <file>", "a TLS certificate as PEM; without one, others on the network can read along", path)
+  .option("--key <file>", "the private key of the certificate as PEM", path)
+  .addOption(
+    new Option("--new-link", "print a new link for the meeting that is running").conflicts([
+      "address",
+      "certificate",
+      "key",
+    ]),
+  )
+  .action(lazy(() => import("./meeting.js"), "meeting"));
+
+program
   .command("doctor")
   .summary("checks the settings, the keys, the database and Redis")
   .description(

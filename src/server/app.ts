@@ -12,7 +12,7 @@ import { READ_BY_WEBHOOKS } from "../domain/webhooks/queue-deliveries.js";
 import { Hub } from "../event-log/hub.js";
 import { LIVE_QUERY_INTERVALS } from "../event-log/live-queries/limits.js";
 import { pruneEvents } from "../event-log/retention.js";
-import { createHttpServer } from "./http-server.js";
+import { createHttpServer, type TlsIdentity } from "./http-server.js";
 import { liveTransports } from "./live-transports.js";
 import { startMonitoring } from "./monitoring.js";
 import { packageRoot, packageVersion } from "../platform/package-root.js";
@@ -22,7 +22,6 @@ import { LIMITS } from "../platform/graphql/limits.js";
 import { startApollo } from "../platform/http/apollo.js";
 import { CONNECTION_INTERVALS } from "../platform/http/limits.js";
 import { GracefulStop } from "../platform/http/graceful-stop.js";
-import { HttpConnections } from "../platform/http/http-connections.js";
 import { originCheck } from "../platform/http/cors.js";
 import { clientAddressReader } from "../platform/http/network.js";
 import { loadWebApp } from "../platform/http/web-app.js";
@@ -83,6 +82,7 @@ export async function createApp(
   infrastructure: Infrastructure,
   log: Logger,
   intervals: Intervals = INTERVALS,
+  tls: TlsIdentity | null = null,
 ): Promise<App> {
   const { database, keys } = infrastructure;
   const isDemo = await hasDemo(database);
@@ -97,8 +97,7 @@ export async function createApp(
   const apollo = await startApollo({ ...common, sharedReads: config.sharedReads ? sharedReads : null });
   let isDraining = false;
   const readiness = readinessCheck(database);
-  const server = createHttpServer(intervals);
-  const connections = new HttpConnections(server, config.maxSockets);
+  const { server, connections } = createHttpServer(intervals, config.maxSockets, tls);
   const http = new GracefulStop(server, connections);
   const allowsOrigin = originCheck(config.allowedOrigins, isDemo && isLoopback(config.host));
   const live = liveTransports(config, infrastructure, hub, { ...common, intervals, connections, allowsOrigin });

@@ -2,20 +2,26 @@ import { type Config, isLoopback } from "../config.js";
 import { hasDemo, isEmpty, loadDemo } from "../domain/rehearsal/demo/demo-data.js";
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { Infrastructure } from "./infrastructure.js";
+import { isMeetingDatabase } from "./meeting/administrator.js";
 import { packageRoot } from "../platform/package-root.js";
 
 /** The demo data must not be served with this configuration. The message says what to do. */
 export class DemoRefused extends Error {}
 
+export const DEMO_IN_MEETING =
+  "contains the demo conferences with their public access codes. A meeting needs a folder of its own: set another DATA_DIR.";
+
 /**
  * Loads the demo conferences into an empty database if the configuration asks for them: by default into the embedded
- * database, and with DATABASE_URL only if DEMO=on. Returns whether the database has demo data. Throws `DemoRefused` if
- * it has, but the server runs in production or is reachable from other machines: the access codes are public.
+ * database, and with DATABASE_URL only if DEMO=on, but never into that of a meeting. Returns whether the database has demo
+ * data. Throws `DemoRefused` if it has, but the server runs in production, serves a meeting or is reachable from other
+ * machines: the access codes are public.
  */
 export async function loadDemoIfWanted(config: Config, infrastructure: Infrastructure): Promise<boolean> {
   const { database, transactions, codes } = infrastructure;
-  const allowed = !config.production && isLoopback(config.host);
+  const allowed = !config.production && !config.meeting && isLoopback(config.host);
   if (await hasDemo(database)) {
+    if (config.meeting) throw new DemoRefused(`${config.dataDir} ${DEMO_IN_MEETING}`);
     if (!allowed)
       throw new DemoRefused(
         "this database contains the demo conferences with their public access codes. In production, or if other machines can reach the server, use another database.",
@@ -23,7 +29,7 @@ export async function loadDemoIfWanted(config: Config, infrastructure: Infrastru
     return true;
   }
   const wanted = config.demo === "on" || (config.demo === "auto" && config.databaseUrl === null);
-  if (!wanted || !allowed || !(await isEmpty(database))) return false;
+  if (!wanted || !allowed || !(await isEmpty(database)) || (await isMeetingDatabase(database))) return false;
   try {
     await loadDemo(new ConferenceLoader(transactions, codes), packageRoot());
   } catch (error) {

@@ -42,6 +42,8 @@ export interface InfrastructureOptions {
   readonly join?: boolean;
   /** For commands that do not use the keys: also open a database that is used with other keys. */
   readonly allowOtherKeys?: boolean;
+  /** For a meeting, whose address can change. Default: the origin of PUBLIC_URL. */
+  readonly publicOrigin?: Resources["publicOrigin"] | undefined;
 }
 
 /** Opens everything. If a step fails, stops the embedded server and throws the error. */
@@ -88,8 +90,8 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       textQuota: config.textQuota,
       webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
       mailSettings: config.mail,
-      publicOrigin: () => config.publicOrigin,
-      isUnencrypted: false,
+      publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
+      isUnencrypted: config.isUnencrypted,
       transport,
       journal,
       transactions: new Transactions(database, transport, requireAllowedAfterTrail),

@@ -8,15 +8,18 @@ import { DataDirectoryInUse, EmbeddedUnavailable } from "../embedded-postgres/em
 import { commandLine } from "../platform/package-root.js";
 import { sqlState } from "../platform/database/errors.js";
 import { CONNECTION_LIMITS } from "../platform/http/limits.js";
+import { commandLineFor } from "./meeting/hints.js";
 import { explainSystemError } from "./system-errors.js";
 
 export class PortBusy extends Error {}
+
+type Place = Pick<Config, "host" | "port"> & Partial<Pick<Config, "meeting">>;
 
 /**
  * Starts to listen and returns the address. Throws `PortBusy` if another program uses the port, and `ConfigError` if
  * this user or this machine cannot use HOST and PORT.
  */
-export async function listen(server: Server, config: Pick<Config, "host" | "port">): Promise<string> {
+export async function listen(server: Server, config: Place): Promise<string> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error) => reject(listenError(error, config)));
     server.listen(config.port, config.host, CONNECTION_LIMITS.backlog, resolve);
@@ -26,24 +29,25 @@ export async function listen(server: Server, config: Pick<Config, "host" | "port
   return `http://${config.host.includes(":") ? `[${config.host}]` : config.host}:${port}`;
 }
 
-function listenError({ code, message }: NodeJS.ErrnoException, { host, port }: Pick<Config, "host" | "port">): Error {
+function listenError({ code, message }: NodeJS.ErrnoException, { host, port, meeting }: Place): Error {
+  const start = commandLine(meeting ? "meeting" : "start");
   if (code === "EADDRINUSE") {
     const other = port < 65_535 ? port + 1 : 4000;
     return new PortBusy(
-      `Port ${port} on ${host} is in use by another program. Stop it, or choose another port: PORT=${other} ${commandLine("start")}`,
+      `Port ${port} on ${host} is in use by another program. Stop it, or choose another port: PORT=${other} ${start}`,
     );
   }
   if (code === "EACCES" || code === "EPERM")
-    return new ConfigError(
-      `this user may not use port ${port}. Choose a port from 1024: PORT=4000 ${commandLine("start")}`,
-    );
+    return new ConfigError(`this user may not use port ${port}. Choose a port from 1024: PORT=4000 ${start}`);
   return new ConfigError(
     `HOST=${host} is not an address of this machine (${message}). Use 127.0.0.1, or 0.0.0.0 to accept connections from other machines.`,
   );
 }
 
 /** Returns the text to print if the server cannot start: a sentence for known errors, a stack trace for others. */
-export function explainStartupError(error: unknown): string {
+export function explainStartupError(error: unknown, config?: Config): string {
+  if (config?.meeting && error instanceof DataDirectoryInUse)
+    return `Rotunda cannot start: ${error.message}\nIf that is your meeting and you need a new link, let it run and type: ${commandLineFor(config, "meeting", "--new-link")}`;
   const known = [ConfigError, KeysMissing, WrongKeys, DataDirectoryInUse, EmbeddedUnavailable, DemoRefused, PortBusy];
   if (known.some((kind) => error instanceof kind)) return `Rotunda cannot start: ${(error as Error).message}`;
   const explanation = explainSystemError(error);

@@ -6,6 +6,7 @@ import { type Config, isLoopback, requireDatabaseServer } from "../../config.js"
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
 import { WrongKeys } from "../../platform/auth/key-binding.js";
 import { secrecyProblems } from "../../platform/database/settings-check.js";
+import { DEMO_IN_MEETING } from "../../server/demo-data.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";
@@ -22,7 +23,10 @@ export async function* checkDatabase(config: Config): AsyncFindings {
   requireDatabaseServer(config);
   const url = config.databaseUrl;
   if (url === null) {
-    yield ok(SUBJECT, `It is not set, so the demo uses an embedded database in ${config.dataDir}.`);
+    yield ok(
+      SUBJECT,
+      `It is not set, so the ${config.meeting ? "meeting" : "demo"} uses an embedded database in ${config.dataDir}.`,
+    );
     if (hasEmbeddedDatabase(config)) yield* await checkEmbeddedDatabase(config);
     return;
   }
@@ -45,7 +49,11 @@ export async function* checkDatabase(config: Config): AsyncFindings {
 
 async function checkEmbeddedDatabase(config: Config): Promise<Finding[]> {
   try {
-    return await withDatabaseUrl(config, (url) => withConnection(url, checkSecretariats));
+    const check = async (client: Client): Promise<Finding[]> =>
+      config.meeting && !(await migrationState(client)).isNew && (await hasDemo(client))
+        ? [error("DATA_DIR", `${config.dataDir} ${DEMO_IN_MEETING}`)]
+        : checkSecretariats(client);
+    return await withDatabaseUrl(config, (url) => withConnection(url, check));
   } catch (cause) {
     // This is no error, because the start installs PostgreSQL if it is missing.
     if (cause instanceof EmbeddedUnavailable) return [warning("DATA_DIR", `It was not checked. ${cause.message}`)];
@@ -120,8 +128,7 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
   else if (pending.length > 0)
     yield warning("tables", `The next start changes them (${pending.join(", ")}). Make a backup before.`);
   else yield ok("tables", "They are up to date.");
-  const { rowCount: hasDemo } = await client.query("SELECT FROM conference WHERE is_demo LIMIT 1");
-  if (hasDemo && (config.production || !isLoopback(config.host)))
+  if ((await hasDemo(client)) && (config.production || !isLoopback(config.host)))
     yield error(SUBJECT, "The database contains the demo, whose access codes are public. Use another database.");
   try {
     await requireKeysOfDatabase(config, client);
@@ -129,6 +136,10 @@ async function* checkTables(config: Config, client: Client): AsyncFindings {
     if (cause instanceof WrongKeys) yield error("KEY_DIR", cause.message); // `checkKeys` reports the other causes
   }
   if (pending.length === 0) yield* checkBallotKeys(config, client);
+}
+
+async function hasDemo(client: Client): Promise<boolean> {
+  return (await client.query("SELECT FROM conference WHERE is_demo LIMIT 1")).rowCount === 1;
 }
 
 async function checkSecretariats(client: Client): Promise<Finding[]> {

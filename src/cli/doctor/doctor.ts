@@ -5,6 +5,7 @@ import { checkDatabase } from "./database.js";
 import { type AsyncFindings, error, type Finding, type Findings } from "./finding.js";
 import { checkFonts } from "./fonts.js";
 import { checkKeys } from "./keys.js";
+import { checkMeeting } from "./meeting.js";
 import { checkIdentityProvider, checkMailServer, checkPort, checkRedis } from "./network.js";
 import { checkInstallation, checkSettings } from "./settings.js";
 
@@ -19,6 +20,7 @@ export async function doctor(): Promise<void> {
     REDIS_URL: () => checkRedis(config),
     OIDC_ISSUER: () => checkIdentityProvider(config),
     SMTP_URL: () => checkMailServer(config),
+    MEETING: () => checkMeeting(config),
     PORT: () => checkPort(config),
   };
   const counts = { ok: 0, warning: 0, error: 0 };

@@ -1,4 +1,6 @@
-import { createServer } from "node:http";
+import { createServer, type IncomingMessage } from "node:http";
+import { get } from "node:https";
+import { json } from "node:stream/consumers";
 import { Redis } from "ioredis";
 import { type Config, isLoopback } from "../../config.js";
 import { TokenError } from "../../domain/mail/fetch-access-token.js";
@@ -15,14 +17,14 @@ import { type AsyncFindings, error, type Finding, ok, warning } from "./finding.
 
 const TIMEOUT_MS = 5_000;
 
-export async function* checkPort({ host, port }: Config): AsyncFindings {
+export async function* checkPort({ host, port, meeting }: Config): AsyncFindings {
   const server = createServer();
   try {
-    await listen(server, { host, port });
+    await listen(server, { host, port, meeting });
     server.close();
     yield ok("PORT", `Port ${port} on ${host} is free.`);
   } catch (cause) {
-    const status = cause instanceof PortBusy ? await readiness(host, port) : null;
+    const status = cause instanceof PortBusy ? await readiness(host, port, meeting !== null) : null;
     if (status === null) throw cause;
     yield status === "ok"
       ? ok("PORT", `Rotunda runs on port ${port} and is ready.`)
@@ -31,15 +33,23 @@ export async function* checkPort({ host, port }: Config): AsyncFindings {
 }
 
 /** Returns what /readyz reports; null if another program uses the port. */
-async function readiness(host: string, port: number): Promise<string | null> {
+async function readiness(host: string, port: number, mayUseTls: boolean): Promise<string | null> {
   try {
-    const url = `http://${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
-    const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    const { status } = (await response.json()) as { status: string };
+    const target = `${host.includes(":") ? `[${host}]` : host}:${port}/readyz`;
+    const { status } = (await fetch(`http://${target}`, { signal: AbortSignal.timeout(TIMEOUT_MS) }).then(
+      (response) => response.json(),
+      (cause: Error) => (mayUseTls ? readOverTls(`https://${target}`) : Promise.reject(cause)),
+    )) as { status: string };
     return ["ok", "disk full", "unavailable"].includes(status) ? status : null;
   } catch {
     return null;
   }
+}
+
+/** Accepts any certificate: the request stays on this machine, has no secret, and does not use the certificate's name. */
+async function readOverTls(url: string): Promise<unknown> {
+  const options = { rejectUnauthorized: false, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) };
+  return json(await new Promise<IncomingMessage>((resolve, reject) => get(url, options, resolve).on("error", reject)));
 }
 
 export async function* checkRedis({ redisUrl, transport }: Config): AsyncFindings {

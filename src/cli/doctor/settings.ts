@@ -39,7 +39,7 @@ export function* checkSettings(config: Config, environment: NodeJS.ProcessEnv): 
   }
   for (const origin of config.allowedOrigins.filter((one) => !URL.canParse(one) || new URL(one).origin !== one))
     yield error("ALLOWED_ORIGINS", `${origin} matches no page. Write it like https://example.org, without a path.`);
-  if (!config.production && !isLoopback(config.host))
+  if (!config.production && !config.meeting && !isLoopback(config.host))
     yield warning(
       "NODE_ENV",
       "Other machines can reach this server, but it is not in production. Set NODE_ENV=production.",

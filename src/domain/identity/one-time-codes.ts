@@ -19,6 +19,7 @@ export async function issueOneTimeCode(
   keys: Keys,
   linkId: string,
   subject: string | null,
+  validMinutes: number = VALID_MINUTES,
 ): Promise<string> {
   const code = `${PREFIX}${randomBytes(32).toString("base64url")}`;
   await tx.query(
@@ -27,10 +28,20 @@ export async function issueOneTimeCode(
   );
   await tx.query(
     `INSERT INTO one_time_code (code_hash, link_id, subject, expires_at)
-     VALUES ($1, $2, $3, now() + make_interval(mins => ${VALID_MINUTES}))`,
-    [hashOf(keys, code), linkId, subject],
+     VALUES ($1, $2, $3, now() + make_interval(mins => $4))`,
+    [hashOf(keys, code), linkId, subject, validMinutes],
   );
   return code;
+}
+
+/** Deletes the unused one-time codes of an identity link or access code. */
+export async function withdrawOneTimeCodes(tx: EntityManager, linkId: string): Promise<void> {
+  // A sign-in locks its code and then waits for the account, which the caller may have locked.
+  await tx.query(
+    `DELETE FROM one_time_code WHERE code_hash IN (
+       SELECT code_hash FROM one_time_code WHERE link_id = $1 FOR UPDATE SKIP LOCKED)`,
+    [linkId],
+  );
 }
 
 /**

@@ -1,0 +1,32 @@
+import type { Config } from "../../config.js";
+import { locateBinaries } from "../../embedded-postgres/binaries.js";
+import { unencryptedWarning } from "../../server/meeting/hints.js";
+import { MeetingNetwork } from "../../server/meeting/network.js";
+import { messageOf } from "../command.js";
+import { findPrograms } from "../postgresql-programs.js";
+import { type AsyncFindings, type Finding, ok, warning } from "./finding.js";
+
+/** Checks what only a meeting from one laptop needs. Throws if its certificate cannot be used. */
+export async function* checkMeeting(config: Config): AsyncFindings {
+  if (!config.meeting) return;
+  yield await checkBackupPrograms();
+  const network = new MeetingNetwork(config);
+  const { origin, isDoubtful, advice } = network.reach();
+  const reach = [origin ? `Phones get the address ${origin}.` : "There is no address for phones.", ...advice];
+  yield (isDoubtful ? warning : ok)("address", reach.join(" "));
+  if (config.isUnencrypted) yield warning("TLS", unencryptedWarning(config).join(" "));
+  else if (network.certificate)
+    yield ok("TLS", `The certificate is valid until ${network.certificate.expiresAt.toISOString()}.`);
+  else if (config.trustProxy) yield ok("TLS", "The server leaves it to the proxy of PUBLIC_URL.");
+  else yield warning("TRUST_PROXY", "It is off. Set it to on; otherwise everybody shares the limits of the proxy.");
+}
+
+/** The embedded PostgreSQL from npm comes without them. */
+async function checkBackupPrograms(): Promise<Finding> {
+  try {
+    const [folder] = findPrograms(parseInt((await locateBinaries()).version));
+    return ok("backup", `The programs for backups are in ${folder}.`);
+  } catch (cause) {
+    return warning("backup", messageOf(cause).split("\n")[0]!);
+  }
+}

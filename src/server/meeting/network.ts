@@ -1,0 +1,88 @@
+import { isIP, isIPv6 } from "node:net";
+import { networkInterfaces } from "node:os";
+import { type Config, isLoopback } from "../../config.js";
+import { type Certificate, readCertificate } from "./certificate.js";
+import { chooseAddress, type Interfaces, type LocalAddress } from "./choose-address.js";
+
+/** Where phones reach a meeting, as sentences for the facilitator. */
+export interface Reach {
+  readonly origin: string | null;
+  /** True if phones probably cannot connect. */
+  readonly isDoubtful: boolean;
+  readonly advice: readonly string[];
+}
+
+const ALL_INTERFACES = ["0.0.0.0", "::"];
+
+/** The addresses of a meeting. Each call looks at the interfaces again, because a laptop can change its Wi-Fi. */
+export class MeetingNetwork {
+  readonly certificate: Certificate | null;
+  /** With PORT=0, set it as soon as the server listens. */
+  port: number;
+
+  /** Throws `ConfigError` if the certificate cannot be used. */
+  constructor(
+    private readonly config: Config,
+    private readonly interfaces: () => Interfaces = networkInterfaces,
+  ) {
+    this.certificate = readCertificate(config);
+    this.port = config.port;
+  }
+
+  /** Returns the origin for phones; null if they cannot reach this machine. */
+  publicOrigin(): string | null {
+    return this.reach().origin;
+  }
+
+  /** Returns the origin for the laptop's own browser. Requests to it are encrypted, or never leave the laptop. */
+  ownOrigin(): string {
+    const { host, publicOrigin, isUnencrypted } = this.config;
+    if (!isUnencrypted) return publicOrigin ?? this.originOf(this.certificate!.hostName);
+    return this.originOf(ALL_INTERFACES.includes(host) ? "127.0.0.1" : host);
+  }
+
+  reach(): Reach {
+    const { host, publicOrigin, meeting } = this.config;
+    if (publicOrigin) return named(publicOrigin, "PUBLIC_URL");
+    const { chosen, others } = chooseAddress(this.interfaces());
+    const all = chosen ? [chosen, ...others] : others;
+    const name = meeting?.address ?? this.certificate?.hostName;
+    if (name) {
+      const reach = named(this.originOf(name), meeting?.address ? "--address" : "the certificate");
+      if (isLoopback(host)) return { ...reach, isDoubtful: true, advice: [onlyLoopback(host)] };
+      if (!isIP(name) || isLoopback(name) || all.some(({ address }) => address === name)) return reach;
+      return { ...reach, isDoubtful: true, advice: ["This is not an address of this laptop.", ...listOf("It", all)] };
+    }
+    if (isLoopback(host)) return { origin: null, isDoubtful: true, advice: [onlyLoopback(host)] };
+    if (!ALL_INTERFACES.includes(host)) return named(this.originOf(host), "HOST");
+    const otherwise = [
+      `If that is wrong, start again with --address and the right address or host name.`,
+      ...listOf("This laptop also", others),
+    ];
+    if (!chosen) return { origin: null, isDoubtful: true, advice: [NO_NETWORK, ...otherwise] };
+    const advice = [`This is the address of ${chosen.name}. Phones must be in the same network.`, ...otherwise];
+    return { origin: this.originOf(chosen.address), isDoubtful: false, advice };
+  }
+
+  private originOf(host: string): string {
+    return new URL(`${this.certificate ? "https" : "http"}://${isIPv6(host) ? `[${host}]` : host}:${this.port}`).origin;
+  }
+}
+
+const NO_NETWORK =
+  "This laptop seems to be in no network. Connect it to the Wi-Fi of the room; the meeting notices it.";
+
+function onlyLoopback(host: string): string {
+  return `Only this laptop can connect, because HOST is ${host}. For phones, start again without HOST.`;
+}
+
+function named(origin: string, source: string): Reach {
+  const isDoubtful = isLoopback(new URL(origin).hostname.replaceAll(/[[\]]/g, ""));
+  const advice = isDoubtful ? "Phones cannot reach it." : "It must lead to this laptop in the network of the phones.";
+  return { origin, isDoubtful, advice: [`This address comes from ${source}. ${advice}`] };
+}
+
+function listOf(subject: string, addresses: readonly LocalAddress[]): string[] {
+  const list = addresses.map(({ address, name }) => `${address} (${name})`).join(", ");
+  return list === "" ? [] : [`${subject} has ${list}.`];
+}
