@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 
 /** What a width may hide although it has controls, and how people reach these then. */
 const REACHABLE = [
-  ".facilitator > :is(.agenda, .facilitator-main, .side), .side > :is(.speakers, .delegations)", // by the tabs
+  ".facilitator > :is(.agenda, .facilitator-main, .side), .side > :is(.speakers, .delegations, .joining-panel)", // by the tabs
   ".board > :is(.board-main, .board-side), .board .to-panel", // by the tabs
   ".facilitator > .tabs > button", // its part is always shown
   ".asked .to-text", // the text is beside it

@@ -1,8 +1,23 @@
+import type { Page } from "playwright-core";
+
+/** Returns the text of the first QR code on a page, read from its SVG path. */
+export async function qrOn(page: Page): Promise<string> {
+  const { d, box } = (await page
+    .locator("svg.qr")
+    .first()
+    .evaluate(
+      `((svg) => ({ d: svg.querySelector("path").getAttribute("d"), box: svg.getAttribute("viewBox") }))(document.querySelector("svg.qr"))`,
+    )) as { d: string; box: string };
+  const size = Number(box.split(" ")[2]) - 8;
+  const dark = new Set([...d.matchAll(/M(\d+) (\d+)h/g)].map(([, x, y]) => `${x},${y}`));
+  return readQr((x, y) => dark.has(`${x},${y}`), size);
+}
+
 /**
  * Reads a QR code from its modules (ISO/IEC 18004, versions 1 to 10) without error correction, so a code must be drawn
  * without errors. It shares no code with the generator.
  */
-export function readQr(isDark: (x: number, y: number) => boolean, size: number): string {
+function readQr(isDark: (x: number, y: number) => boolean, size: number): string {
   const version = (size - 17) / 4;
   const { level, mask } = formatOf(isDark);
   const isFunction = functionModules(version, size);

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page, Route } from "playwright-core";
 import { FILE } from "../../releases/conference.mjs";
 import { packageRoot } from "../../src/platform/package-root.js";
-import { readQr } from "./qr-reader.js";
+import { qrOn } from "./qr-reader.js";
 import {
   describeInBrowser,
   eventually,
@@ -17,19 +17,6 @@ import {
 } from "./environment.js";
 
 const file = (name: string, text: string | Buffer) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
-
-/** Returns the text of the first QR code on a page, read from its SVG path. */
-async function qrOn(page: Page): Promise<string> {
-  const { d, box } = (await page
-    .locator("svg.qr")
-    .first()
-    .evaluate(
-      `((svg) => ({ d: svg.querySelector("path").getAttribute("d"), box: svg.getAttribute("viewBox") }))(document.querySelector("svg.qr"))`,
-    )) as { d: string; box: string };
-  const size = Number(box.split(" ")[2]) - 8;
-  const dark = new Set([...d.matchAll(/M(\d+) (\d+)h/g)].map(([, x, y]) => `${x},${y}`));
-  return readQr((x, y) => dark.has(`${x},${y}`), size);
-}
 
 describeInBrowser("the secretariat page: lists, badges and conference files", () => {
   let environment: TestEnvironment;

@@ -2,7 +2,6 @@ import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from "react
 import { Redirect, Router, useLocation } from "wouter";
 import { JOINED_KEY, type Session } from "./api/session.js";
 import { languageOfPath, pathIn } from "./parts/routes.js";
-import { NewCodes } from "./pages/sign-in/new-codes.js";
 import { SignIn } from "./pages/sign-in/sign-in.js";
 import { isDemo, useVisit } from "./parts/demo-visit.js";
 import { DownloadNotice } from "./parts/download-notice.js";
@@ -20,6 +19,7 @@ const SignedIn = lazy(loadSignedIn);
 const StartPage = lazy(() => withMessages("demo", import("./pages/demo/start-page.js")));
 const Invitation = lazy(() => withMessages("mail", import("./pages/sign-in/invitation.js")));
 const Join = lazy(() => withMessages("join", withMessages("refusals", import("./pages/join/join.js"))));
+const NewCodes = lazy(() => withMessages("identity", import("./pages/sign-in/new-codes.js")));
 const DemoMenu = lazy(() => withMessages("demo", import("./pages/demo/demo-menu.js")));
 
 interface AppProps {
@@ -89,7 +89,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
     );
   if (!isSignedIn) return <SignIn {...form} />;
   // Nobody reads a notice on a hall screen, and each screen has a code of its own.
-  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit) return <NewCodes session={session} />;
+  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit) return (<Suspense fallback={<LoadingPage />}><NewCodes session={session} /></Suspense>);
   const menu = visit && (
     <Suspense fallback={null}>
       <DemoMenu session={session} />

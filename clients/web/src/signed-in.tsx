@@ -12,7 +12,7 @@ import { LazyMissingPage } from "./features/frame/lazy-missing-page.js";
 import { LoadingPage } from "./parts/page-loading.js";
 import { withMessages } from "./messages/messages.js";
 
-const Lobby = lazy(async () => ({ default: (await import("./pages/lobby/lobby.js")).Lobby }));
+const Lobby = lazy(async () => ({ default: (await withMessages("lobby", import("./pages/lobby/lobby.js"))).Lobby }));
 const RoundTablePage = lazy(() => import("./pages/round-table-page.js"));
 const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));

@@ -18,6 +18,7 @@ import type join from "../../messages/join/en.json";
 import type joining from "../../messages/joining/en.json";
 import type start from "../../messages/start/en.json";
 import type takingPart from "../../messages/takingPart/en.json";
+import type lobby from "../../messages/lobby/en.json";
 import type mail from "../../messages/mail/en.json";
 import type notices from "../../messages/notices/en.json";
 import type planning from "../../messages/planning/en.json";
@@ -56,6 +57,7 @@ export type Part =
   | "joining"
   | "start"
   | "takingPart"
+  | "lobby"
   | "mail"
   | "search"
   | "secretariat"
@@ -94,6 +96,7 @@ export type Key = keyof (typeof shell &
   typeof joining &
   typeof start &
   typeof takingPart &
+  typeof lobby &
   typeof mail &
   typeof search &
   typeof secretariat &

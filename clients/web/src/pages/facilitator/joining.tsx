@@ -22,7 +22,7 @@ export default function JoiningPart({ place, joining }: JoiningProps & { readonl
   if (place === "step") return <AdmitButton joining={joining} />;
   if (place === "header") return <Latecomers joining={joining} />;
   return (
-    <CodePanel joining={joining} showsQr={false}>
+    <CodePanel joining={joining} showsQr={joining.requests.length > 0}>
       <HallButton />
     </CodePanel>
   );

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useId, useState } from "react";
+import { type FormEvent, type ReactNode, useId, useRef, useState } from "react";
 import { Link } from "wouter";
 import { JoinAsk, JoinInvitation } from "../../api/generated/join.js";
 import type { JoinInvitationQuery } from "../../api/generated/types.js";
@@ -60,6 +60,8 @@ export function AskForm(props: AskFormProps) {
 function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFormProps & { invitation: Invitation }) {
   const { ask, isBusy, problem } = useAsking(invitation.longCode, earlier, onAsked);
   const id = useId();
+  const name = useRef<HTMLInputElement>(null);
+  const isPointing = useRef(true);
   const { compare } = new Intl.Collator(tag());
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -78,14 +80,20 @@ function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFo
           id={`${id}-country`}
           required
           value={typed.countryCode}
-          onChange={({ target }) => onType({ ...typed, countryCode: target.value })}
+          onPointerDown={() => (isPointing.current = true)}
+          onKeyDown={() => (isPointing.current = false)}
+          onChange={({ target }) => {
+            onType({ ...typed, countryCode: target.value });
+            // This saves a touch. With the keyboard, each arrow key is a change, so the focus must stay.
+            if (isPointing.current && typed.name === "") name.current?.focus();
+          }}
         >
           <option value="">{t("join.choose")}</option>
           {invitation.countries
             .toSorted((one, other) => compare(one.name, other.name))
-            .map(({ code, name }) => (
-              <option key={code} value={code}>
-                {name}
+            .map((country) => (
+              <option key={country.code} value={country.code}>
+                {country.name}
               </option>
             ))}
         </select>
@@ -94,6 +102,7 @@ function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFo
         <label htmlFor={`${id}-name`}>{t("join.name")}</label>
         <LimitedInput
           id={`${id}-name`}
+          fieldRef={name}
           limit={200}
           required
           dir="auto"

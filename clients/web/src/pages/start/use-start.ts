@@ -5,7 +5,7 @@ import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/generated/types.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { list } from "../../messages/formats.js";
-import { locale, t } from "../../messages/messages.js";
+import { LOCALES, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { causeOf, codeOf } from "../../parts/failure.js";
@@ -24,7 +24,7 @@ export function useStart() {
   const [title, agenda, countries] = [useDraft("start title"), useDraft("start agenda"), useDraft("start countries")];
   const stored = useDraft("start choices");
   const choices: Choices = {
-    workingLanguages: [locale()],
+    workingLanguages: LOCALES,
     hasList: false,
     decisionMethod: "CONSENSUS",
     ...(JSON.parse(stored.text || "{}") as Partial<Choices>),

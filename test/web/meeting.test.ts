@@ -1,0 +1,152 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { endMeetings, type Meeting, startMeeting } from "../support/meeting.js";
+import { step } from "../support/step.js";
+import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
+import { describeInBrowser, expectAccessible, expectCount, expectText, launchBrowser } from "./environment.js";
+import { qrOn } from "./qr-reader.js";
+const shot = (page: Page, name: string) => page.screenshot({ path: `/tmp/shots/${name}.png` }); // SHOT
+
+const COUNTRIES = ["AO", "BJ", "BW", "CM", "CI", "GH", "KE", "MW", "ML", "NG", "SN", "ZM"];
+const TITLE = "Round table on stolen vehicles";
+
+/** One device. It counts clicks and touches itself, so the test cannot leave one out. */
+interface Device {
+  readonly context: BrowserContext;
+  readonly page: Page;
+  touchCount: number;
+}
+
+describeInBrowser("a round table from one laptop, over plain HTTP", () => {
+  const errors: string[] = [];
+  let meeting: Meeting;
+  let browser: Browser;
+  beforeAll(async () => {
+    [meeting, browser] = await Promise.all([
+      startMeeting(),
+      launchBrowser(["--host-resolver-rules=MAP laptop.test 127.0.0.1"]),
+    ]);
+  }, 180_000);
+  afterAll(async () => {
+    await browser?.close();
+    await endMeetings();
+  });
+
+  async function open(url: string, options: Parameters<Browser["newContext"]>[0]): Promise<Device> {
+    const context = await browser.newContext(options);
+    context.setDefaultTimeout(60_000);
+    context.on("weberror", (event) => errors.push(event.error().stack ?? event.error().message));
+    const device = { context, page: await context.newPage(), touchCount: 0 };
+    await context.exposeFunction("countTouch", () => void (device.touchCount += 1));
+    await context.addInitScript(`addEventListener("pointerdown", () => countTouch(), true)`);
+    await device.page.goto(url);
+    return device;
+  }
+
+  /** Picking from a list is two touches on a phone, which the browser's own menu takes. */
+  async function askToJoin(link: string, country: string): Promise<Device> {
+    const phone = await open(link, { viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true });
+    await phone.page.getByLabel("Your country").selectOption(country);
+    phone.touchCount += 2;
+    await expectFocusInName(phone.page);
+    await phone.page.keyboard.type(`Delegate of ${country}`);
+    if (country === "SN") await shot(phone.page, "3-phone"); // SHOT
+    await phone.page.getByRole("button", { name: "Ask to join" }).tap();
+    await phone.page.getByRole("heading", { name: "Waiting to be admitted" }).waitFor();
+    if (country === "SN") await shot(phone.page, "3-waiting"); // SHOT
+    return phone;
+  }
+
+  const expectFocusInName = (page: Page): Promise<void> => page.locator("input[autocomplete=name]:focus").waitFor();
+
+  it("leads from the printed link to a vote of twelve phones, and to its conclusions", async () => {
+    const laptop = await open(meeting.link, { viewport: { width: 1366, height: 768 } });
+    const chair = laptop.page;
+    const press = (name: string | RegExp, within = chair.locator("body")) =>
+      within.getByRole("button", { name, exact: true }).click();
+    const phones: Device[] = [];
+    let hall: Page;
+
+    await step("the chair fills in one form", async () => {
+      await chair.getByLabel("Title").fill(TITLE);
+      await chair.keyboard.press("Tab");
+      await chair.keyboard.type("1. Checks at ports\n2. Returning a vehicle");
+      await chair.getByText("By simple majority").click();
+      await expectAccessible(chair, "the form");
+      await shot(chair, "1-start"); // SHOT
+      await press("Start the round table");
+      await chair.getByRole("heading", { name: "Scan to join" }).waitFor();
+      await chair.locator("svg.qr").waitFor(); await shot(chair, "4-empty"); // SHOT
+    });
+
+    await step("the hall shows a QR code with the address for phones", async () => {
+      [hall] = await Promise.all([laptop.context.waitForEvent("page"), press("Hall screen")]);
+      await hall.locator(".hall-join svg.qr").waitFor();
+      expect(await qrOn(hall)).toMatch(new RegExp(`^${meeting.origin}/join/[A-Z]{6}-[A-Z]{10}$`));
+      expect(await qrOn(chair)).toBe(await qrOn(hall));
+    });
+
+    await step("twelve phones ask, with three touches each", async () => {
+      const link = await qrOn(hall);
+      for (const country of COUNTRIES) phones.push(await askToJoin(link, country));
+      expect(await phones[0]!.page.evaluate("isSecureContext")).toBe(false);
+      await chair.getByRole("heading", { name: "12 people are waiting" }).waitFor();
+      const number = await phones[10]!.page.locator(".join-number").innerText();
+      await expectText(chair.getByRole("listitem").filter({ hasText: "Senegal" }), number);
+      await expectAccessible(chair, "the people who wait");
+      await shot(chair, "4-chair"); // SHOT
+    });
+
+    await step("one click admits them", async () => {
+      await press("Admit 12");
+      for (const { page } of phones) await page.waitForURL(/\/table\//);
+      expect(phones.map(({ touchCount }) => touchCount)).toEqual(COUNTRIES.map(() => 3));
+      await expectText(hall.locator(".hall-present"), /12 delegations are present[^]*Angola[^]*Zambia/);
+      expect(await hall.locator("body").innerText()).not.toContain("Delegate of");
+      await expectAccessible(hall, "the hall");
+      await shot(hall, "2-hall"); await shot(chair, "4-admitted"); await shot(phones[0]!.page, "3-in"); // SHOT
+    });
+
+    await step("the chair writes a text and opens the vote", async () => {
+      await press("Open the sitting");
+      await chair.getByRole("button", { name: "Write one yourself …" }).waitFor(); await shot(chair, "5-open"); // SHOT
+      await press("Write one yourself …");
+      await press("Begin the draft");
+      await chair.getByRole("textbox", { name: "Text", exact: true }).fill("Urges members to check every vehicle at their ports.");
+      await press("Show the text to the room");
+      await press("Show the text to the room", chair.getByRole("dialog"));
+      await chair.waitForTimeout(2000); await shot(chair, "5-text"); // SHOT
+      await press("Vote on the text");
+      await press("Open the vote");
+    });
+
+    await step("all phones vote, one after its tab was closed", async () => {
+      const last = phones.at(-1)!;
+      await last.page.close();
+      const pages = [...phones.slice(0, -1).map(({ page }) => page), await last.context.newPage()];
+      await pages.at(-1)!.goto(chair.url().replace(new URL(chair.url()).origin, meeting.origin));
+      for (const [index, page] of pages.entries()) {
+        await choose(page, index < 9 ? "FOR" : "AGAINST");
+        await send(page);
+        await waitForRecordedVote(page, index < 9 ? "FOR" : "AGAINST");
+      }
+      await expectText(hall.locator(".hall-taking-part"), /laptop\.test:\d+\/join.* and type .?[A-Z]{3} [A-Z]{3}/);
+      await shot(hall, "2-vote"); // SHOT
+      expect(laptop.touchCount).toBeLessThanOrEqual(12);
+      console.info(`The chair has clicked ${laptop.touchCount} times.`);
+    });
+
+    await step("the adopted text can be downloaded as the conclusions", async () => {
+      await press(/^Close the vote/);
+      await press("Announce the result");
+      await expectText(hall.locator("main"), /Adopted/i);
+      await chair.getByText("Other steps").click();
+      await press("Download conclusions and records");
+      const [download] = await Promise.all([chair.waitForEvent("download"), press(/Conclusions.*CSV/)]);
+      expect(readFileSync(await download.path(), "utf8")).toContain("Urges members to check every vehicle");
+      await expectCount(chair.locator("main [role=alert]"), 0);
+    });
+    expect(errors).toEqual([]);
+  }, 420_000);
+});
