@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
 import { type MailSettings, readSender, readSmtpUrl } from "./domain/mail/mail-settings.rules.js";
@@ -14,6 +13,7 @@ import {
 } from "./meeting-variables.js";
 import type { ProviderSettings } from "./platform/auth/identity-provider.js";
 import { packageFile } from "./platform/package-root.js";
+import { readSecretFiles } from "./secret-variables.js";
 import { QUOTAS } from "./domain/quotas.rules.js";
 
 const flag = z.enum(["on", "off"], { error: "must be on or off" });
@@ -111,16 +111,6 @@ export const Environment = z.object({
 type Variables = z.infer<typeof Environment>;
 
 export const VARIABLE_NAMES = Object.keys(Environment.shape);
-/** Each of these can also be read from the file that NAME_FILE names. */
-export const SECRET_NAMES = [
-  "DATABASE_URL",
-  "REDIS_URL",
-  "METRICS_TOKEN",
-  "OIDC_CLIENT_SECRET",
-  "SMTP_URL",
-  "SMTP_OAUTH_CLIENT_SECRET",
-  "SMTP_OAUTH_REFRESH_TOKEN",
-] as const;
 
 /** The folder of the embedded database in DATA_DIR. */
 export const DATABASE_DIRECTORY = "postgres";
@@ -221,7 +211,7 @@ export function checkConfig(environment: NodeJS.ProcessEnv): { config: Config; p
   // A shell keeps the carriage returns of a file of settings that was written on Windows.
   const entries = Object.entries(environment).map(([name, value]) => [name, value?.replace(/\r$/, "")] as const);
   const given = Object.fromEntries(entries.filter(([, value]) => value !== ""));
-  const problems = readSecretFiles(given);
+  const problems: ConfigProblem[] = readSecretFiles(given);
   const formerNames = readFormerVariables(given);
   for (const { path, message } of Environment.safeParse(given).error?.issues ?? []) {
     const variable = String(path[0]);
@@ -239,27 +229,6 @@ function readFormerVariables(given: NodeJS.ProcessEnv): Map<string, string> {
   const used = Object.entries(FORMER_VARIABLES).filter(([former, current]) => former in given && !(current in given));
   for (const [former, current] of used) given[current] = given[former];
   return new Map(used.map(([former, current]) => [current, former]));
-}
-
-/** Adds the contents of the files to `given`. The problems never quote a file, because it contains a secret. */
-function readSecretFiles(given: NodeJS.ProcessEnv): ConfigProblem[] {
-  return SECRET_NAMES.flatMap((name) => {
-    const variable = `${name}_FILE`;
-    const path = given[variable];
-    if (path === undefined) return [];
-    if (given[name] !== undefined) return [{ variable, message: `cannot be set together with ${name}` }];
-    try {
-      const secret = readFileSync(path, "utf8").trim();
-      if (secret === "") return [{ variable, message: "names an empty file" }];
-      given[name] = secret;
-      return [];
-    } catch (error) {
-      // Not even the path is shown: it may be the secret itself, set in the wrong variable.
-      const { code } = error as NodeJS.ErrnoException;
-      const reason = code === "ENOENT" ? "does not exist" : `this user cannot read (${code})`;
-      return [{ variable, message: `names a file that ${reason}` }];
-    }
-  });
 }
 
 const SINGLE_SIGN_ON = ["OIDC_ISSUER", "OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_REDIRECT_URI"] as const;

@@ -85,13 +85,7 @@ export async function openInfrastructure(config: Config, options: Infrastructure
       keyStore,
       keyBinding,
       identityProvider: config.identityProvider && new IdentityProvider(config.identityProvider, keys),
-      isDurable: config.isDurable,
-      commentRate: config.commentRate,
-      textQuota: config.textQuota,
-      webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
-      mailSettings: config.mail,
-      publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
-      isUnencrypted: config.isUnencrypted,
+      ...settingsOf(config, options),
       transport,
       journal,
       transactions: new Transactions(database, transport, requireAllowedAfterTrail),
@@ -109,6 +103,21 @@ export async function openInfrastructure(config: Config, options: Infrastructure
     await embedded?.stop();
     throw error;
   }
+}
+
+type Setting =
+  "isDurable" | "commentRate" | "textQuota" | "webhookDestinations" | "mailSettings" | "publicOrigin" | "isUnencrypted";
+
+function settingsOf(config: Config, options: InfrastructureOptions): Pick<Resources, Setting> {
+  return {
+    isDurable: config.isDurable,
+    commentRate: config.commentRate,
+    textQuota: config.textQuota,
+    webhookDestinations: config.webhooks ? new Destinations(config.webhookAllowedNetworks) : null,
+    mailSettings: config.mail,
+    publicOrigin: options.publicOrigin ?? (() => config.publicOrigin),
+    isUnencrypted: config.isUnencrypted,
+  };
 }
 
 function identityServices(database: Database, keys: Keys): Pick<Infrastructure, "signIns" | "apiTokens" | "codes"> {

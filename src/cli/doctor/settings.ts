@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { diffChars } from "diff";
-import { type Config, isLoopback, SECRET_NAMES, VARIABLE_NAMES } from "../../config.js";
+import { type Config, isLoopback, VARIABLE_NAMES } from "../../config.js";
 import { PDF_FONTS, PDF_MISSING } from "../../domain/documents/available-files.js";
 import { isClone, packageFile, packageRoot } from "../../platform/package-root.js";
 import { isPrivateFile } from "../../platform/sealing/durable-files.js";
 import { quote } from "../../platform/shell.js";
+import { SECRET_NAMES } from "../../secret-variables.js";
 import { error, type Findings, warning } from "./finding.js";
 import { checkNodeVersion } from "./node-version.js";
 
