@@ -13,6 +13,7 @@ import type { IssuedCode } from "../domain/identity/access-code.service.js";
 import type { EventClass } from "../event-log/declared-event.js";
 import type { Transaction } from "../event-log/transactions.js";
 import type { Infrastructure } from "../server/infrastructure.js";
+import { commandLineFor } from "../server/meeting/hints.js";
 import { commandLine, packageVersion } from "../platform/package-root.js";
 import { participantsOf } from "../domain/conference-import/participant-list.js";
 import { KEY_FILES, loadKeys, makeKeys } from "../platform/auth/keys.js";
@@ -158,7 +159,8 @@ export async function keepEvents({ conference, days }: { conference: string | nu
 export async function closeTrail({ conference: name }: { conference: string }): Promise<void> {
   const { Sequencer } = await import("../audit-trail/sequencer.js");
   const { trailTerms } = await import("../server/trail-terms.js");
-  const closed = await withInfrastructure(readConfig(process.env), async ({ database, keys }) => {
+  const config = readConfig(process.env);
+  const closed = await withInfrastructure(config, async ({ database, keys }) => {
     const id = await conferenceNamed(database, name);
     return new Sequencer(database, trailTerms(keys, packageVersion())).close(id, null, (tx) =>
       requireNoOpenBallot(tx, id),
@@ -166,7 +168,7 @@ export async function closeTrail({ conference: name }: { conference: string }): 
   });
   if (!closed) throw new CommandRefused(`The audit trail of conference ${name} was closed before.`);
   say(
-    `The audit trail of conference ${name} is closed. Print its last signed head and keep it: ${commandLine("audit", `head ${name}`)}`,
+    `The audit trail of conference ${name} is closed. Print its last signed head and keep it: ${commandLineFor(config, "audit", `head ${name}`)}`,
   );
 }
 

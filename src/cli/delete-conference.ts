@@ -1,10 +1,11 @@
 /** `rotunda admin delete-conference`: a dry run, or with its code the deletion of everything that belongs to a conference. */
 import type { EntityManager } from "typeorm";
 import { lockTrail } from "../audit-trail/store.js";
-import { readConfig } from "../config.js";
+import { type Config, readConfig } from "../config.js";
 import { type ConferenceRows, conferenceRows } from "../domain/personal-data/conference-rows.js";
 import { FOREIGN_KEY_VIOLATION, sqlState } from "../platform/database/errors.js";
-import { commandLine, packageVersion } from "../platform/package-root.js";
+import { packageVersion } from "../platform/package-root.js";
+import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, say, tableOf, withConnection, withDatabaseUrl, withInfrastructure } from "./command.js";
 import { readDatabase } from "./read-database.js";
 
@@ -21,7 +22,7 @@ interface Deletable {
 export async function deleteConference(options: { conference: string; confirm?: string }): Promise<void> {
   const { conference: name, confirm } = options;
   const config = readConfig(process.env);
-  if (confirm === undefined) return readDatabase(config, (tx) => dryRun(tx, name));
+  if (confirm === undefined) return readDatabase(config, (tx) => dryRun(config, tx, name));
   const { id } = await readDatabase(config, (tx) => requireDeletable(tx, name, confirm));
   const { Sequencer } = await import("../audit-trail/sequencer.js");
   const { trailTerms } = await import("../server/trail-terms.js");
@@ -42,7 +43,7 @@ export async function deleteConference(options: { conference: string; confirm?: 
   say("Backups still contain the conference.");
 }
 
-async function dryRun(tx: Connection, name: string): Promise<void> {
+async function dryRun(config: Config, tx: Connection, name: string): Promise<void> {
   const { id, title, state, code } = await requireDeletable(tx, name);
   const counts: string[][] = [];
   for (const { table, condition } of await conferenceRows(tx)) {
@@ -53,7 +54,7 @@ async function dryRun(tx: Connection, name: string): Promise<void> {
     `${name}, ${title}, is ${state}. Deleting it removes these rows for good:\n\n${tableOf(["TABLE", "ROWS"], counts)}`,
   );
   say("Later editions lose their links to its conclusions, and the follow-up of these conclusions.");
-  const command = commandLine("admin", `delete-conference --conference ${name} --confirm ${code}`);
+  const command = commandLineFor(config, "admin", `delete-conference --conference ${name} --confirm ${code}`);
   say(`Nothing was deleted. To delete the conference, run:\n${command}`);
 }
 

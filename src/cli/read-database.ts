@@ -1,7 +1,7 @@
 import type { EntityManager } from "typeorm";
 import type { Config } from "../config.js";
 import { sqlState } from "../platform/database/errors.js";
-import { commandLine } from "../platform/package-root.js";
+import { commandLineFor } from "../server/meeting/hints.js";
 import { CommandRefused, describeDatabase, withConnection, withDatabaseUrl } from "./command.js";
 import { migrationState } from "./migration-state.js";
 
@@ -24,7 +24,7 @@ export function readDatabase<T>(config: Config, work: (tx: Pick<EntityManager, "
       } catch (error) {
         if (pending.length === 0 || !MISSING_TABLE_OR_COLUMN.test(sqlState(error) ?? "")) throw error;
         throw new CommandRefused(
-          `The tables are those of an earlier version, and this command changes nothing. Make a backup, then start the server or run \`${commandLine("admin", "migrate")}\`.`,
+          `The tables are those of an earlier version, and this command changes nothing. Make a backup, then start the server or run \`${commandLineFor(config, "admin", "migrate")}\`.`,
         );
       }
     }),

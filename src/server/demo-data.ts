@@ -3,13 +3,11 @@ import { hasDemo, isEmpty, loadDemo } from "../domain/rehearsal/demo/demo-data.j
 import { ConferenceExists, ConferenceLoader } from "../domain/conference-import/conference-loader.service.js";
 import type { Infrastructure } from "./infrastructure.js";
 import { isMeetingDatabase } from "./meeting/administrator.js";
+import { DEMO_IN_MEETING } from "./meeting/hints.js";
 import { packageRoot } from "../platform/package-root.js";
 
 /** The demo data must not be served with this configuration. The message says what to do. */
 export class DemoRefused extends Error {}
-
-export const DEMO_IN_MEETING =
-  "contains the demo conferences with their public access codes. A meeting needs a folder of its own: set another DATA_DIR.";
 
 /**
  * Loads the demo conferences into an empty database if the configuration asks for them: by default into the embedded

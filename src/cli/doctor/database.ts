@@ -6,7 +6,7 @@ import { type Config, isLoopback, requireDatabaseServer } from "../../config.js"
 import { EmbeddedUnavailable } from "../../embedded-postgres/errors.js";
 import { WrongKeys } from "../../platform/auth/key-binding.js";
 import { secrecyProblems } from "../../platform/database/settings-check.js";
-import { DEMO_IN_MEETING } from "../../server/demo-data.js";
+import { DEMO_IN_MEETING } from "../../server/meeting/hints.js";
 import { secretariatNotices } from "../../server/secretariat-notices.js";
 import { CommandRefused, describeDatabase, hasEmbeddedDatabase, withConnection, withDatabaseUrl } from "../command.js";
 import { migrationState } from "../migration-state.js";

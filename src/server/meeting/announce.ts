@@ -18,17 +18,17 @@ export async function announceMeeting(config: Config, resources: Resources, netw
   const originFile = join(config.dataDir, ORIGIN_FILE);
   writeFileSync(originFile, network.ownOrigin());
   process.once("exit", () => rmSync(originFile, { force: true }));
-  const encryption = config.isUnencrypted
+  const encryption = resources.isUnencrypted
     ? paragraph("Warning", unencryptedWarning(config))
     : paragraph("TLS", [
         network.certificate
           ? `The connection is encrypted. The certificate is valid until ${network.certificate.expiresAt.toISOString()}.`
-          : `Your proxy must encrypt the connection, and forward it to port ${network.port} with TRUST_PROXY=on set here.`,
+          : `Your proxy must encrypt the connection, and forward it to port ${network.port}.${config.trustProxy ? "" : " Set TRUST_PROXY=on."}`,
       ]);
   return [
     "",
     linkText(await issueLink(resources, network.ownOrigin())),
-    reachText(network.reach()),
+    reachText({ ...network.reach(), origin: resources.publicOrigin() }),
     encryption,
     ...(PDF_FONTS ? [] : [paragraph("Files", [PDF_MISSING])]),
     paragraph("Data", [

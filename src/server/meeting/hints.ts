@@ -12,6 +12,10 @@ export function commandLineFor({ meeting, dataDir }: Config, command: string, op
   return mode + folder + commandLine(command, options);
 }
 
+/** Follows the path of a data folder. */
+export const DEMO_IN_MEETING =
+  "contains the demo conferences with their public access codes. A meeting needs a folder of its own: set another DATA_DIR.";
+
 /** Returns the sentences that say what a meeting without TLS risks. */
 export function unencryptedWarning({ publicOrigin }: Config): string[] {
   return [

@@ -19,6 +19,7 @@ export class MeetingNetwork {
   readonly certificate: Certificate | null;
   /** With PORT=0, set it as soon as the server listens. */
   port: number;
+  private lastInterfaces: Interfaces = {};
 
   /** Throws `ConfigError` if the certificate cannot be used. */
   constructor(
@@ -44,7 +45,7 @@ export class MeetingNetwork {
   reach(): Reach {
     const { host, publicOrigin, meeting } = this.config;
     if (publicOrigin) return named(publicOrigin, "PUBLIC_URL");
-    const { chosen, others } = chooseAddress(this.interfaces());
+    const { chosen, others } = chooseAddress(this.readInterfaces());
     const all = chosen ? [chosen, ...others] : others;
     const name = meeting?.address ?? this.certificate?.hostName;
     if (name) {
@@ -62,6 +63,15 @@ export class MeetingNetwork {
     if (!chosen) return { origin: null, isDoubtful: true, advice: [NO_NETWORK, ...otherwise] };
     const advice = [`This is the address of ${chosen.name}. Phones must be in the same network.`, ...otherwise];
     return { origin: this.originOf(chosen.address), isDoubtful: false, advice };
+  }
+
+  /** The system cannot list them while it has no free file descriptor, for example. That must not end a meeting. */
+  private readInterfaces(): Interfaces {
+    try {
+      return (this.lastInterfaces = this.interfaces());
+    } catch {
+      return this.lastInterfaces;
+    }
   }
 
   private originOf(host: string): string {
