@@ -1,0 +1,204 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { createClient } from "graphql-ws";
+import { WebSocket } from "ws";
+import { runningServerUrl } from "../../src/embedded-postgres/running-server.js";
+import { packageRoot } from "../../src/platform/package-root.js";
+import { makeCertificate } from "../support/certificates.js";
+import { Client, watchOn } from "../support/client.js";
+import { query } from "../support/embedded-servers.js";
+import { eventually } from "../support/eventually.js";
+import { endMeetings, linkIn, type Meeting, runForMeeting, startMeeting, temporaryFolder } from "../support/meeting.js";
+import { freePort, startServer } from "../support/server-process.js";
+
+afterAll(endMeetings);
+
+const SIGN_IN = `mutation ($code: String!) { signIn(input: { accessCode: $code }) {
+  ... on SignInSuccess { accessToken } ... on DomainError { code } } }`;
+const signIn = async ({ url }: Meeting, code: string): Promise<Client> =>
+  new Client(url, await new Client(url).accessToken(code));
+const isRejected = async ({ url }: Meeting, code: string): Promise<boolean> =>
+  (await new Client(url).send(SIGN_IN, { code })).data.signIn.code === "ACCESS_CODE_REJECTED";
+
+/** Runs a command that must succeed, and returns its standard output. */
+async function run(dataDir: string, words: string[], environment: Record<string, string> = {}): Promise<string> {
+  const { code, out, err } = await runForMeeting(dataDir, words, environment);
+  expect({ code, printed: code === 0 ? "" : out + err }).toEqual({ code: 0, printed: "" });
+  return out;
+}
+const newCode = async ({ dataDir }: Meeting): Promise<string> =>
+  linkIn(await run(dataDir, ["meeting", "--new-link"])).code;
+
+// Each test continues the one before.
+describe("a meeting without a certificate", () => {
+  const backups = temporaryFolder();
+  let meeting: Meeting;
+  let administrator: Client;
+  let conferenceId: string;
+  const sql = async (text: string): Promise<any[]> =>
+    query((await runningServerUrl(join(meeting.dataDir, "postgres")))!, text);
+  const continues = async (client: Client): Promise<void> =>
+    expect(await client.mutate("continueAsSecretariat", { conferenceId }, "accessCode")).toHaveProperty("accessCode");
+  beforeAll(async () => void (meeting = await startMeeting()));
+
+  it("prints a link on loopback, the address for phones with the real port, the risk and the commands", () => {
+    expect(meeting.link).toBe(`http://127.0.0.1:${meeting.port}/start#code=${meeting.code}`);
+    expect(meeting.origin).toBe(`http://laptop.test:${meeting.port}`);
+    expect(meeting.output()).toMatch(/Others on this network can read along and take over\s+a session/);
+    expect(meeting.output()).toContain(`MEETING=on DATA_DIR=${meeting.dataDir} npm run backup`);
+    expect(meeting.output()).not.toMatch(/demo/i);
+  });
+
+  it("signs in an administrator once, within an hour", async () => {
+    expect(await sql("SELECT FROM one_time_code WHERE expires_at - now() BETWEEN '50 min' AND '1 h'")).toHaveLength(1);
+    administrator = await signIn(meeting, meeting.code);
+    expect(await isRejected(meeting, meeting.code)).toBe(true);
+    const file = readFileSync(join(packageRoot(), "data/example-conference.json"), "utf8");
+    conferenceId = (await administrator.mutate("importConference", { file }, "conference { id }")).conference.id;
+    await continues(administrator);
+  });
+
+  it("has no demo and no tools, admits no other page, and does not send browsers to https", async () => {
+    const base = `http://127.0.0.1:${meeting.port}`;
+    expect(await isRejected(meeting, "demo-admin")).toBe(true);
+    expect((await fetch(`${base}/demo/facilitator`, { method: "POST" })).status).toBe(404);
+    for (const path of ["/metrics", "/schema.graphql", "/reference/"])
+      expect([path, (await fetch(base + path)).status]).toEqual([path, 404]);
+    expect(await (await fetch(meeting.url, { headers: { accept: "text/html" } })).text()).not.toContain("<html");
+    expect((await administrator.send("{ __schema { types { name } } }")).data).toBeUndefined();
+    expect(JSON.stringify(await administrator.send("{ viewr }"))).not.toMatch(/Did you mean|stack/);
+    const preflight = { origin: "http://localhost:5173", "access-control-request-method": "POST" };
+    expect((await fetch(meeting.url, { method: "OPTIONS", headers: preflight })).status).toBe(403);
+    const page = await fetch(`${base}/en/`);
+    expect(page.status).toBe(200);
+    expect([...page.headers].join()).not.toMatch(/strict-transport|upgrade-insecure/);
+  });
+
+  it("gives a new link while it runs, which replaces the unused one and ends no session", async () => {
+    const first = await newCode(meeting);
+    const second = linkIn(await run(meeting.dataDir, ["meeting", "--new-link"]));
+    expect(second.link).toBe(`http://127.0.0.1:${meeting.port}/start#code=${second.code}`);
+    expect(await isRejected(meeting, first)).toBe(true);
+    await continues(await signIn(meeting, second.code));
+    await continues(administrator);
+    expect(await sql("SELECT FROM access_code c JOIN account a ON a.id = c.account_id WHERE is_admin")).toHaveLength(1);
+    await expect(startMeeting({ dataDir: meeting.dataDir })).rejects.toThrow("npm run meeting -- --new-link");
+  });
+
+  it("lets the commands use its data while it runs", async () => {
+    const [doctor, recount] = await Promise.all([
+      run(meeting.dataDir, ["doctor"], { PORT: String(meeting.port), MEETING_ADDRESS: "laptop.test" }),
+      run(meeting.dataDir, ["recount"]),
+      run(meeting.dataDir, ["audit", "verify"]),
+      run(meeting.dataDir, ["backup", join(backups, "running.dump"), "--keys", join(backups, "keys")]),
+    ]);
+    expect(recount).toContain("of 1 conference");
+    expect(doctor).toMatch(/^warning TLS: .*read along/m);
+    expect(doctor).toContain(`Phones get the address ${meeting.origin}.`);
+    expect(doctor).toMatch(/^ok +backup:[^]*^ok +PORT: Rotunda runs/m);
+  });
+
+  it("lets them use its data after it has stopped, but gives no link", async () => {
+    expect(await meeting.stop()).toBe(0);
+    await run(meeting.dataDir, ["backup", join(backups, "stopped.dump")]);
+    const { code, err } = await runForMeeting(meeting.dataDir, ["meeting", "--new-link"]);
+    expect([code, err]).toEqual([1, expect.stringContaining("No meeting runs")]);
+  });
+
+  it("keeps its data, its sessions and its administrator over a restart", async () => {
+    meeting = await startMeeting({ dataDir: meeting.dataDir });
+    await continues(new Client(meeting.url, administrator.token));
+    await continues(await signIn(meeting, meeting.code));
+  });
+
+  it("gives a link again after the administrator's codes were revoked", async () => {
+    const [{ id }] = await sql("SELECT id FROM account WHERE is_admin");
+    expect(await run(meeting.dataDir, ["admin", "revoke-codes", "--account", id])).toContain("1 code");
+    await continues(await signIn(meeting, await newCode(meeting)));
+  });
+
+  it("continues from a backup in another folder", async () => {
+    const dataDir = temporaryFolder();
+    const printed = await run(dataDir, ["restore", join(backups, "running.dump"), "--keys", join(backups, "keys")]);
+    expect(printed).toContain(`MEETING=on DATA_DIR=${dataDir} npm run recount`);
+    const restored = await startMeeting({ dataDir });
+    await continues(await signIn(restored, restored.code));
+    await Promise.all([restored.stop(), meeting.stop()]);
+  });
+});
+
+describe("a meeting and the demo", () => {
+  /** Runs `npm start` in the folder, and returns what it has printed. */
+  async function startAndStop(dataDir: string): Promise<string> {
+    const server = await startServer({ DATA_DIR: dataDir, PORT: String(await freePort()) });
+    server.signal("SIGINT");
+    await server.exited;
+    return server.output();
+  }
+
+  it("never share a database", async () => {
+    const demoDir = temporaryFolder();
+    const [meeting] = await Promise.all([startMeeting(), startAndStop(demoDir)]);
+    await meeting.stop();
+    expect(await startAndStop(meeting.dataDir)).toContain("There is no conference yet");
+    await expect(startMeeting({ dataDir: demoDir })).rejects.toThrow("A meeting needs a folder of its own");
+    const { code, out } = await runForMeeting(demoDir, ["doctor"]);
+    expect([code, out]).toEqual([1, expect.stringMatching(/^error +DATA_DIR: .*contains the demo/m)]);
+  });
+});
+
+describe("a meeting with a certificate", () => {
+  const { certificateFile, keyFile, cert } = makeCertificate(temporaryFolder(), "DNS:laptop.test,IP:127.0.0.1");
+
+  it("does not start with one that it cannot use, and doctor says why", async () => {
+    const args = ["--certificate", certificateFile, "--key", keyFile, "--address", "other.test"];
+    await expect(startMeeting({ args })).rejects.toThrow(/cannot start: .*does not cover other.test[^\n]*\n$/);
+    const files = { MEETING_CERTIFICATE: `${certificateFile}.old`, MEETING_KEY: keyFile };
+    const { code, out } = await runForMeeting(temporaryFolder(), ["doctor"], files);
+    expect([code, out]).toEqual([1, expect.stringMatching(/^error +MEETING: .*does not exist/m)]);
+  });
+
+  it("serves requests, WebSockets and event streams over TLS, and ends them in order", async () => {
+    const meeting = await startMeeting({ args: ["--certificate", certificateFile, "--key", keyFile] });
+    expect(meeting.link).toBe(`https://laptop.test:${meeting.port}/start#code=${meeting.code}`);
+    expect(meeting.origin).toBe(`https://laptop.test:${meeting.port}`);
+    expect(meeting.output()).not.toContain("read along");
+    const variables = { PORT: String(meeting.port), MEETING_CERTIFICATE: certificateFile, MEETING_KEY: keyFile };
+    expect(await run(meeting.dataDir, ["doctor"], variables)).toMatch(/^ok +TLS:[^]*^ok +PORT: Rotunda runs/m);
+
+    const url = `https://127.0.0.1:${meeting.port}/graphql`;
+    const post = async (body: object, headers: object = {}): Promise<IncomingMessage> => {
+      const options = { method: "POST", ca: cert, headers: { "content-type": "application/json", ...headers } };
+      return (await once(request(url, options).end(JSON.stringify(body)), "response"))[0];
+    };
+    const { data }: any = await json(await post({ query: SIGN_IN, variables: { code: meeting.code } }));
+    const authorization = `Bearer ${data.signIn.accessToken}`;
+    const subscription = { query: "subscription { myNotices { __typename } }", variables: {} };
+    const sockets = createClient({
+      url: url.replace("https", "wss"),
+      webSocketImpl: class extends WebSocket {
+        constructor(address: string, protocols: string) {
+          super(address, protocols, { ca: cert });
+        }
+      },
+      connectionParams: { authorization },
+      retryAttempts: 0,
+    });
+    const watch = watchOn(sockets, subscription);
+    await watch.until(1);
+    let streamed = "";
+    const stream = await post(subscription, { authorization, accept: "text/event-stream" });
+    const streamEnded = once(stream.setEncoding("utf8"), "end");
+    stream.on("data", (chunk: string) => (streamed += chunk));
+    await eventually(() => streamed.includes("myNotices"));
+
+    expect(await meeting.stop()).toBe(0);
+    expect(await watch.ended).toMatchObject({ code: 1012 });
+    await streamEnded;
+  });
+});
