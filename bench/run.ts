@@ -9,6 +9,7 @@ import { arrivals, plenaryLoad } from "./scenarios/arrivals.js";
 import { fanOut } from "./scenarios/fan-out.js";
 import { growth } from "./scenarios/growth.js";
 import { hostile } from "./scenarios/hostile.js";
+import { joining } from "./scenarios/joining.js";
 import { latency } from "./scenarios/latency.js";
 import { memory } from "./scenarios/memory.js";
 import { requests } from "./scenarios/requests.js";
@@ -33,6 +34,7 @@ const SCENARIOS: readonly Scenario[] = [
   texts,
   hostile,
   arrivals,
+  joining,
   drafting,
   plenaryVote,
   comments,
