@@ -6,7 +6,7 @@ import { NotAdmissibleDialog } from "../chair/not-admissible-dialog.js";
 import { ReturnDialog } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
-import { numberOf, useText } from "../chair/text-query.js";
+import { numberOf, openAmendments, useText } from "../chair/text-query.js";
 import type { OtherStep, TextDetails } from "../chair/types.js";
 import { LastChange } from "../chair/undo.js";
 import type { Desk } from "./chair-context.js";
@@ -82,6 +82,7 @@ function Track({ desk, text, page }: TrackProps) {
           onPress={() => void run()}
         />
       )}
+      {one === place && step.kind === "takeUp" && !focus && text && <VoteAtOnce text={text} page={page} />}
       {one === 1 && place > 1 && (
         <>
           <Icon name="check" /> {t("drafting.isTakenUp", { number })}
@@ -90,6 +91,14 @@ function Track({ desk, text, page }: TrackProps) {
       {one === 3 && amendmentId && <span className="later">{t("drafting.step.mark", { number })}</span>}
     </li>
   ));
+}
+
+/** A text that nobody wants to change need not be read paragraph by paragraph. */
+function VoteAtOnce({ text, page }: WithPageParts & { readonly text: TextDetails }) {
+  const openDialog = useDialogs();
+  if (text.copyFor || openAmendments(text).length > 0) return null;
+  const vote = (): void => openDialog((close) => <page.VoteDialog text={text} amendmentId={null} onClose={close} />);
+  return <page.StepButton isPlain label={t("drafting.voteAtOnce")} onPress={vote} />;
 }
 
 function labelOf(step: DraftingStep, isContradicted: boolean): string {

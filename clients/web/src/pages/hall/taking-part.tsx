@@ -1,5 +1,5 @@
 import "./taking-part.css";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { JoiningStateDocument } from "../../api/generated/joining-state.js";
 import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
@@ -21,9 +21,13 @@ type Address = ReturnType<typeof addressOf>;
 
 /** The code is undefined unless joining is open. */
 function useAddress({ conference: { id } }: HallRoundTable): Address | undefined {
-  const { data } = useRoundTableQuery(JoiningStateDocument, { id }, { changedBy: ofType(/^Joining/) });
+  const { data, refetch } = useRoundTableQuery(JoiningStateDocument, { id }, { changedBy: ofType(/^Joining/) });
   const now = useNow();
   const joining = data?.conference?.joining;
+  // No event says that the laptop which serves a meeting has another address.
+  const mayMove = Boolean(joining?.origin) && joining?.origin !== location.origin;
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- twice a minute
+  useEffect(() => void (mayMove && refetch()), [now]);
   const hasExpired = joining?.expiresAt && Date.parse(joining.expiresAt) <= now;
   return joining && addressOf(hasExpired ? { ...joining, code: null } : joining);
 }
