@@ -5,6 +5,7 @@ import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { timeIn } from "../support/consultation.js";
 import { delegationsOf } from "../support/delegations.js";
+import { joiningAt } from "../support/joining.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward } from "../support/plenary.js";
 import { sendStructureTexts } from "../support/structure-texts.js";
@@ -16,10 +17,10 @@ const MUTATIONS = buildSchema(read("schema/schema.graphql")).getMutationType()!.
 
 /** Strings that are no free text: the server compares them with something that it has, and refuses others. */
 const COMPARED =
-  /\.(accessCode|refreshToken|token|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
+  /\.(accessCode|refreshToken|token|secret|expectedText|expectedTitle|majorityName|country|wordingHash|idempotencyKey)$/;
 
 /** Codes and names of a fixed format, which cannot hold a sentence. */
-const CODES = /\.(code|seriesCode|countryCode|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;
+const CODES = /\.(code|seriesCode|countryCodes?|timeZone|basedOn|majority|majorities|majorities\.name|topic)$/;
 
 /** In an input, each of these becomes a text that names its field, such as `Mark 7 of cancelBallot.reason;`. */
 const TEXT = "@text";
@@ -69,6 +70,7 @@ describe("free text and the audit trail", () => {
     WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1/32",
   });
   let conference: TestConference;
+  let startedId: string;
   let africa: OpenRoundTable;
   let [secretariat, zambia, kenya]: Client[] = [];
 
@@ -81,10 +83,22 @@ describe("free text and the audit trail", () => {
     africa = await openRoundTable(conference);
     [zambia, kenya] = africa.heads.values();
     await accredit();
+    await join();
     await present();
     await gatherIdeas();
     await conclude(await draftAndVote());
   });
+
+  async function join() {
+    const started = { title: TEXT, agenda: [TEXT], chairName: TEXT };
+    startedId = await send(await server.administrator(), "startRoundTable", started, "conference");
+    const conferenceId = conference.id;
+    await send(secretariat!, "openJoining", { conferenceId });
+    const { code, admit, waiting } = await joiningAt(server, secretariat!, conferenceId);
+    await send(server.client(), "askToJoin", { code, countryCode: "ZM", name: TEXT });
+    await admit(await waiting(), { function: "ADVISER" });
+    await send(secretariat!, "closeJoining", { conferenceId });
+  }
 
   async function prepare() {
     const { id: conferenceId, roundTableIds } = conference;
@@ -276,8 +290,9 @@ describe("free text and the audit trail", () => {
   });
 
   it("is readable in the trail only for the fields that docs/trust/audit.md names, and the trail verifies", async () => {
-    expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
-    const entries = await server.sql("SELECT content FROM trail_entry WHERE scope_id = $1", [conference.id]);
+    const ids = [conference.id, startedId];
+    for (const id of ids) expect((await verifiedTrail(server, id)).findings).toEqual([]);
+    const entries = await server.sql("SELECT content FROM trail_entry WHERE scope_id = ANY($1)", [ids]);
     const readable = entries.flatMap(({ content }) => [...content.matchAll(MARKS)].map(([, field]) => field));
     const section = read("docs/trust/audit.md").split("## Which texts it contains")[1]!.split("\n## ")[0]!;
     const documented = [...section.matchAll(/`(\w+\.[\w.]+)`/g)].map(([, field]) => field);

@@ -42,6 +42,7 @@ const AFTER_TRAIL = {
     addAgendaItem addDelegations addStaff changeAgendaItem changeConference changeDelegation changeRegion changeRoundTable
     changeRules changeSeats changeStaff createRegion createRoundTable removeRegion removeRoundTable removeStaff
     reopenConference reopenRoundTable withdrawDelegation
+    admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
@@ -55,7 +56,7 @@ const AFTER_TRAIL = {
     withdrawRequest`),
   /** Another check refuses them first, such as that for an open ballot. If you can, give a new one what it needs instead. */
   notReached: names(`
-    removeAgendaItem
+    askToJoin removeAgendaItem
     acceptAmendment admitToBallot answerBilateralRequest answerPoll callNextDelegation cancelBallot castSecretVote
     castVote changeAction changeAgenda changeProgramme changeVote closeBallot closeConference confirmReadIn
     continueAsSecretariat correctReferences createPriorityRow createWebhook deletePoll deletePriorityRow
@@ -67,7 +68,9 @@ const AFTER_TRAIL = {
     ruleOnPointOfOrder saveAnswerPart sendInvitations sendReminders showPollResults showPriorityTable showQuestion
     startSpeaking stopCountdown submitAnswer supportQuestion takeChair takeUpRecommendation undoAgreement
     undoRoundTableOpening withdrawAnnouncement withdrawQuestionSupport`),
-  notSent: names("createConference importConference refreshSession signIn signOut startRehearsal stopRehearsal"),
+  notSent: names(
+    "createConference importConference refreshSession signIn signOut startRehearsal startRoundTable stopRehearsal",
+  ),
 };
 
 it("no mutation makes a closed audit trail fail, or changes a result", async () => {

@@ -3,6 +3,7 @@ import { readConfig } from "../../src/config.js";
 import { MAX_CURSORS } from "../../src/domain/feed/conference-feed.service.js";
 import { MAX_FILTER_IDS } from "../../src/domain/feed/event-filter.types.js";
 import { EMBLEM_UPLOAD_MS } from "../../src/domain/documents/masthead/masthead.service.js";
+import { JOINING_LIMITS } from "../../src/domain/joining/joining.rules.js";
 import { UPLOAD_MS } from "../../src/domain/presentations/slides.service.js";
 import { LIVE_QUERY_LIMITS } from "../../src/event-log/live-queries/limits.js";
 import { LIMITS } from "../../src/platform/graphql/limits.js";
@@ -35,6 +36,9 @@ const IN_THE_CODE: Readonly<Record<string, number>> = {
   "sockets of a node, unless `MAX_SOCKETS` is set": readConfig({}).maxSockets,
   "running operations of a person": LIMITS.parallelOperations,
   "running operations of an address before signing in": LIMITS.parallelOperationsPerAddress,
+  "unknown joining codes of an address; then its short codes are not looked up": JOINING_LIMITS.guessesPerMinute,
+  "requests to join of an address": JOINING_LIMITS.requestsPerMinute,
+  "requests of a conference that wait or can be undone": JOINING_LIMITS.requests,
   "rows that it loads": LIMITS.rows,
   "ids in each list of a filter of events": MAX_FILTER_IDS,
   "cursors of `conferenceEvents`": MAX_CURSORS,

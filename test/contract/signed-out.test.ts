@@ -6,7 +6,15 @@ import { useServer } from "../support/server.js";
 import { builtSchema, minimalOperation, rootFields } from "../support/built-schema.js";
 
 /** The only operations that work without a token. Adding to this list affects the security of the whole server. */
-const PUBLIC_OPERATIONS = ["mutation signIn", "mutation refreshSession", "mutation requestMailLink"];
+const RESULTS_WITHOUT_SECRET: Record<string, string | null> = {
+  "mutation signIn": "AccessCodeRejected",
+  "mutation refreshSession": "RefreshTokenRejected",
+  "mutation requestMailLink": "AccessCodeRejected",
+  "mutation askToJoin": "JoiningRefused",
+  "query joiningInvitation": "JoiningRefused",
+  "query joinRequest": null,
+};
+const PUBLIC_OPERATIONS = Object.keys(RESULTS_WITHOUT_SECRET);
 
 const fields = rootFields().map((root) => ({
   title: `${root.kind} ${root.name}`,
@@ -49,10 +57,9 @@ describe("a client without a token", () => {
 
   it.each(fields.filter(({ title }) => PUBLIC_OPERATIONS.includes(title)))(
     "can use $title over HTTP and WebSocket",
-    async ({ name, query, variables }) => {
-      const error = {
-        [name]: { __typename: name === "refreshSession" ? "RefreshTokenRejected" : "AccessCodeRejected" },
-      };
+    async ({ title, name, query, variables }) => {
+      const __typename = RESULTS_WITHOUT_SECRET[title];
+      const error = { [name]: __typename && { __typename } };
       expect((await server.client().send(query, variables)).data).toEqual(error);
       expect((await overSocket(query, variables)).data).toEqual(error);
     },

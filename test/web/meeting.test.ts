@@ -61,7 +61,9 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
   const expectFocusInName = (page: Page): Promise<void> => page.locator("input[autocomplete=name]:focus").waitFor();
 
   it("leads from the printed link to a vote of twelve phones, and to its conclusions", async () => {
-    const laptop = await open(meeting.link, { viewport: { width: 1366, height: 768 } });
+    const laptop = await open(meeting.link.replace(new URL(meeting.link).origin, meeting.origin), {
+      viewport: { width: 1366, height: 768 },
+    });
     const chair = laptop.page;
     const press = (name: string | RegExp, within = chair.locator("body")) =>
       within.getByRole("button", { name, exact: true }).click();
@@ -77,7 +79,8 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await shot(chair, "1-start"); // SHOT
       await press("Start the round table");
       await chair.getByRole("heading", { name: "Scan to join" }).waitFor();
-      await chair.locator("svg.qr").waitFor(); await shot(chair, "4-empty"); // SHOT
+      await chair.locator("svg.qr").waitFor();
+      await shot(chair, "4-empty"); // SHOT
     });
 
     await step("the hall shows a QR code with the address for phones", async () => {
@@ -90,7 +93,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     await step("twelve phones ask, with three touches each", async () => {
       const link = await qrOn(hall);
       for (const country of COUNTRIES) phones.push(await askToJoin(link, country));
-      expect(await phones[0]!.page.evaluate("isSecureContext")).toBe(false);
+      for (const page of [chair, hall, phones[0]!.page]) expect(await page.evaluate("isSecureContext")).toBe(false);
       await chair.getByRole("heading", { name: "12 people are waiting" }).waitFor();
       const number = await phones[10]!.page.locator(".join-number").innerText();
       await expectText(chair.getByRole("listitem").filter({ hasText: "Senegal" }), number);
@@ -105,19 +108,25 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await expectText(hall.locator(".hall-present"), /12 delegations are present[^]*Angola[^]*Zambia/);
       expect(await hall.locator("body").innerText()).not.toContain("Delegate of");
       await expectAccessible(hall, "the hall");
-      await shot(hall, "2-hall"); await shot(chair, "4-admitted"); await shot(phones[0]!.page, "3-in"); // SHOT
+      await shot(hall, "2-hall");
+      await shot(chair, "4-admitted");
+      await shot(phones[0]!.page, "3-in"); // SHOT
     });
 
     await step("the chair writes a text and opens the vote", async () => {
       await press("Open the sitting");
-      await chair.getByRole("button", { name: "Write one yourself …" }).waitFor(); await shot(chair, "5-open"); // SHOT
+      await chair.getByRole("button", { name: "Write one yourself …" }).waitFor();
+      await shot(chair, "5-open"); // SHOT
       await press("Write one yourself …");
       await press("Begin the draft");
-      await chair.getByRole("textbox", { name: "Text", exact: true }).fill("Urges members to check every vehicle at their ports.");
+      await chair
+        .getByRole("textbox", { name: "Text", exact: true })
+        .fill("Urges members to check every vehicle at their ports.");
       await press("Show the text to the room");
       await press("Show the text to the room", chair.getByRole("dialog"));
-      await chair.waitForTimeout(2000); await shot(chair, "5-text"); // SHOT
-      await press("Vote on the text");
+      await chair.getByRole("button", { name: "Vote at once" }).waitFor();
+      await shot(chair, "5-text"); // SHOT
+      await press("Vote at once");
       await press("Open the vote");
     });
 
@@ -125,7 +134,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       const last = phones.at(-1)!;
       await last.page.close();
       const pages = [...phones.slice(0, -1).map(({ page }) => page), await last.context.newPage()];
-      await pages.at(-1)!.goto(chair.url().replace(new URL(chair.url()).origin, meeting.origin));
+      await pages.at(-1)!.goto(chair.url());
       for (const [index, page] of pages.entries()) {
         await choose(page, index < 9 ? "FOR" : "AGAINST");
         await send(page);

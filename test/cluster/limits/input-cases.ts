@@ -50,6 +50,12 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     sender: head,
     pollId: await openPoll(secretariat, presentationId, { kind: "WORDS", options: null }),
   }),
+  askToJoin: async ({ secretariat, conference: { id: conferenceId } }) => {
+    const opened = await expectSuccess(
+      secretariat.mutate("openJoining", { conferenceId }, "conference { joining { code } }"),
+    );
+    return { code: opened.conference.joining.code, countryCode: "ZM" };
+  },
   callAttendance: async ({ roundTable }) => ({ roundTableId: roundTable.id }),
   changeAgenda: async ({ conference }) => ({ roundTableId: conference.roundTableIds.get("americas") }),
   changeBreakout: inBreakout,
@@ -117,6 +123,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   },
   reviseRecommendation: ownText,
   setAgendaItemSources: atItem,
+  startRoundTable: async ({ administrator }) => ({ sender: administrator }),
   saveAnswerPart: async ({ head, secretariat, conference }) => ({
     sender: head,
     consultationId: await openConsultation(secretariat, conference.id),
