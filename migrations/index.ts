@@ -87,6 +87,7 @@ import { EraseAmendments1764000280200 } from "./1764000280200-EraseAmendments.js
 import { IndexForeignKeys1764000280300 } from "./1764000280300-IndexForeignKeys.js";
 import { ChangeStructure1764000290000 } from "./1764000290000-ChangeStructure.js";
 import { RecordConsultedBureaus1764000290100 } from "./1764000290100-RecordConsultedBureaus.js";
+import { ExternalIds1764000300000 } from "./1764000300000-ExternalIds.js";
 import { Joining1764000300100 } from "./1764000300100-Joining.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
@@ -180,5 +181,6 @@ export const MIGRATIONS = [
   IndexForeignKeys1764000280300,
   ChangeStructure1764000290000,
   RecordConsultedBureaus1764000290100,
+  ExternalIds1764000300000,
   Joining1764000300100,
 ];

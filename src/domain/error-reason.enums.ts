@@ -10,6 +10,7 @@ export const REASONS = {
   DEMO_ONLY: "Only an administrator or the secretariat of a demo conference may do this.",
   DELEGATION_OFFICE: "This needs an office in the delegation or the conference that the viewer does not hold.",
   DELEGATIONS_ONLY: "Only delegations with a seat at this round table may do this.",
+  FIELD_NOT_IN_SCOPE: "An API token may send this mutation, but not this field of its input.",
   HEAD_VOTED: "The head of the delegation cast this vote, and only the head can change it.",
   MAY_NOT_REQUEST_FLOOR: "The viewer may not request the floor here, or not for this kind of intervention.",
   MAY_NOT_VOTE: "The vote of a delegation can be cast only by its delegates who may vote and do not preside now.",
@@ -30,6 +31,7 @@ export const REASONS = {
   SPONSORS_EXCLUDED: "Sponsors cannot explain their vote on their own text.",
   SPONSORS_ONLY: "Only sponsors of the text may do this.",
   STAFF_ONLY: "Only the facilitator, a vice-chair, a rapporteur or the secretariat may do this.",
+  WOULD_ADMIT_PEOPLE: "An API token cannot make a change that admits existing people somewhere new.",
 
   // What the rules of the conference allow
   LATE_ADMISSION_NOT_ALLOWED: "The rules do not allow late admissions to an open ballot.",
@@ -219,6 +221,7 @@ export const REASONS = {
   DELEGATION_EMPTY: "A delegation without delegates cannot be present.",
   DELEGATION_FULL: "The delegation has the maximum number of delegates.",
   DELEGATION_HAS_HEAD: "The delegation already has a head.",
+  EXTERNAL_ID_IN_USE: "Another person of the conference has this external id.",
   HAS_FACILITATOR: "The round table already has a facilitator.",
   HEAD_MISSING: "The delegation has no head.",
   IDENTITY_IN_USE: "Two people of the conference would have the same identity for single sign-on.",
@@ -226,6 +229,7 @@ export const REASONS = {
   OBSERVERS_CANNOT_VOTE: "Observers have no voting rights.",
   PERSON_ANONYMISED: "The person was anonymised.",
   PERSON_HAS_DELEGATION: "The person already belongs to a delegation.",
+  PERSON_IS_STAFF: "The person belongs to the secretariat, is a credentials officer or has an appointment.",
   REFRESH_TOKEN_REJECTED: "The sign-in has ended.",
   MAIL_OFF: "E-mail is not set up on this server.",
   ADDRESS_INVALID: "The text is not exactly one e-mail address, or has other than ASCII before the @.",

@@ -4,7 +4,7 @@ import { buildSchema, getNamedType, type GraphQLInputType, isInputObjectType } f
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { timeIn } from "../support/consultation.js";
-import { delegationsOf } from "../support/delegations.js";
+import { delegationsOf, participationOf } from "../support/delegations.js";
 import { joiningAt } from "../support/joining.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { adopt, forward } from "../support/plenary.js";
@@ -139,8 +139,9 @@ describe("free text and the audit trail", () => {
     const delegationId = (await delegationsOf(secretariat!, conference)).get("ng")!.id;
     await send(secretariat!, "addDelegate", { delegationId, function: "ADVISER", name: TEXT });
     const address = mark("enrolDelegates.rows.email").replaceAll(" ", "-").replace(";", "@example.org");
-    const rows = [{ country: "NG", name: TEXT, function: "DELEGATE", sheet: TEXT, email: address }];
+    const rows = [{ country: "NG", name: TEXT, function: "DELEGATE", sheet: TEXT, email: address, externalId: TEXT }];
     await send(secretariat!, "enrolDelegates", { conferenceId: conference.id, rows, dryRun: false });
+    await send(secretariat!, "setExternalId", { participationId: await participationOf(zambia!), externalId: TEXT });
     const entries = [{ delegationId, isPresent: true, note: TEXT }];
     await send(africa.chair, "callAttendance", { roundTableId: africa.id, entries });
     await send(secretariat!, "suspendVotingRights", { delegationId, reason: TEXT });

@@ -35,7 +35,7 @@ const AFTER_TRAIL = {
     markCommentsRead markIdeasRead markQuestionAnswered moveIdea openBreakout openConsultation openHallScreen
     openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
     reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
-    saveSummaryNote setContact setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
+    saveSummaryNote setContact setExternalId setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
     revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`

@@ -1,6 +1,9 @@
 import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
+import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "@jest/globals";
+import { packageRoot } from "../../src/platform/package-root.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { participationOf } from "../support/delegations.js";
@@ -75,6 +78,47 @@ const signOn = async (as = subject): Promise<Client> => second.signIn((await off
 const link = (values: object, client = secretariat): Promise<any> =>
   client.mutate("linkIdentities", { links: [{ participationId, ...values }] }, "linkedCount");
 const REJECTED = { code: "ACCESS_CODE_REJECTED" };
+
+it("lets in the people of a back end, with the operations of the guides", async () => {
+  const guides = ["docs/api/api-tokens.md", "docs/operating/single-sign-on.md"]
+    .map((path) => readFileSync(join(packageRoot(), path), "utf8"))
+    .join("");
+  const operations = [...guides.matchAll(/```graphql\n(\w+ (\w+)[^`]+)```/g)];
+  const conferenceId = conference.id;
+  const run = async (client: Client, name: string, variables: object = {}): Promise<any> => {
+    const { data, errors } = await client.send(operations.find((one) => one[2] === name)![1]!, {
+      conferenceId,
+      ...variables,
+    });
+    return errors?.[0]?.extensions.code ?? Object.values(data)[0];
+  };
+  const { token } = await secretariat.mutate(
+    "createApiToken",
+    { conferenceId, name: "Registration", scopes: ["DELEGATES"] },
+    "token",
+  );
+  const program = first.client(token);
+  await run(program, "Enrol", { name: "Ada Banda" });
+  expect(await offers("u-1042")).toEqual([]);
+
+  const links = (await run(secretariat, "People")).participants.nodes
+    .filter((one: any) => one.externalId && one.delegation && !one.identityLink)
+    .map((one: any) => ({ participationId: one.id, subject: one.externalId }));
+  expect(await run(program, "Link", { links })).toBe("FORBIDDEN");
+  expect(await run(secretariat, "Link", { links })).toEqual({ linkedCount: 1 });
+  expect(await run(program, "Enrol", { name: "Ada Banda-Phiri" })).toEqual({
+    rows: [{ action: "CHANGE_NAME", nameBefore: "Ada Banda" }],
+  });
+  const ada = await signOn("u-1042");
+  const ME = "{ viewer { displayName } }";
+  expect((await ada.send(ME)).data.viewer.displayName).toBe("Ada Banda-Phiri");
+
+  const delegateId = (await run(program, "Find")).participantByExternalId.delegate.id;
+  expect(await run(program, "Withdraw", { delegateId })).toHaveProperty("delegate.withdrawnAt");
+  expect((await ada.send(ME)).status).toBe(401);
+  await run(program, "Enrol", { name: "Ada Banda-Phiri" });
+  expect(await offers("u-1042")).toEqual([]);
+});
 
 describe("signing in", () => {
   it("offers each linked participation of a subject, and nothing without a link", async () => {

@@ -1,5 +1,5 @@
-import { Ctx, Field, ObjectType } from "type-graphql";
-import type { NoPayload, Payload } from "../../event-log/declared-event.js";
+import { Ctx, Field, ID, ObjectType } from "type-graphql";
+import { DeclaredEvent, eventKind, type NoPayload, type Payload } from "../../event-log/declared-event.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { CredentialsRuling } from "../conference/delegations/credential-decision.entity.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
@@ -117,3 +117,20 @@ export class CredentialsOfficerAppointedEvent extends ParticipationEvent {}
   "A person is no longer credentials officer of this conference.",
 )
 export class CredentialsOfficerDismissedEvent extends ParticipationEvent {}
+
+/** It has only the id, because names can be erased and events cannot. */
+@roundTableEvent(
+  "PERSON_RENAMED",
+  actorForNobody,
+  "The name of a person who can be seen at this round table was corrected. Query it again.",
+)
+export class PersonRenamedEvent extends RoundTableEvent<{ participationId: string }> {
+  @Field(() => ID, { description: "The id of the person's participation." })
+  participationId(): string {
+    return this.payload.participationId;
+  }
+}
+
+/** Only in the topic of the conference, for the audit trail. */
+@eventKind("NAME_CORRECTED")
+export class NameCorrectedEvent extends DeclaredEvent<{ recordId: string; subjectId: string }> {}

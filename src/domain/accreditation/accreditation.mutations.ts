@@ -158,7 +158,7 @@ export class AccreditationMutations {
 
   @mutation(
     EnrolDelegates,
-    "Enrols delegates from a list. People who are not in the delegation yet are added, and current delegates get the function given in the list. Nobody is removed. If one line has a problem, nothing is changed. Sending the same list again changes nothing. Only the secretariat may do this.",
+    "Enrols delegates from a list. People who are not in the delegation yet are added, and current delegates get the function given in the list. A line with `externalId` also corrects the name. Nobody is removed. If one line has a problem, nothing is changed. Sending the same list again changes nothing. Only the secretariat may do this.",
   )
   async enrolDelegates(@input(EnrolDelegatesInput) input: EnrolDelegatesInput, @currentViewer viewer: Viewer) {
     return EnrolDelegates.success({ rows: await this.enrolments.enrol(viewer, input), dryRun: input.dryRun });

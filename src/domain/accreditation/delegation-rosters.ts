@@ -1,8 +1,10 @@
 import type { EntityManager } from "typeorm";
+import { normalizeText, textProblem } from "../../platform/kernel/text.js";
 import { countryNames, type NamesByTag } from "../conference/country-names.rules.js";
 import { CHAIR_POSITION } from "../conference/delegations/delegation.entity.js";
 import type { StoredContact } from "./enrolment-contacts.rules.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";
+import { EXTERNAL_ID_LENGTH, type Holder } from "./external-ids.rules.js";
 
 interface PersonRow {
   delegation_id: string;
@@ -10,13 +12,18 @@ interface PersonRow {
   participation_id: string;
   name: string;
   function: string;
+  external_id: string | null;
+  is_gone: boolean;
   is_in: boolean;
   is_elsewhere: boolean;
 }
 
 const PEOPLE = `
   SELECT d.delegation_id, d.id AS delegate_id, d.participation_id, p.display_name AS name, d.function, d.withdrawn_at IS NULL AS is_in,
-         d.withdrawn_at IS NOT NULL AND EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at IS NULL) AS is_elsewhere
+         d.withdrawn_at IS NOT NULL AND EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at IS NULL) AS is_elsewhere,
+         p.external_id, d.withdrawn_at IS NOT NULL AND (
+           EXISTS (SELECT FROM personal_data_record WHERE subject_id = p.id AND kind = 'PERSON_ANONYMISED')
+           OR EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at > d.withdrawn_at)) AS is_gone
   FROM delegate d JOIN participation p ON p.id = d.participation_id WHERE d.delegation_id = ANY($1) ORDER BY d.id`;
 
 type NamedDelegation = Pick<DelegationRoster, "id" | "country" | "names">;
@@ -51,14 +58,25 @@ export async function rostersOf(
   const formerMembers = new Map<string, FormerDelegate[]>();
   for (const row of people) {
     const { delegation_id: id, delegate_id: delegateId, participation_id: participationId, name } = row;
-    if (row.is_in) listIn(members, id).push({ delegateId, participationId, name, function: row.function });
-    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ participationId, name });
+    const person = { participationId, name, externalId: row.external_id };
+    if (row.is_in) listIn(members, id).push({ ...person, delegateId, function: row.function });
+    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ ...person, isGone: row.is_gone });
   }
   return delegations.map((delegation) => ({
     ...delegation,
     members: members.get(delegation.id) ?? [],
     formerMembers: formerMembers.get(delegation.id) ?? [],
   }));
+}
+
+/** The people of the conference with one of these external ids, as the client sent them. */
+export async function holdersOf(tx: EntityManager, conferenceId: string, given: readonly string[]): Promise<Holder[]> {
+  if (given.length === 0) return [];
+  return tx.query(
+    `SELECT id AS "participationId", display_name AS name, external_id AS "externalId" FROM participation
+     WHERE conference_id = $1 AND external_id = ANY($2)`,
+    [conferenceId, given.map(normalizeText).filter((id) => !textProblem(id, EXTERNAL_ID_LENGTH))],
+  );
 }
 
 /** The contacts of the people of these delegations, and of everybody at the conference with one of these addresses. */

@@ -26,6 +26,16 @@ export const PROBLEMS = {
     "The list has this address in line {detail} already. Each person needs an address of their own.",
   ],
   EMAIL_TAKEN: ["email", "This is the address of {detail}. Each person needs an address of their own."],
+  EXTERNAL_ID_INVALID: ["externalId", "{detail}"],
+  EXTERNAL_ID_REPEATED: ["externalId", "The list has this external id in line {detail} already."],
+  EXTERNAL_ID_TAKEN: [
+    "externalId",
+    "This is the external id of {detail}, who does not belong to this delegation. Only the secretariat can move a person, with addDelegate.",
+  ],
+  EXTERNAL_ID_DIFFERS: [
+    "externalId",
+    "The delegation has {detail} with another external id. If this is another person, confirm the name.",
+  ],
 } as const;
 
 export type ProblemKind = keyof typeof PROBLEMS;

@@ -9,6 +9,7 @@ export interface ListedRow {
   readonly sheet?: string | null;
   readonly country: string;
   readonly name: string;
+  readonly externalId?: string | null;
   readonly isNameConfirmed?: boolean | null;
   readonly function: string;
   /** Empty: remove the address. Without a value, the address or language stays. */
@@ -17,10 +18,8 @@ export interface ListedRow {
 }
 
 /** A person who is in a delegation now. */
-export interface CurrentDelegate {
+export interface CurrentDelegate extends FormerDelegate {
   readonly delegateId: string;
-  readonly participationId: string;
-  readonly name: string;
   readonly function: string;
 }
 
@@ -28,6 +27,9 @@ export interface CurrentDelegate {
 export interface FormerDelegate {
   readonly participationId: string;
   readonly name: string;
+  readonly externalId?: string | null;
+  /** True if the person was anonymised, or was in another delegation afterwards. No line with an external id means them. */
+  readonly isGone?: boolean;
 }
 
 /** A delegation with its people. */
@@ -41,10 +43,13 @@ export interface DelegationRoster extends Nameable {
 export interface PlannedRow {
   readonly number: number;
   readonly sheet: string | null;
-  readonly action: "ADD" | "CHANGE_FUNCTION" | "CHANGE_CONTACT" | "UNCHANGED" | "PROBLEM";
+  readonly action:
+    "ADD" | "CHANGE_FUNCTION" | "CHANGE_NAME" | "SET_EXTERNAL_ID" | "CHANGE_CONTACT" | "UNCHANGED" | "PROBLEM";
   readonly delegation: DelegationRoster | null;
   /** The normalised name that will be stored. */
   readonly name: string;
+  /** Normalised; absent if the line has none. */
+  readonly externalId?: string;
   readonly function: string;
   readonly member: CurrentDelegate | null;
   readonly former: FormerDelegate | null;

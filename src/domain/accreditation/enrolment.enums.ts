@@ -5,6 +5,8 @@ export enum EnrolmentAction {
   ADD = "ADD",
   CHANGE_FUNCTION = "CHANGE_FUNCTION",
   CHANGE_CONTACT = "CHANGE_CONTACT",
+  CHANGE_NAME = "CHANGE_NAME",
+  SET_EXTERNAL_ID = "SET_EXTERNAL_ID",
   UNCHANGED = "UNCHANGED",
   PROBLEM = "PROBLEM",
 }
@@ -15,6 +17,10 @@ registerEnumType(EnrolmentAction, {
     ADD: { description: "Adds the person to the delegation." },
     CHANGE_FUNCTION: { description: "Gives a current delegate another function." },
     CHANGE_CONTACT: { description: "Changes only the e-mail address or the language of a current delegate." },
+    CHANGE_NAME: {
+      description: "Corrects the name of a current delegate, who keeps the function. Only for lines with `externalId`.",
+    },
+    SET_EXTERNAL_ID: { description: "Gives a current delegate an external id. Name and function stay." },
     UNCHANGED: { description: "Changes nothing: the person already has this function in the delegation." },
     PROBLEM: { description: "The line cannot be applied. `field` and `message` explain the problem." },
   },
@@ -29,5 +35,6 @@ registerEnumType(EnrolmentProblem, {
   valuesConfig: {
     ...Object.fromEntries(problems.map(([kind, [, description]]) => [kind, { description }])),
     NAME_INVALID: { description: "The name cannot be stored. `{detail}` says why, in English." },
+    EXTERNAL_ID_INVALID: { description: "The external id cannot be stored. `{detail}` says why, in English." },
   },
 });

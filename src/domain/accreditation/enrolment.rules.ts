@@ -1,9 +1,10 @@
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { normalizeText } from "../../platform/kernel/text.js";
 import { planContacts, type StoredContact } from "./enrolment-contacts.rules.js";
-import { lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
+import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
 import { delegationFinder, type FoundDelegations } from "./find-delegations.rules.js";
 import type { CurrentDelegate, DelegationRoster, ListedRow, PlannedRow } from "./enrolment-rows.rules.js";
+import { correctedName, type Holder, type ListedId, readExternalIds, setsExternalId } from "./external-ids.rules.js";
 import { KnownPeople } from "./known-people.rules.js";
 
 /** A delegation has at most one delegate with this function. */
@@ -14,7 +15,7 @@ export const MOST_ROWS = 5_000;
 export const MOST_DELEGATES = 50;
 
 /**
- * Returns what each line of a list would change. People are identified by their delegation and name. A head can only be
+ * Returns what each line of a list would change. People are identified by their external id, or else by their delegation and name. A head can only be
  * replaced by another head, never removed. The lines without problems have the same effect if they are enrolled alone.
  */
 export function planEnrolment(
@@ -22,15 +23,24 @@ export function planEnrolment(
   rosters: readonly DelegationRoster[],
   contacts: readonly StoredContact[] = [],
   isStrict = false,
+  holders: readonly Holder[] = [],
 ): PlannedRow[] {
   const find = delegationFinder(rosters);
   const listed = groupBy(rows, ({ country }) => find(country).isClear && find(country).found[0]);
   const namesFor = (roster: DelegationRoster): string[] =>
     (listed.get(roster) ?? []).map(({ name }) => normalizeText(name));
   const people = new Map(rosters.map((roster) => [roster, new KnownPeople(roster, namesFor(roster))]));
-  const identified = rows.map((row, index) =>
-    identify(row, row.line ?? index + 1, find(row.country), people, isStrict),
+  const lines = rows.map((row, index) => ({ number: row.line ?? index + 1, sheet: row.sheet ?? null }));
+  const ids = readExternalIds(
+    lines.map((line, index) => ({ ...line, given: rows[index]!.externalId })),
+    holders,
   );
+  const identified = new Array<PlannedRow>(rows.length);
+  // Known ids come first, so that no other line takes their person by a name that is about to be corrected.
+  for (const isKnown of [true, false])
+    for (const [index, row] of rows.entries())
+      if (Boolean(ids[index]?.holder) === isKnown)
+        identified[index] = identify(row, lines[index]!, ids[index]!, find(row.country), people, isStrict);
   let planned = planContacts(identified, rows, contacts);
   // A line can depend on another one, such as the old head on the new head. So each new problem can cause others.
   for (let problems = -1; problems < countProblems(planned);) {
@@ -57,22 +67,31 @@ function checkDelegations(rows: readonly PlannedRow[]): PlannedRow[] {
 
 function identify(
   row: ListedRow,
-  number: number,
+  line: Line,
+  id: ListedId | null,
   { found, isClear }: FoundDelegations<DelegationRoster>,
   people: ReadonlyMap<DelegationRoster, KnownPeople>,
   isStrict: boolean,
 ): PlannedRow {
   const delegation = isClear ? found[0]! : null;
-  const line = { number, sheet: row.sheet ?? null };
   const name = normalizeText(row.name);
   const check = row.isNameConfirmed ? "EXACT" : isStrict ? "STRICT" : "LENIENT";
   const identity = delegation
-    ? people.get(delegation)!.identify(name, line, check)
+    ? people.get(delegation)!.identify(name, line, check, id)
     : { problem: countryProblem(row.country, found) };
   const { member = null, former = null, problem = null } = identity;
-  const change = !member ? "ADD" : member.function === row.function ? "UNCHANGED" : "CHANGE_FUNCTION";
-  const action = problem ? "PROBLEM" : change;
-  return { ...line, action, delegation, name, function: row.function, member, former, problem };
+  const plain = { ...line, delegation, name, function: row.function, member, former, problem };
+  const planned = id ? { ...plain, externalId: id.externalId } : plain;
+  return { ...planned, action: actionOf(planned) };
+}
+
+/** A line can make several changes. Its action is the first of them. */
+function actionOf(row: Omit<PlannedRow, "action">): PlannedRow["action"] {
+  if (row.problem) return "PROBLEM";
+  if (!row.member) return "ADD";
+  if (row.member.function !== row.function) return "CHANGE_FUNCTION";
+  if (correctedName(row) !== null) return "CHANGE_NAME";
+  return setsExternalId(row) ? "SET_EXTERNAL_ID" : "UNCHANGED";
 }
 
 function countryProblem(text: string, found: readonly DelegationRoster[]): RowProblem {

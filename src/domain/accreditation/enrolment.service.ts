@@ -5,7 +5,8 @@ import { requireId } from "../../platform/graphql/input.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { DelegateFunction } from "../conference/delegations/delegate.entity.js";
-import { holdStructure } from "../conference/lock-conference.js";
+import { holdStructure, lockConference } from "../conference/lock-conference.js";
+import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { readAddress } from "../mail/address.rules.js";
@@ -16,6 +17,7 @@ import { acquireRoundTableLock } from "../round-table/access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { EnrolDelegatesInput } from "./accreditation.inputs.js";
+import { correctNames } from "./correct-names.js";
 import { requireRoomForDelegates } from "./delegate-quota.js";
 import { requireSecretariat } from "./delegation-access.js";
 import type { DelegationRoster, PlannedRow } from "./enrolment-rows.rules.js";
@@ -23,13 +25,14 @@ import { HEAD, MOST_ROWS, planEnrolment } from "./enrolment.rules.js";
 import { problemOf } from "./enrolment-problems.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
-import { contactsOf, delegationsOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
+import { contactsOf, delegationsOf, holdersOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
+import { correctedName } from "./external-ids.rules.js";
 import { delegationFinder } from "./find-delegations.rules.js";
 
 /** A dry run of more lines only checks them: writing them would hold up votes for seconds. */
 const MOST_TRIED_ROWS = 500;
 
-/** Enrols delegates from a list: adds new people and changes functions, but removes nobody. */
+/** Enrols delegates from a list: adds new people and changes functions and names, but removes nobody. */
 export class EnrolmentService {
   constructor(
     private readonly transactions: Transactions,
@@ -57,6 +60,9 @@ export class EnrolmentService {
     if (rows.length < 1 || rows.length > MOST_ROWS)
       refuseInput("VALUE_OUT_OF_RANGE", "rows", `Send 1 to ${MOST_ROWS} lines.`);
     await holdStructure(tx, id);
+    const externalIds = rows.flatMap(({ externalId }) => externalId ?? []);
+    // As in a correction or an anonymisation, which must not overlap with a change of names or external ids.
+    if (externalIds.length > 0) await lockConference(tx, viewer, id, "Enrolling delegates");
     const delegations = await delegationsOf(tx, id);
     const find = delegationFinder(delegations);
     const delegationIds = [...new Set(rows.flatMap(({ country }) => find(country).found.map((one) => one.id)))];
@@ -67,7 +73,8 @@ export class EnrolmentService {
     const roundTables = isWritten ? await this.lock(tx, viewer, id, delegationIds) : null;
     const addresses = rows.flatMap(({ email }) => readAddress(email ?? "") ?? []);
     const contacts = hasContacts ? await contactsOf(tx, id, delegationIds, addresses) : [];
-    const planned = planEnrolment(rows, await rostersOf(tx, delegations, delegationIds), contacts, isStrict === true);
+    const rosters = await rostersOf(tx, delegations, delegationIds);
+    const planned = planEnrolment(rows, rosters, contacts, isStrict === true, await holdersOf(tx, id, externalIds));
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
@@ -80,6 +87,7 @@ export class EnrolmentService {
     await storeContacts(tx, this.codes, id, contactChanges);
     for (const [roster, own] of groupBy(valid, (row) => row.delegation!))
       publishEnrolment(tx, [id, ...(roundTables.get(roster.id) ?? [])], roster, own, added);
+    await correctListedNames(tx, viewer, valid);
     // After a dry run, the added delegates do not exist.
     return planned.map((row) => new EnrolmentRow(row, dryRun ? undefined : added.get(row)?.delegateId));
   }
@@ -106,6 +114,13 @@ export class EnrolmentService {
     );
     return roundTables;
   }
+}
+
+async function correctListedNames(tx: Transaction, { accountId }: Viewer, rows: readonly PlannedRow[]): Promise<void> {
+  const corrected = rows.filter((row) => correctedName(row) !== null);
+  if (corrected.length === 0) return;
+  const names = new Map(corrected.map((row) => [(row.member ?? row.former)!.participationId, row.name]));
+  await correctNames(tx, await tx.findOneByOrFail(Participation, { accountId }), names);
 }
 
 /** Marks the line that the database did not accept. Throws other errors. */

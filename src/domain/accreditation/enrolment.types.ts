@@ -8,6 +8,7 @@ import { delegateById, delegationById } from "../conference/delegations/delegati
 import type { ProblemKind } from "./enrolment-problems.rules.js";
 import type { PlannedRow } from "./enrolment-rows.rules.js";
 import { EnrolmentAction, EnrolmentProblem } from "./enrolment.enums.js";
+import { correctedName } from "./external-ids.rules.js";
 
 @InputType({ description: "One line of a list of delegates." })
 export class DelegateRowInput {
@@ -31,6 +32,13 @@ export class DelegateRowInput {
       "The person's name, up to 200 characters. A delegate of the delegation with the same name is treated as the same person. Case and extra spaces are ignored. So are invisible characters and the kind of apostrophe, unless another line means that delegate.",
   })
   name!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description:
+      "The person's id in your system, up to 255 characters and unique in the conference. Capitals matter. A known id decides who is meant, and `name` then corrects the name. A new id goes to the delegate with this name who has none, or else to a new person.",
+  })
+  externalId?: string | null;
 
   @Field(() => Boolean, {
     nullable: true,
@@ -80,6 +88,12 @@ export class EnrolmentRow {
   })
   before: DelegateFunction | null;
 
+  @Field(() => String, {
+    nullable: true,
+    description: "The person's previous name; null unless the line corrects it.",
+  })
+  nameBefore: string | null;
+
   @Field(() => PreviousContact, {
     nullable: true,
     description: "The person's previous address and language; null if the line changes neither.",
@@ -122,6 +136,7 @@ export class EnrolmentRow {
     this.number = planned.number;
     this.action = EnrolmentAction[planned.action];
     this.before = planned.member && DelegateFunction[planned.member.function as DelegateFunction];
+    this.nameBefore = planned.problem ? null : correctedName(planned);
     const contact = planned.problem ? undefined : planned.contact?.before;
     this.contactBefore = contact ? { email: contact.address, language: contact.language } : null;
     this.problem = planned.problem?.kind ?? null;

@@ -1,6 +1,7 @@
 import { groupBy } from "../../platform/kernel/group-by.js";
 import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
 import type { CurrentDelegate, DelegationRoster, FormerDelegate } from "./enrolment-rows.rules.js";
+import type { Holder, ListedId } from "./external-ids.rules.js";
 import { areSimilar, exactName, nameProblem, newNameProblem, type Spelling, spellingOf } from "./person-names.rules.js";
 
 /** STRICT reports names that are probably mistakes, and LENIENT accepts them. EXACT also matches no other spelling. */
@@ -23,23 +24,31 @@ export class KnownPeople {
   private readonly firstLines = new Map<FormerDelegate | string, Line>();
   /** The lines of new people, by folded and by loose spelling. */
   private readonly newLines = new Map<string, (Spelling & Line)[]>();
+  private readonly linesWithId = new Set<Line>();
 
   /** `names`: all that the list has for this delegation. */
-  constructor({ members, formerMembers }: DelegationRoster, names: readonly string[]) {
+  constructor(
+    private readonly roster: DelegationRoster,
+    names: readonly string[],
+  ) {
+    const { members, formerMembers } = roster;
     this.members = members.map(withSpelling);
     this.formerMembers = groupBy(formerMembers.map(withSpelling), ({ folded }) => folded);
     this.listedNames = new Set(names.filter((name) => !nameProblem(name)).map(exactName));
   }
 
-  identify(name: string, line: Line, check: NameCheck): Identity {
+  identify(name: string, line: Line, check: NameCheck, id: ListedId | null): Identity {
     const invalid = nameProblem(name);
     if (invalid) return { problem: problemOf("NAME_INVALID", invalid) };
+    if (id?.problem) return { problem: id.problem };
+    if (id) this.linesWithId.add(line);
+    if (id?.holder) return this.identifyHolder(id.holder, name, line, check);
     const spelling = spellingOf(name);
-    const [member = null, namesake] = this.find(this.members, spelling, check);
+    const [member = null, namesake] = this.find(this.candidates(this.members, line), spelling, check);
     const unfit = member || check !== "STRICT" ? null : newNameProblem(name);
     if (unfit) return { problem: confirmable(problemOf(unfit)) };
-    const firstLine = this.firstLines.get(spelling.exact);
-    if (firstLine) return { member, problem: problemOf("NAME_REPEATED", lineOf(firstLine)) };
+    const repeated = this.repetition(spelling.exact, line, check) ?? (member && this.repetition(member, line, check));
+    if (repeated) return { member, problem: repeated };
     this.firstLines.set(spelling.exact, line);
     if (namesake) return { member, problem: problemOf("NAME_SHARED") };
     if (!member) return this.identifyNew(spelling, line, check);
@@ -47,7 +56,43 @@ export class KnownPeople {
     return { member };
   }
 
+  /** A list never moves a person to another delegation: with the access that they have, they could cast its vote. */
+  private identifyHolder(holder: Holder, name: string, line: Line, check: NameCheck): Identity {
+    const isHolder = (one: FormerDelegate): boolean => one.participationId === holder.participationId;
+    const member = this.roster.members.find(isHolder) ?? null;
+    const departures = this.roster.formerMembers.filter(isHolder); // one for each time that the person has left
+    const former = departures.find(({ isGone }) => !isGone) ?? null;
+    const person = member ?? former;
+    if (!person) return { problem: problemOf("EXTERNAL_ID_TAKEN", holder.name) };
+    for (const key of [person, ...departures, exactName(name)]) this.firstLines.set(key, line);
+    const unfit = check === "STRICT" && name !== person.name ? newNameProblem(name) : null;
+    return unfit ? { member, problem: confirmable(problemOf(unfit)) } : { member, former };
+  }
+
+  /** A line with a new external id can mean only somebody who has none, and gets none from another line. */
+  private candidates<Person extends FormerDelegate>(
+    people: readonly Spelt<Person>[],
+    line: Line,
+  ): readonly Spelt<Person>[] {
+    if (!this.linesWithId.has(line)) return people;
+    return people.filter(({ person }) => person.externalId == null && !person.isGone && !this.firstLines.has(person));
+  }
+
+  /** Two lines with external ids can have the same name, if the second confirms it. */
+  private repetition(key: FormerDelegate | string, line: Line, check: NameCheck): RowProblem | null {
+    const firstLine = this.firstLines.get(key);
+    if (!firstLine) return null;
+    const problem = problemOf("NAME_REPEATED", lineOf(firstLine));
+    if (!this.linesWithId.has(line) || !this.linesWithId.has(firstLine)) return problem;
+    return check === "EXACT" ? null : confirmable(problem);
+  }
+
   private identifyNew(spelling: Spelling, line: Line, check: NameCheck): Identity {
+    // If the other system has given somebody a second id, this would be a second voter.
+    const isSuspect = this.linesWithId.has(line) && check !== "EXACT";
+    const other =
+      isSuspect && this.members.find(({ exact, person }) => exact === spelling.exact && !this.firstLines.has(person));
+    if (other) return { problem: confirmable(problemOf("EXTERNAL_ID_DIFFERS", other.person.name)) };
     const keys = [...new Set([spelling.folded, spelling.loose])];
     if (check === "STRICT") {
       const isSimilar = (other: Spelling): boolean => areSimilar(spelling, other);
@@ -60,7 +105,13 @@ export class KnownPeople {
       if (!this.newLines.has(key)) this.newLines.set(key, []);
       this.newLines.get(key)!.push({ ...spelling, ...line });
     }
-    const [former = null] = this.find(this.formerMembers.get(spelling.folded) ?? [], spelling, check);
+    const [former = null] = this.find(
+      this.candidates(this.formerMembers.get(spelling.folded) ?? [], line),
+      spelling,
+      check,
+    );
+    const repeated = former && this.repetition(former, line, check);
+    if (repeated) return { problem: repeated };
     if (former) this.firstLines.set(former, line);
     return { former };
   }

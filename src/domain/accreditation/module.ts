@@ -7,6 +7,7 @@ import { DelegateListResolver } from "./delegate-list/delegate-list.fields.js";
 import { DelegateListService } from "./delegate-list/delegate-list.service.js";
 import { DelegateService } from "./delegate.service.js";
 import { EnrolmentService } from "./enrolment.service.js";
+import { ConferenceExternalIdResolver, ParticipationExternalIdResolver } from "./external-id.fields.js";
 import * as accreditationEvents from "./accreditation.events.js";
 
 /** A change never affects who may vote in an open ballot. */
@@ -22,6 +23,8 @@ export const accreditationModule: DomainModule = {
         new EnrolmentService(transactions, codes),
       ),
       new DelegateListResolver(new DelegateListService(database)),
+      new ConferenceExternalIdResolver(),
+      new ParticipationExternalIdResolver(),
     ],
   }),
 };

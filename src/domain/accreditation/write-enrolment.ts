@@ -6,6 +6,7 @@ import { Delegate, DelegateFunction } from "../conference/delegations/delegate.e
 import { Account } from "../identity/account.entity.js";
 import type { PlannedRow } from "./enrolment-rows.rules.js";
 import { HEAD } from "./enrolment.rules.js";
+import { setsExternalId } from "./external-ids.rules.js";
 
 /** A delegate whom the list added. */
 export interface AddedDelegate {
@@ -32,7 +33,16 @@ export async function writeEnrolment(
   );
   const added = await addPeople(tx, conferenceId, rows);
   await setFunctions(tx, changes.filter(isHead));
+  await setExternalIds(tx, rows.filter(setsExternalId));
   return added;
+}
+
+async function setExternalIds(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
+  if (rows.length === 0) return;
+  await tx.query(
+    "UPDATE participation p SET external_id = n.external_id FROM unnest($1::uuid[], $2::text[]) AS n(id, external_id) WHERE p.id = n.id",
+    [rows.map((row) => (row.member ?? row.former)!.participationId), rows.map((row) => row.externalId)],
+  );
 }
 
 async function setFunctions(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
@@ -64,6 +74,7 @@ async function addPeople(
     .map(([row, { participationId }]) => ({
       path: [indexes.get(row)!],
       name: row.name,
+      externalId: row.externalId ?? null,
       participationId,
       accountId: uuidv7(),
     }));
@@ -85,9 +96,9 @@ async function addPeople(
   await insertInBatches(
     tx,
     Participation,
-    people.map(({ path, participationId: id, accountId, name }) => ({
+    people.map(({ path, participationId: id, accountId, name, externalId }) => ({
       path,
-      row: { id, accountId, conferenceId, displayName: name },
+      row: { id, accountId, conferenceId, displayName: name, externalId },
     })),
   );
   await insertInBatches(tx, Delegate, delegates);

@@ -11,7 +11,7 @@ import { PUBLISHED_CONCLUSIONS_ROWS } from "../conclusions/conclusions.audit.js"
 import { COMMENT_EDIT_ROWS, COMMENT_ROWS } from "../comments/comment.audit.js";
 import { CREDENTIAL_DECISION_ROWS, VOTING_RIGHT_ROWS } from "../conference/delegations/delegation.audit.js";
 import { ENTERED_TEXT_ROWS, TEXT_ROWS, VERSION_ROWS } from "../recommendation/recommendation.audit.js";
-import { PERSONAL_DATA_ROWS } from "./personal-data.audit.js";
+import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
 
 /**
  * A table that the audit trail covers. `key`: its primary key. `condition`: SQL that selects the rows of a conference

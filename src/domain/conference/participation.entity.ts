@@ -14,6 +14,7 @@ import { ApiToken } from "../identity/api-token.entity.js";
 @Unique(["accountId", "conferenceId"])
 @Unique(["apiTokenId", "conferenceId"])
 @Unique(["id", "conferenceId"])
+@Index("participation_external_id", ["conferenceId", "externalId"], { unique: true, where: "external_id IS NOT NULL" })
 @ForeignKey(() => Account, ["accountId", "conferenceId"], ["id", "conferenceId"])
 export class Participation {
   @Field(() => ID, { description: "Identifier." })
@@ -39,6 +40,10 @@ export class Participation {
   @Field(() => Boolean, { description: "Whether the person decides on the credentials of delegations." })
   @Column({ type: "boolean", default: false })
   isCredentialsOfficer!: boolean;
+
+  /** What another system calls the person. It changes only while the conference is locked. */
+  @Column({ type: "text", nullable: true })
+  externalId!: string | null;
 
   /** Set if this is not a person, but a program. It cannot get an access code or a function. */
   @ForeignKey(() => ApiToken)

@@ -7,6 +7,7 @@ export enum ApiTokenScope {
   PROGRAMME = "PROGRAMME",
   DELEGATES = "DELEGATES",
   ANNOUNCEMENTS = "ANNOUNCEMENTS",
+  STRUCTURE = "STRUCTURE",
 }
 
 /**
@@ -36,6 +37,17 @@ export const MUTATIONS_BY_SCOPE: Readonly<Record<ApiTokenScope, readonly string[
   ],
   DELEGATES: ["enrolDelegates", "withdrawDelegate"],
   ANNOUNCEMENTS: ["makeAnnouncement", "withdrawAnnouncement"],
+  // structure/token-limits.ts refuses those of their changes that would admit people or remove staff.
+  STRUCTURE: [
+    "createRegion",
+    "changeRegion",
+    "removeRegion",
+    "addDelegations",
+    "changeDelegation",
+    "withdrawDelegation",
+    "changeRoundTable",
+    "changeConference",
+  ],
 };
 
 const allows = (scope: ApiTokenScope): string =>
@@ -51,5 +63,8 @@ registerEnumType(ApiTokenScope, {
     PROGRAMME: { description: `${allows(ApiTokenScope.PROGRAMME)} and the upload of slides.` },
     DELEGATES: { description: `${allows(ApiTokenScope.DELEGATES)}.` },
     ANNOUNCEMENTS: { description: `${allows(ApiTokenScope.ANNOUNCEMENTS)}.` },
+    STRUCTURE: {
+      description: `${allows(ApiTokenScope.STRUCTURE)} (only titles and theme). It chooses no seats, admits no existing person anywhere new, and ends no function of the staff.`,
+    },
   },
 });

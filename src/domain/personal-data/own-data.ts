@@ -50,7 +50,7 @@ export const SECTIONS: readonly Section[] = [
     [
       "participation",
       "participation.account_id",
-      "id, (SELECT title FROM conference WHERE id = x.conference_id) AS conference, display_name, is_secretariat, is_credentials_officer",
+      "id, (SELECT title FROM conference WHERE id = x.conference_id) AS conference, display_name, external_id, is_secretariat, is_credentials_officer",
     ],
     ["accessCodes", "access_code.account_id", "created_at, expires_at, revoked_at, issuer, subject, email"],
     ["signIns", "sign_in_session.account_id", "created_at, expires_at, ended_at, end_reason"],

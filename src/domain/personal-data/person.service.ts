@@ -3,6 +3,8 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { correctNames, storeNames } from "../accreditation/correct-names.js";
+import { EXTERNAL_ID_LENGTH } from "../accreditation/external-ids.rules.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
@@ -12,7 +14,7 @@ import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockContacts } from "../mail/lock-contacts.js";
 import { storeContacts } from "../mail/store-contacts.js";
-import { refuseViewer } from "../refusals.js";
+import { refuseInput, refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment, withdrawDelegate } from "../round-table/appointment.service.js";
@@ -21,13 +23,12 @@ import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
-import { PersonRenamedEvent } from "./personal-data.events.js";
 import { lockAsSecretariat, recordStep } from "./record-step.js";
 
 /** The name of an anonymised person. Names have no translations. */
 const ANONYMISED = "[anonymised]";
 
-/** Lets the secretariat correct the names of participants and anonymise them. Both are safe to repeat. */
+/** Lets the secretariat correct the names and external ids of participants, and anonymise them. All are safe to repeat. */
 export class PersonService {
   constructor(
     private readonly transactions: Transactions,
@@ -42,9 +43,24 @@ export class PersonService {
       await requireNotAnonymised(tx, [id]);
       if (person.displayName === displayName) return person;
 
-      await rename(tx, person, displayName);
-      await recordStep(tx, actor, PersonalDataRecordKind.NAME_CORRECTED, id);
-      tx.publish(PersonRenamedEvent, await roundTablesShowing(tx, id), { participationId: id });
+      await correctNames(tx, actor, new Map([[id, displayName]]));
+      return tx.findOneByOrFail(Participation, { id });
+    });
+  }
+
+  /** Null removes the id. */
+  setExternalId(viewer: Viewer, participationId: string, given: string | null): Promise<Participation> {
+    const id = requireId(participationId);
+    const externalId = given === null ? null : requireText("externalId", given, EXTERNAL_ID_LENGTH);
+    return this.transactions.run(viewer, async (tx) => {
+      const { person } = await lockPerson(tx, viewer, id);
+      if (externalId !== null) {
+        await requireNotAnonymised(tx, [id]);
+        const holder = await tx.findOneBy(Participation, { conferenceId: person.conferenceId, externalId });
+        if (holder && holder.id !== id)
+          refuseInput("EXTERNAL_ID_IN_USE", "externalId", `This is the id of ${holder.displayName}.`, [holder]);
+      }
+      await tx.update(Participation, { id }, { externalId });
       return tx.findOneByOrFail(Participation, { id });
     });
   }
@@ -66,7 +82,7 @@ export class PersonService {
       await this.codes.revokeAll(tx, person.accountId);
       for (const sql of OF_ACCOUNT) await tx.query(sql, [person.accountId]);
       for (const sql of OF_PARTICIPATION) await tx.query(sql, [id]);
-      await rename(tx, person, ANONYMISED);
+      await storeNames(tx, new Map([[id, ANONYMISED]]));
       await recordStep(tx, actor, PersonalDataRecordKind.PERSON_ANONYMISED, id);
       return tx.findOneByOrFail(Participation, { id });
     });
@@ -97,7 +113,7 @@ const OF_ACCOUNT = [
 ];
 
 const OF_PARTICIPATION = [
-  "UPDATE participation SET is_secretariat = false, is_credentials_officer = false WHERE id = $1",
+  "UPDATE participation SET is_secretariat = false, is_credentials_officer = false, external_id = NULL WHERE id = $1",
   "UPDATE presentation_speaker SET office = NULL WHERE participation_id = $1",
   "DELETE FROM notice WHERE participation_id = $1",
   "DELETE FROM read_mark WHERE participation_id = $1",
@@ -116,24 +132,4 @@ async function lockPerson(
   await holdStructure(tx, seen.conferenceId);
   const actor = await lockAsSecretariat(tx, viewer);
   return { actor, person: await tx.findOneByOrFail(Participation, { id }) };
-}
-
-/** Where the person is or was admitted, has written, or is named as a speaker. The plenary also has the texts of the regions. */
-async function roundTablesShowing(tx: Transaction, participationId: string): Promise<string[]> {
-  const rows: { id: string }[] = await tx.query(
-    `SELECT t.id FROM participation p JOIN round_table t ON t.conference_id = p.conference_id
-     WHERE p.id = $1 AND (p.is_secretariat OR p.is_credentials_officer OR t.kind = 'PLENARY' OR t.id IN (
-       SELECT s.round_table_id FROM delegate d JOIN seat s ON s.delegation_id = d.delegation_id WHERE d.participation_id = $1
-       UNION SELECT round_table_id FROM appointment WHERE participation_id = $1
-       UNION SELECT round_table_id FROM comment WHERE author_id = $1
-       UNION SELECT x.round_table_id FROM presentation_speaker k JOIN presentation x ON x.id = k.presentation_id
-             WHERE k.participation_id = $1))`,
-    [participationId],
-  );
-  return rows.map(({ id }) => id);
-}
-
-async function rename(tx: Transaction, { id, accountId }: Participation, displayName: string): Promise<void> {
-  await tx.update(Account, { id: accountId }, { displayName });
-  await tx.update(Participation, { id }, { displayName });
 }

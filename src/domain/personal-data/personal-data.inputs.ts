@@ -20,3 +20,15 @@ export class EraseTextInput {
   @Field(() => ID, { description: "The id of a comment, a question from the floor, an idea or a recommendation." })
   textId!: string;
 }
+
+@InputType({ description: "Input for setting or removing the external id of a participant." })
+export class SetExternalIdInput {
+  @Field(() => ID, { description: "The participation of the person." })
+  participationId!: string;
+
+  @Field(() => String, {
+    nullable: true,
+    description: "The person's id in another system, up to 255 characters. Without a value, the id is removed.",
+  })
+  externalId?: string | null;
+}

@@ -6,11 +6,18 @@ import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import type { ErasureService } from "./erasure.service.js";
 import type { PersonService } from "./person.service.js";
 import { PersonalDataRecord } from "./personal-data.entity.js";
-import { AnonymisePersonInput, CorrectNameInput, EraseTextInput } from "./personal-data.inputs.js";
+import { AnonymisePersonInput, CorrectNameInput, EraseTextInput, SetExternalIdInput } from "./personal-data.inputs.js";
 
 const CorrectName = mutationResult(
   "correctName",
   "The name was corrected.",
+  { participation: [Participation, "The person."] },
+  [InvalidInput],
+);
+
+const SetExternalId = mutationResult(
+  "setExternalId",
+  "The external id is stored or removed.",
   { participation: [Participation, "The person."] },
   [InvalidInput],
 );
@@ -43,8 +50,17 @@ export class PersonalDataMutations {
   }
 
   @mutation(
+    SetExternalId,
+    "Sets, changes or removes the id that a participant has in another system. Only the people of the secretariat may do this; API tokens give ids with `enrolDelegates`. Safe to repeat.",
+  )
+  async setExternalId(@input(SetExternalIdInput) input: SetExternalIdInput, @currentViewer viewer: Viewer) {
+    const participation = await this.people.setExternalId(viewer, input.participationId, input.externalId ?? null);
+    return SetExternalId.success({ participation });
+  }
+
+  @mutation(
     AnonymisePerson,
-    "Erases the name, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
+    "Erases the name, the external id, the e-mail address and the linked identity of a participant, and ends the person's functions and access. Texts, the votes of the delegation and appointments at closed round tables stay. Only another member of the secretariat may do this. Cannot be undone. Safe to repeat.",
   )
   async anonymisePerson(@input(AnonymisePersonInput) input: AnonymisePersonInput, @currentViewer viewer: Viewer) {
     return AnonymisePerson.success({ participation: await this.people.anonymise(viewer, input.participationId) });

@@ -4,25 +4,19 @@ import type { Transaction } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { PERSONAL_DATA_ROWS } from "../audit-trail/personal-data.audit.js";
+import { PERSONAL_DATA_ROWS } from "../conference/personal-data.audit.js";
 import { lockConference } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseViewer } from "../refusals.js";
 import { PersonalDataRecord, type PersonalDataRecordKind, type RenewedHashes } from "./personal-data.entity.js";
-import {
-  NameCorrectedEvent,
-  PersonAnonymisedEvent,
-  type RecordPayload,
-  TextErasedEvent,
-} from "./personal-data.events.js";
+import { PersonAnonymisedEvent, type RecordPayload, TextErasedEvent } from "./personal-data.events.js";
 
 const EVENTS: { readonly [kind in PersonalDataRecordKind]?: EventClass<RecordPayload> } = {
-  NAME_CORRECTED: NameCorrectedEvent,
   PERSON_ANONYMISED: PersonAnonymisedEvent,
 };
 
-/** Records a correction or an erasure, in its table and in the audit trail. */
+/** Records an erasure in its table and in the audit trail. `correctNames()` records corrections. */
 export async function recordStep(
   tx: Transaction,
   { id: recordedById, conferenceId }: Participation,

@@ -14,6 +14,7 @@ import { refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { Appointment, AppointmentRole } from "./appointment.entity.js";
 import { isChairOf, presidingOfficerOf, reassignChair } from "./chair.service.js";
 import { lockRoundTable, lockRoundTablesOf, lockRow, requireNoOpenBallot, type RoundTableAccess } from "./access.js";
+import { endDelegateAccess } from "./end-delegate-access.js";
 import { requirePerson, revokeHallScreens } from "./hall-screen.service.js";
 import { presentDelegationsOf, type QuorumStatus, quorumStatusesOf, quorumStatusOf } from "./quorum-status.js";
 import { insertPresenceRecords, publishPresence } from "./record-presence.js";
@@ -63,7 +64,7 @@ export class AppointmentService {
   }
 
   /** Removes a person from a delegation, checks the person out everywhere and ends the person's subscriptions. */
-  async withdrawDelegate(viewer: Viewer, delegateId: string): Promise<Delegate> {
+  async withdrawDelegate(viewer: Viewer, delegateId: string, endsAccess = false): Promise<Delegate> {
     const id = requireId(delegateId);
     return this.transactions.run(viewer, async (tx) => {
       const seen = await tx.findOneBy(Delegate, { id });
@@ -73,6 +74,7 @@ export class AppointmentService {
       if (!actor.isSecretariat)
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can remove people from delegations.");
       await withdrawDelegate(tx, viewer, seen);
+      if (endsAccess) await endDelegateAccess(tx, this.codes, seen.participationId);
       return tx.findOneByOrFail(Delegate, { id });
     });
   }

@@ -211,9 +211,10 @@ export class RoundTableMutations {
     "Removes a person from a delegation, even while a ballot is open. The person's subscriptions to the delegation's round tables end with this event. If the person is the head, the delegation has no head until another delegate becomes its head. Only the secretariat may do this.",
   )
   async withdrawDelegate(
-    @input(WithdrawDelegateInput) { delegateId }: WithdrawDelegateInput,
+    @input(WithdrawDelegateInput) { delegateId, endAccess }: WithdrawDelegateInput,
     @currentViewer viewer: Viewer,
   ) {
-    return WithdrawDelegate.success({ delegate: await this.appointments.withdrawDelegate(viewer, delegateId) });
+    const delegate = await this.appointments.withdrawDelegate(viewer, delegateId, endAccess === true);
+    return WithdrawDelegate.success({ delegate });
   }
 }

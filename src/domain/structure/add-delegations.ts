@@ -24,12 +24,15 @@ import { nameOfDelegation, requireRegion, requireSeatable } from "./require-seat
 import { requireCountry, requireLength, requireLine, requireLines } from "./require-values.js";
 import { claimKey, publishToAll, requireConferenceNotClosed, type StructureChange } from "./structure-change.js";
 import { DelegationsAddedEvent } from "./structure.events.js";
+import { requireNotSentByToken, requireTokenAdmitsNobody } from "./token-limits.js";
 
 /** Adds delegations with their seats, and returns them in the order of the input. */
 export async function addDelegations(change: StructureChange, input: AddDelegationsInput): Promise<Delegation[]> {
   const { tx, conference } = change;
   const conferenceId = conference.id;
   requireLength("delegations", input.delegations, MOST.delegations);
+  for (const [index, { roundTableIds }] of input.delegations.entries())
+    requireNotSentByToken(change, { [`delegations.${index}.roundTableIds`]: roundTableIds });
   const isRetry = await claimKey(change, "addDelegations", input, conferenceId);
   const existing = await tx.findBy(Delegation, { conferenceId, position: Not(CHAIR_POSITION) });
   const known = new Map(existing.map((delegation) => [identityOf(delegation), delegation]));
@@ -51,6 +54,7 @@ export async function addDelegations(change: StructureChange, input: AddDelegati
   const added = delegations.filter((one) => !known.has(identityOf(one)));
   const message = "A conference can have {quota} delegations, with those that have left.";
   requireRoom("QUOTA_REACHED", existing.length + added.length - 1, MOST.delegations, message);
+  await requireTokenAdmitsNobody(change, delegations);
   const requests: SeatRequest[] = [];
   for (const [index, delegation] of delegations.entries())
     requests.push(

@@ -18,11 +18,24 @@ import { requireDetails } from "./require-details.js";
 import { requireCode, requireLine } from "./require-values.js";
 import { claimKey, publishToAll, type StructureChange } from "./structure-change.js";
 import { ConferenceChangedEvent } from "./structure.events.js";
+import { requireNotSentByToken } from "./token-limits.js";
+
+const FOR_TOKENS: ReadonlySet<string> = new Set<keyof ChangeConferenceInput>([
+  "conferenceId",
+  "idempotencyKey",
+  "dryRun",
+  "title",
+  "titleTranslations",
+  "seriesTitle",
+  "theme",
+]);
 
 /** Changes the details of a conference, and returns it as it is then. */
 export async function changeConference(change: StructureChange, input: ChangeConferenceInput): Promise<Conference> {
   const { tx, conference: before } = change;
   const { id } = before;
+  // The last day, for example, would prolong access codes.
+  requireNotSentByToken(change, Object.fromEntries(Object.entries(input).filter(([name]) => !FOR_TOKENS.has(name))));
   if (await claimKey(change, "changeConference", input, id)) return before;
   const details = requireDetails(input, before);
   await tx.auditChange(CONFERENCE_CONTENT, id);

@@ -3,6 +3,7 @@ import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
+import { Participation } from "../conference/participation.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { requireRoom } from "../refusals.js";
 import { lockRoundTable } from "../round-table/access.js";
@@ -18,6 +19,7 @@ import { addRoundTableConsequences, admittedAt, requireBallotsDeclared } from ".
 import { endWithSeats } from "./end-with-seats.js";
 import type { StructureChange } from "./structure-change.js";
 import { SeatsChangedEvent } from "./structure.events.js";
+import { requireTokenAdmitsNobody, requireTokenRemovesNoStaff } from "./token-limits.js";
 
 /** A seat that is to begin or to end. */
 export interface SeatRequest {
@@ -37,6 +39,10 @@ export async function beginAndEndSeats(
   const { begin, end, seatOf } = await planSeats(change, wanted.begin ?? [], wanted.end ?? []);
   const ids = [...new Set([...begin, ...end].map(({ roundTableId }) => roundTableId))];
   if (ids.length === 0) return false;
+  await requireTokenAdmitsNobody(
+    change,
+    begin.map(({ delegation }) => delegation),
+  );
   await requireBallotsDeclared(tx, ids);
   await tx.auditChange(ROUND_TABLE_CONTENT, ids);
   await endGroupChairs(change, end);
@@ -95,7 +101,9 @@ async function endGroupChairs(change: StructureChange, ending: readonly SeatRequ
     );
     for (const { id } of rows) {
       const access = await lockRoundTable(tx, viewer, group.id, "write");
-      await endAppointment(tx, codes, access, await tx.findOneByOrFail(Appointment, { id }));
+      const appointment = await tx.findOneByOrFail(Appointment, { id });
+      await requireTokenRemovesNoStaff(change, await tx.findBy(Participation, { id: appointment.participationId }));
+      await endAppointment(tx, codes, access, appointment);
     }
     consequences.endedAppointmentCount += rows.length;
   }

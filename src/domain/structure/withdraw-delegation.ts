@@ -20,6 +20,7 @@ import {
   type StructureChange,
 } from "./structure-change.js";
 import { DelegationWithdrawnEvent } from "./structure.events.js";
+import { requireTokenRemovesNoStaff } from "./token-limits.js";
 
 /** Ends the seats of a delegation and the access of its people. Returns it, or null if it was never used and so is removed. */
 export async function withdrawDelegation(
@@ -35,6 +36,7 @@ export async function withdrawDelegation(
   await recordBureaus(tx, conference.id);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
   const people = await peopleOf(tx, id);
+  await requireTokenRemovesNoStaff(change, people);
   // First, so that the end of the seats ends the subscriptions of these people too.
   for (const person of people) await endFunctions(change, person);
   await beginAndEndSeats(change, {

@@ -99,6 +99,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     return { participationId, links: [{ participationId, subject: "a" }] };
   },
   setContact: async ({ head }) => ({ participationId: await participationOf(head) }),
+  setExternalId: async ({ head }) => ({ participationId: await participationOf(head) }),
   lockBallot: onOpenBallot,
   mergeRecommendations: async (scene) => ({
     ...(await atItem(scene)),
@@ -145,6 +146,7 @@ const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "prepareConsultation.questions.options.text": { kind: "CHOICE" },
   "setPresentation.speakers": { name: "Ada" },
   "setPresentation.speakers.office": { name: "Ada" },
+  "enrolDelegates.rows.externalId": { name: "Ada" },
   "linkIdentities.links": { subject: "a" },
 };
 
