@@ -101,7 +101,7 @@ function constant({ name: { value }, operation }) {
 }
 
 /** The pages for signing in and joining work before a GraphQL client is loaded, so their operations stay plain text. */
-const PLAIN_TEXT = ["sign-in.graphql", "join.graphql"];
+const PLAIN_TEXT = ["sign-in.graphql", "join.graphql", "invitation.graphql", "signed-out.graphql"];
 
 function text({ name: { value }, operation }) {
   const type = `Types.${value}${operation[0].toUpperCase()}${operation.slice(1)}`;

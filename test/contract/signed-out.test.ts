@@ -13,6 +13,7 @@ const RESULTS_WITHOUT_SECRET: Record<string, string | null> = {
   "mutation askToJoin": "JoiningRefused",
   "query joiningInvitation": "JoiningRefused",
   "query joinRequest": null,
+  "query mailInvitation": null,
 };
 const PUBLIC_OPERATIONS = Object.keys(RESULTS_WITHOUT_SECRET);
 

@@ -28,6 +28,7 @@ const WITHOUT_ROUND_TABLE = [
   "askToJoin",
   "joiningInvitation",
   "joinRequest",
+  "mailInvitation",
   "conference",
   "conferences",
   "nodes",

@@ -53,25 +53,32 @@ describeInBrowser("invitations by e-mail", () => {
       requests.push(`${request.url()} ${request.headers()["referer"]} ${request.postData()}`),
     );
 
-    await step("opening the link sends it nowhere, and the button works after a lost response", async () => {
-      await delegate.goto(environment.origin + mail.path);
-      await delegate.getByRole("heading", { name: "Your invitation" }).waitFor();
-      await expectAccessible(delegate, "the invitation");
-      expect([delegate.url(), ...requests].filter((text) => text.includes(mail.token))).toEqual([]);
-      await delegate.route("**/graphql", (route) => route.fetch().then(() => route.abort()), { times: 1 });
-      await press("Sign in", delegate);
-      await delegate.getByText("The server did not answer").waitFor();
-      expect(await environment.server.sql("SELECT FROM mail_link WHERE used_at IS NOT NULL")).toHaveLength(1);
-      await press("Sign in", delegate);
-      await delegate
-        .getByRole("link", { name: /Africa/ })
-        .first()
-        .waitFor();
-    });
+    await step(
+      "opening the link names the person and does not use it up, and the button works after a lost response",
+      async () => {
+        await delegate.goto(environment.origin + mail.path);
+        await delegate.getByRole("heading", { name: "Your invitation" }).waitFor();
+        await expectAccessible(delegate, "the invitation");
+        const { title } = await desk.read("title(locale: EN)");
+        expect(await delegate.locator(".door-card").innerText()).toContain(`Head of ZM\n${title}`);
+        expect([delegate.url(), ...requests].filter((text) => text.includes(mail.token))).toEqual([
+          expect.stringContaining("query WebInvitation"),
+        ]);
+        expect(await environment.server.sql("SELECT FROM mail_link WHERE used_at IS NOT NULL")).toEqual([]);
+        await delegate.route("**/graphql", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+        await press("Sign in", delegate);
+        await delegate.getByText("The server did not answer").waitFor();
+        expect(await environment.server.sql("SELECT FROM mail_link WHERE used_at IS NOT NULL")).toHaveLength(1);
+        await press("Sign in", delegate);
+        await delegate
+          .getByRole("link", { name: /Africa/ })
+          .first()
+          .waitFor();
+      },
+    );
 
     await step("the used link gets a new one", async () => {
       await delegate.goto(environment.origin + mail.path);
-      await press("Sign in", delegate);
       await press("Send me a new link", delegate);
       await delegate.getByRole("heading", { name: "A new link is on its way" }).waitFor();
       expect((await smtp.waitForMail("ana@example.org", 2)).subject).toMatch(/^Your new link/);
@@ -81,6 +88,10 @@ describeInBrowser("invitations by e-mail", () => {
       await press("Remind 1 person …");
       await press("Send the reminders");
       expect((await smtp.waitForMail("ana@example.org", 3)).subject).toMatch(/^Reminder/);
+      await desk.waitFor(1, "DELIVERED");
+      await page.reload();
+      await page.getByRole("button", { name: "Try the undelivered again (1)" }).waitFor();
+      await expectCount(page.getByRole("button", { name: /^Remind/ }), 0);
       const { page: phone } = await environment.visit(code, `${path}/mail`, { language: "ar", width: 390 });
       await phone.getByRole("searchbox").fill("كينيا");
       await expectCount(phone.locator(".mail-recipients > li"), 1);
@@ -93,6 +104,15 @@ describeInBrowser("invitations by e-mail", () => {
       await press("Try the undelivered again (1)");
       await page.getByText(/^Sending is paused: the sending account has reached its limit.*Next attempt/).waitFor();
       smtp.refusal = () => null;
+    });
+
+    await step("after the end of the access, a link offers no new one", async () => {
+      await desk.secretariat.mutate("revokeAccessCodes", { participationId: desk.idOf("Head of ZM") });
+      const tab = await context.newPage();
+      await tab.goto(environment.origin + mail.path);
+      await tab.getByRole("heading", { name: "This invitation does not work" }).waitFor();
+      expect(await tab.locator(".door-card button").allInnerTexts()).toEqual(["Use an access code"]);
+      expect(await tab.locator(".door-card").innerText()).not.toContain("Head of ZM");
     });
     expect(environment.errors).toEqual([]);
   });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { buildConference } from "../support/conference.js";
 import {
   describeInBrowser,
   eventually,
@@ -66,6 +67,25 @@ describeInBrowser("the sign-in page and the lobby", () => {
     await page.getByLabel("Access code").waitFor();
     await page.reload();
     await page.getByLabel("Access code").waitFor();
+    await context.close();
+  });
+
+  it("says why the server has signed a phone out, and nothing after signing out", async () => {
+    const conference = await buildConference(environment.server, { africanDelegations: 2 });
+    const { page, context } = await environment.visit(conference.codes.get("head-zm")!, "", { width: 390 });
+    await page
+      .getByRole("link", { name: /Africa/ })
+      .first()
+      .waitFor();
+    const participationId = await participationOf(await conference.as("head-zm"));
+    await (await conference.as("secretariat")).mutate("revokeAccessCodes", { participationId });
+    await page.getByRole("alert").getByText("because your access was ended").waitFor();
+    await page.getByLabel("Access code").fill(conference.codes.get("head-ke")!);
+    await page.keyboard.press("Enter");
+    await page.locator(".strip .menu summary").filter({ hasText: "Head of KE" }).click();
+    await page.getByRole("button", { name: "Sign out" }).click();
+    await page.getByLabel("Access code").waitFor();
+    expect(await page.locator(".door-card .notice").count()).toBe(0);
     await context.close();
   });
 

@@ -1,5 +1,6 @@
 import { Field, Int } from "type-graphql";
 import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
+import { SessionEndReason } from "./session-end.enums.js";
 
 @domainError("The access code is unknown, expired or revoked. The response does not tell which.")
 export class AccessCodeRejected extends DomainError {
@@ -23,4 +24,13 @@ export class TooManyAttempts extends DomainError {
 export class RefreshTokenRejected extends DomainError {
   override code = "REFRESH_TOKEN_REJECTED";
   override message = "This sign-in has ended. Sign in again with your access code.";
+  @Field(() => SessionEndReason, {
+    nullable: true,
+    description: "Why the sign-in has ended; null if the token is unknown, or was only replaced.",
+  })
+  endReason: SessionEndReason | null;
+  constructor(endReason: SessionEndReason | null = null) {
+    super();
+    this.endReason = endReason;
+  }
 }

@@ -33,6 +33,25 @@ export async function deleteMailToken(tx: EntityManager, keys: Keys, token: stri
   await tx.query("DELETE FROM mail_link WHERE token_hash = $1", [hashOf(keys, token)]);
 }
 
+/** SQL condition: the link `l` of the code `c` was not used, has not expired, and its owner has not signed in since. */
+const IS_FRESH = `l.used_at IS NULL AND l.expires_at > now() AND NOT EXISTS (SELECT FROM sign_in_session s
+  WHERE s.account_id = c.account_id AND s.created_at BETWEEN l.created_at AND clock_timestamp())`;
+
+/** Returns the owner of a link, and whether it would sign in; null if it is unknown or its code has ended. Changes nothing. */
+export async function findMailLink(
+  tx: EntityManager,
+  keys: Keys,
+  token: string,
+): Promise<{ participationId: string; isFresh: boolean } | null> {
+  const [link]: { participationId: string; isFresh: boolean }[] = await tx.query(
+    `SELECT l.participation_id AS "participationId", ${IS_FRESH} AS "isFresh"
+     FROM mail_link l JOIN access_code c ON c.id = l.access_code_id JOIN account a ON a.id = c.account_id
+     WHERE l.token_hash = $1 AND ${VALID_CODE}`,
+    [hashOf(keys, token)],
+  );
+  return link ?? null;
+}
+
 /**
  * Uses up a link and opens a session. Returns null if the link or its code is not valid, or if the person has signed in by
  * any means since the link was made. Whoever sent the idempotency key of the first use can repeat it for a short time.
@@ -50,9 +69,7 @@ export async function redeemMailToken(
   await tx.query("SELECT FROM access_code WHERE id = $1 FOR NO KEY UPDATE", [owner.accessCodeId]);
   const [[link]]: [{ code_hash: Buffer }[]] = await tx.query(
     `UPDATE mail_link l SET used_at = coalesce(l.used_at, now()), key_hash = $2 FROM access_code c
-     WHERE l.token_hash = $1 AND c.id = l.access_code_id AND (l.used_at IS NULL AND l.expires_at > now()
-       AND NOT EXISTS (SELECT FROM sign_in_session s
-         WHERE s.account_id = c.account_id AND s.created_at BETWEEN l.created_at AND clock_timestamp())
+     WHERE l.token_hash = $1 AND c.id = l.access_code_id AND (${IS_FRESH}
        OR l.key_hash = $2 AND l.used_at > now() - make_interval(mins => ${RETRY_MINUTES}))
      RETURNING c.code_hash`,
     [hashOf(keys, token), idempotencyKey ? keys.hash("mail-link-key", idempotencyKey) : null],

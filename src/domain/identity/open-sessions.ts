@@ -2,6 +2,7 @@ import type { EntityManager } from "typeorm";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
 import { invalidToken } from "../../platform/graphql/errors.js";
 import { uuidv4, uuidv7 } from "../../platform/kernel/ids.js";
+import type { SessionEndReason } from "./session-end.enums.js";
 import type { Viewer } from "./viewer.policy.js";
 
 /** A secret that somebody presents in exchange for tokens, and the refresh token to store. Both are hashes. */
@@ -195,4 +196,17 @@ export async function renewSession(
   const [row] = await queryPrepared<RenewedRow>(tx, "renew_session", RENEW, [secretHash, uuidv7(), refreshTokenHash]);
   if (!row) return null;
   return { viewer: toViewer(row.account_id, row.session_id, row), now: row.now, exchangedTokenId: row.exchanged_id };
+}
+
+/** Returns why the session of a refresh token has ended, also for a replaced token; null if it is unknown or has not. */
+export async function endReasonOf(tx: EntityManager, tokenHash: Buffer): Promise<SessionEndReason | null> {
+  const [row]: { reason: SessionEndReason }[] = await tx.query(
+    `SELECT CASE WHEN s.end_reason = 'SIGNED_OUT' THEN 'SIGNED_OUT'
+       WHEN c.revoked_at IS NULL AND a.suspended_at IS NULL THEN CASE WHEN c.expires_at > now() THEN 'EXPIRED' ELSE 'CODE_EXPIRED' END
+       WHEN EXISTS (SELECT FROM access_code c WHERE c.account_id = a.id AND ${VALID_CODE}) THEN 'CODE_REVOKED'
+       ELSE 'ACCESS_ENDED' END AS reason
+     FROM ${SESSION} JOIN refresh_token r ON r.session_id = s.id WHERE r.token_hash = $1 AND NOT (${ACTIVE_SESSION})`,
+    [tokenHash],
+  );
+  return row?.reason ?? null;
 }

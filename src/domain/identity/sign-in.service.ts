@@ -18,6 +18,7 @@ import {
   ACTIVE_SESSION,
   CHECKED_AT,
   type CheckedSession,
+  endReasonOf,
   type NewCode,
   type OpenedSession,
   isValidCode,
@@ -134,8 +135,11 @@ export class SignInService {
       secretHash: this.refreshTokenHash(oldToken),
       refreshTokenHash: this.refreshTokenHash(refreshToken),
     };
-    const renewed = await this.database.transaction((tx) => renewSession(tx, request));
-    if (!renewed) return refuse(new RefreshTokenRejected());
+    const renewed = await this.database.transaction(
+      async (tx) =>
+        (await renewSession(tx, request)) ??
+        refuse(new RefreshTokenRejected(await endReasonOf(tx, request.secretHash))),
+    );
     return this.issue(renewed, refreshToken, renewed.exchangedTokenId);
   }
 

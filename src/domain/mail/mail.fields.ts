@@ -1,4 +1,4 @@
-import { Args, ArgsType, Ctx, Field, FieldResolver, Resolver, Root } from "type-graphql";
+import { Args, ArgsType, Ctx, Field, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import { connectionOf, loadPage, type Page, PageArgs } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
@@ -12,7 +12,7 @@ import { delegationByParticipation } from "../conference/delegations/delegation.
 import { Participation } from "../conference/participation.entity.js";
 import { type DemoMailbox, KEPT_DEMO_MAILS } from "./demo-mailbox.service.js";
 import { RecipientStatus } from "./mail.enums.js";
-import { pauseByConference, recipientById, recipientCounts, RECIPIENTS } from "./mail.loaders.js";
+import { dueReminderCounts, pauseByConference, recipientById, recipientCounts, RECIPIENTS } from "./mail.loaders.js";
 import { DemoMail, MailPause, MailRecipient, RecipientCount } from "./mail.types.js";
 
 const MAXIMUM_SEARCH_LENGTH = 254;
@@ -92,6 +92,15 @@ export class ConferenceMailResolver {
   })
   mailRecipientCounts(@Root() { id }: Conference, @Ctx() context: Context): Promise<RecipientCount[]> {
     return context.load(recipientCounts, id);
+  }
+
+  @guard(mayReadMail)
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description: `How many people \`sendReminders\` would remind now; ${ONLY_SECRETARIAT}.`,
+  })
+  dueReminderCount(@Root() { id }: Conference, @Ctx() context: Context): Promise<number> {
+    return context.load(dueReminderCounts, id);
   }
 
   @guard(mayReadMail)

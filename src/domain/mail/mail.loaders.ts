@@ -31,6 +31,21 @@ export const RECIPIENTS = `(
   ) m ON true
   WHERE p.api_token_id IS NULL AND NOT EXISTS (SELECT FROM hall_screen WHERE participation_id = p.id))`;
 
+/** A subquery with the people whom `sendReminders` would remind now. */
+export const DUE_FOR_REMINDER = `(
+  SELECT id, conference_id FROM ${RECIPIENTS} r WHERE status = 'DELIVERED' AND NOT EXISTS (
+    SELECT FROM mail WHERE participation_id = r.id AND kind = 'REMINDER' AND queued_at > now() - interval '1 hour'))`;
+
+export async function dueReminderCounts(reader: Reader, conferenceIds: readonly string[]): Promise<number[]> {
+  const rows: { id: string; count: number }[] = await reader.read((tx) =>
+    tx.query(
+      `SELECT conference_id AS id, count(*)::int FROM ${DUE_FOR_REMINDER} d WHERE conference_id = ANY($1) GROUP BY 1`,
+      [conferenceIds],
+    ),
+  );
+  return conferenceIds.map((id) => rows.find((row) => row.id === id)?.count ?? 0);
+}
+
 /** By the id of the participation; null for programs and hall screens. */
 export async function recipientById(reader: Reader, ids: readonly string[]): Promise<(MailRecipient | null)[]> {
   const rows: MailRecipient[] = await reader.read((tx) =>

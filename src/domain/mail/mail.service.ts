@@ -17,7 +17,7 @@ import { ADDRESS_PROBLEM, readAddress } from "./address.rules.js";
 import { lockAccounts, lockContacts } from "./lock-contacts.js";
 import { MailKind, RecipientStatus } from "./mail.enums.js";
 import { InvitationQueuedEvent, RemindersQueuedEvent } from "./mail.events.js";
-import { recipientById, RECIPIENTS } from "./mail.loaders.js";
+import { DUE_FOR_REMINDER, recipientById, RECIPIENTS } from "./mail.loaders.js";
 import {
   MAXIMUM_NAMED_PEOPLE,
   type SendInvitationsInput,
@@ -104,11 +104,9 @@ export class MailService {
       const requestId = uuidv7();
       const earlier = await claimIdempotencyKey(tx, viewer, "sendReminders", key, { conferenceId }, requestId);
       if (earlier) return countQueued(tx, conferenceId, earlier);
-      const people: { id: string }[] = await tx.query(
-        `SELECT id FROM ${RECIPIENTS} r WHERE conference_id = $1 AND status = 'DELIVERED' AND NOT EXISTS (
-           SELECT FROM mail WHERE participation_id = r.id AND kind = 'REMINDER' AND queued_at > now() - interval '1 hour')`,
-        [conferenceId],
-      );
+      const people: { id: string }[] = await tx.query(`SELECT id FROM ${DUE_FOR_REMINDER} d WHERE conference_id = $1`, [
+        conferenceId,
+      ]);
       const ids = people.map(({ id }) => id);
       await queueMails(tx, MailKind.REMINDER, ids, requestId);
       if (ids.length > 0) tx.publish(RemindersQueuedEvent, conferenceId, { people: ids.length });

@@ -1,6 +1,7 @@
 import type { DomainModule } from "../domain-module.js";
 import { Contact } from "./contact.entity.js";
 import { DemoMailbox } from "./demo-mailbox.service.js";
+import { InvitationResolver } from "./invitation.fields.js";
 import { MailQueue } from "./mail-queue.entity.js";
 import { MailSender } from "./mail-sender.service.js";
 import { Mail, MailLink } from "./mail.entity.js";
@@ -28,6 +29,7 @@ export const mailModule: DomainModule = {
         new MailMutations(new MailService(transactions, codes, keys, isOn)),
         new ConferenceMailResolver(mailSettings !== null, hasDemoData ? demoMailbox : null),
         new MailRecipientResolver(),
+        new InvitationResolver(keys, isOn),
       ],
       services: [sender],
       jobs: isOn ? [{ name: "pollMails", interval: 1_000, run: () => sender.poll(), stop: () => sender.stop() }] : [],

@@ -41,6 +41,9 @@ export class Session {
   newCodes: readonly NewCode[];
   /** How often this tab has become somebody else without signing out. Nothing that was loaded before may stay. */
   switchCount = 0;
+  /** After the server has ended the sign-in: one of its refresh tokens, for which the server tells why. */
+  endedToken: string | undefined;
+  private firstToken: string | undefined;
   private readonly listeners = new Set<() => void>();
   readonly drafts: Drafts;
 
@@ -49,7 +52,13 @@ export class Session {
     private readonly lasting: Storage = localStorage,
   ) {
     this.drafts = new Drafts(storage, lasting);
-    this.tokens = new SessionTokens({ url: API, key: STORAGE_KEY, storage, onSignedOut: () => this.clear() });
+    this.tokens = new SessionTokens({
+      url: API,
+      key: STORAGE_KEY,
+      storage,
+      onSignedOut: () => this.clear(this.firstToken),
+    });
+    this.firstToken = this.tokens.current?.refreshToken;
     this.token = this.tokens.token;
     this.fetch = this.tokens.fetch;
     this.newCodes = read<NewCode[]>(storage, NEW_CODES_KEY) ?? [];
@@ -102,7 +111,8 @@ export class Session {
   }
 
   /** Signs out in this tab only; does not tell the server. Keeps the drafts, in case the same person signs in again. */
-  clear(): void {
+  clear(endedToken?: string): void {
+    this.endedToken = endedToken;
     this.tokens.clear();
     this.showNewCodes([]);
   }
@@ -110,6 +120,7 @@ export class Session {
   private begin(signIn: SignedIn): "SIGNED_IN" {
     this.drafts.open(signIn.viewer.id);
     this.tokens.store(signIn);
+    this.firstToken = signIn.refreshToken;
     this.showNewCodes(signIn.newAccessCodes);
     return "SIGNED_IN";
   }

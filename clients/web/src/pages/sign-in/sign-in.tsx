@@ -1,19 +1,26 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
 import { pauseAfter, timeLimitAfter } from "../../../../sdk/store-timing.js";
 import type { Session } from "../../api/session.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { VisitorStrip } from "../../parts/strip.js";
 import { AccessCodeForm, type AccessCodeFormProps } from "./access-code-form.js";
 
+/** The form also works if this cannot be downloaded. */
+const SignedOut = lazy(() =>
+  withMessages("identity", import("./signed-out.js")).catch(() => ({ default: () => null })),
+);
+
 /** The sign-in page. */
 export function SignIn(props: Omit<AccessCodeFormProps, "isNextStep">) {
   const singleSignOn = useSingleSignOn(props.session);
+  const { endedToken } = props.session;
   return (
     <>
       <VisitorStrip />
       <main className="door">
         <div className="door-card">
           <h1>{t("signIn.title")}</h1>
+          <Suspense fallback={null}>{endedToken && <SignedOut refreshToken={endedToken} />}</Suspense>
           <p>{t("signIn.words")}</p>
           <AccessCodeForm {...props} isNextStep />
           {singleSignOn}

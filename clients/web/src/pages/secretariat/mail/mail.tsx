@@ -52,7 +52,9 @@ function MailDesk({ id }: { readonly id: string }) {
           <Link href={`/conference/${id}/mail/demo`}>{t("mail.demo.open", { count: demoMails.length })}</Link>
         </p>
       )}
-      {hasMail && <Sending id={id} counts={counts} reload={reload} />}
+      {hasMail && (
+        <Sending id={id} counts={{ ...counts, DELIVERED: conference.dueReminderCount ?? 0 }} reload={reload} />
+      )}
       <Recipients
         conferenceId={id}
         counts={counts}
@@ -66,6 +68,7 @@ function MailDesk({ id }: { readonly id: string }) {
 
 interface SendingProps {
   readonly id: string;
+  /** DELIVERED counts only those who are due for a reminder. */
   readonly counts: Counts;
   readonly reload: () => void;
 }
