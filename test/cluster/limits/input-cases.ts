@@ -232,6 +232,7 @@ function entries(list: GraphQLInputType, values: Values, count: number): unknown
 
 function textOf(field: string, length: number): string {
   if (field.endsWith(".url")) return "http://127.0.0.1/".padEnd(length, "x");
+  if (field === "setExternalId.externalId") return "y".repeat(length); // two people cannot share one
   if (field.endsWith(".address")) return `@${"example.".repeat(25)}org`.padStart(length, "x");
   return field.endsWith(".email") ? "@example.org".padStart(length, "x") : "x".repeat(length);
 }
