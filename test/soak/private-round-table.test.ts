@@ -81,8 +81,8 @@ const INNER_IDS = [
   "movedById",
   "sittingId",
 ];
-/** priorities.test.ts, notices.test.ts and personal-data.test.ts test who may use these ids. */
-const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId"];
+/** priorities.test.ts, notices.test.ts, personal-data.test.ts and external-ids.test.ts test who may use these ids. */
+const PLENARY_AND_PERSONAL_IDS = ["rowId", "noticeId", "textId", "externalId"];
 /** test/rehearsal tests who may use these ids. */
 const SERVER_IDS = ["rehearsalId"];
 /** follow-up.test.ts tests who may use these ids. */
@@ -177,6 +177,7 @@ describe("a round table that does not admit the viewer", () => {
       ["recommendation", "{ negotiatingText { paragraphs { pieces { options { amendments { text } } } } } }"],
       ["readText", "{ problem { objects { id } } }"],
       ["conference", "{ setUpFile }"],
+      ["conference", '{ participantByExternalId(externalId: "1") { id } }'],
       ["conference", "{ consultations { themes { groups { region { code } } } } }"],
     ] as const) {
       const { query: document } = minimalOperation([...queries, ...subscriptions].find(({ name }) => name === query)!);
