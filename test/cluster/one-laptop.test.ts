@@ -13,6 +13,7 @@ import { makeCertificate } from "../support/certificates.js";
 import { Client, watchOn } from "../support/client.js";
 import { query } from "../support/embedded-servers.js";
 import { eventually } from "../support/eventually.js";
+import { startRoundTable } from "../support/joining.js";
 import { endMeetings, linkIn, type Meeting, runForMeeting, startMeeting, temporaryFolder } from "../support/meeting.js";
 import { freePort, startServer } from "../support/server-process.js";
 
@@ -77,6 +78,21 @@ describe("a meeting without a certificate", () => {
     const page = await fetch(`${base}/en/`);
     expect(page.status).toBe(200);
     expect([...page.headers].join()).not.toMatch(/strict-transport|upgrade-insecure/);
+  });
+
+  it("refuses a secret ballot, and says why", async () => {
+    const as = (token?: string): Client => new Client(meeting.url, token);
+    const table = await startRoundTable({
+      url: meeting.url,
+      client: as,
+      signIn: (code) => signIn(meeting, code),
+      administrator: async () => administrator,
+    });
+    await table.join("ZM", "KE");
+    await expect(table.openBallot({ mode: "SECRET" })).rejects.toThrow(
+      /MODE_NOT_AVAILABLE.*no certificate.*NO_CERTIFICATE/,
+    );
+    await table.openBallot();
   });
 
   it("gives a new link while it runs, which replaces the unused one and ends no session", async () => {

@@ -30,7 +30,7 @@ export async function ownRequest(client: Client, secret: string): Promise<any> {
 }
 
 /** What the secretariat and the phones do in a conference in which joining is open. */
-export async function joiningAt(server: TestServer, secretariat: Client, conferenceId: string) {
+export async function joiningAt(server: Pick<TestServer, "url">, secretariat: Client, conferenceId: string) {
   const { code } = (await read(secretariat, "conference", conferenceId, "joining { code }")).joining;
   const phone = visitor(server);
   const waiting = async (): Promise<any[]> =>
@@ -61,7 +61,10 @@ export async function joiningAt(server: TestServer, secretariat: Client, confere
 }
 
 /** Starts a round table as the administrator. */
-export async function startRoundTable(server: TestServer, input: object = {}) {
+export async function startRoundTable(
+  server: Pick<TestServer, "url" | "client" | "signIn" | "administrator">,
+  input: object = {},
+) {
   const fields = "accessToken accessCode conference { id } roundTable { id agendaItems { id } }";
   const started = await change(
     await server.administrator(),

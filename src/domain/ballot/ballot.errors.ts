@@ -82,7 +82,11 @@ export class ModeNotAvailable extends DomainError {
   override message: string;
   @Field(() => BallotMode, { description: "The requested mode." })
   mode: BallotMode;
-  constructor(mode: BallotMode, why: string) {
+  constructor(
+    mode: BallotMode,
+    why: string,
+    override readonly errorReason = "MODE_NOT_AVAILABLE",
+  ) {
     super();
     this.mode = mode;
     this.message = `The server cannot open ${mode} ballots now. ${why}`;

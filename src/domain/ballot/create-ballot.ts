@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
+import { REASONS } from "../error-reason.enums.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Conference } from "../conference/conference.entity.js";
 import { RuleSet } from "../conference/rule-set.entity.js";
@@ -127,6 +128,7 @@ async function beginConsideration(tx: Transaction, recommendation: Recommendatio
 }
 
 async function requireSecrecy(tx: EntityManager, secrecy: SealingService): Promise<void> {
+  if (secrecy.isUnencrypted) refuse(new ModeNotAvailable(BallotMode.SECRET, REASONS.NO_CERTIFICATE, "NO_CERTIFICATE"));
   const fault = await secrecy.findProblem(tx);
   if (fault) refuse(new ModeNotAvailable(BallotMode.SECRET, fault));
 }

@@ -20,8 +20,6 @@ import { BallotSeal } from "./secret.entity.js";
 import { recordSealFault } from "./seal-faults.js";
 
 // Clients of the API get these messages. They name commands without `commandLine()`, which can contain a path.
-const UNENCRYPTED =
-  "This server has no certificate, so others on the network could read the votes. Start it with one, or vote openly.";
 const NO_KEY =
   "This server cannot seal votes. Its sealing key is missing, damaged or readable by other users, or it cannot write to BALLOT_KEY_DIR. The operator can find the cause with the command `doctor`.";
 const REPLACED_KEY =
@@ -50,14 +48,14 @@ export class SealingService {
     private readonly log: (message: string, error?: unknown) => void,
     /** If true, secret ballots are not available while the settings of the database risk losing committed votes. */
     private readonly isDurable = true,
-    private readonly isUnencrypted = false,
+    /** If true, others on the network could read votes on their way to the server. */
+    readonly isUnencrypted = false,
   ) {
     this.missingKeys = new MissingKeysService(transactions, store, log);
   }
 
   /** Returns a sentence that says why this server cannot open secret ballots; null if it can. */
   async findProblem(tx: EntityManager): Promise<string | null> {
-    if (this.isUnencrypted) return UNENCRYPTED;
     if (!this.store?.isWritable()) return NO_KEY;
     if ((await storedFingerprints(tx)).sealingKey !== this.store.directoryId) return REPLACED_KEY;
     const [fault] = await secrecyProblems(tx, this.isDurable);
