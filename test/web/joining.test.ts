@@ -16,7 +16,6 @@ import {
   type TestEnvironment,
 } from "./environment.js";
 import { qrOn } from "./qr-reader.js";
-const shot = (page: Page, name: string) => page.screenshot({ path: `/tmp/shots/${name}.png` }); // SHOT
 
 const press = (page: Pick<Page, "getByRole">, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).click();
@@ -66,7 +65,10 @@ describeInBrowser("starting and joining", () => {
     // After a restart, or with a closed tab.
     const again = await visit("/start#code=demo-admin", { width: 1280 });
     await press(again, "Go on with it Stolen cars");
-    await again.getByRole("link", { name: /Stolen cars/ }).first().click();
+    await again
+      .getByRole("link", { name: /Stolen cars/ })
+      .first()
+      .click();
     await heading(again, "Scan to join");
   });
 
@@ -114,15 +116,18 @@ describeInBrowser("starting and joining", () => {
       await press(chair, "Admit 1");
       await expectText(phone.locator("header.strip"), "Nigeria");
     });
-    await step("scanning again in a new tab goes on as the same person, and signing out forgets the person", async () => {
-      const tab = await phone.context().newPage();
-      await tab.goto(`${environment.origin}/join/${table.code}`);
-      await press(tab, "Continue as Issa");
-      await tab.locator("header.strip .menu > summary").click();
-      await press(tab, "Sign out");
-      await tab.locator("form.code-form").waitFor();
-      expect(await tab.evaluate(`localStorage.getItem("rotunda.joined")`)).toBeNull();
-    });
+    await step(
+      "scanning again in a new tab goes on as the same person, and signing out forgets the person",
+      async () => {
+        const tab = await phone.context().newPage();
+        await tab.goto(`${environment.origin}/join/${table.code}`);
+        await press(tab, "Continue as Issa");
+        await tab.locator("header.strip .menu > summary").click();
+        await press(tab, "Sign out");
+        await tab.locator("form.code-form").waitFor();
+        expect(await tab.evaluate(`localStorage.getItem("rotunda.joined")`)).toBeNull();
+      },
+    );
   });
 
   it("the chair decides alone on further people, during the sitting too, and their names stay text", async () => {
@@ -130,12 +135,17 @@ describeInBrowser("starting and joining", () => {
     const markup = "<img src=x onerror=alert(1)> {count}";
     const { page: chair } = await environment.visit(table.accessCode, `/table/${table.roundTableId}`);
     await table.admit([await table.ask("KE", `Imani ${markup}`)], { checkInAt: table.roundTableId });
-    for (const [country, name] of [["KE", `Juma ${markup}`], ["ML", "One"], ["ML", "Two"], ["TG", "Kossi"]]) await table.ask(country!, name);
+    for (const [country, name] of [
+      ["KE", `Juma ${markup}`],
+      ["ML", "One"],
+      ["ML", "Two"],
+      ["TG", "Kossi"],
+    ])
+      await table.ask(country!, name);
     const question = (name: RegExp) => chair.getByRole("group", { name });
 
     await expectText(question(/Another person for Kenya: Juma <img/), /The delegation already has: Imani <img src=x/);
     await expectAccessible(chair, "questions");
-    await shot(chair, "6-questions"); // SHOT
     await press(chair, "Admit 1");
     await heading(chair, "3 people are waiting");
     await press(question(/Mali: Two/), "Admit as head");
@@ -149,7 +159,6 @@ describeInBrowser("starting and joining", () => {
     await expectText(dialog, /New countries wait until the result[^]*Malawi/);
     await expectCount(dialog.getByRole("button", { name: /^Admit \d/ }), 0);
     await expectAccessible(chair, "latecomers");
-    await shot(chair, "6-late"); // SHOT
     await press(dialog, "Admit as alternate");
     await table.decide(ballotId);
     await press(dialog, "Admit 1");
@@ -170,7 +179,8 @@ describeInBrowser("starting and joining", () => {
     await page.getByRole("dialog").getByLabel("Name").fill("Colleague");
     await page.keyboard.press("Enter");
     await expectValue(
-      async () => (await read(table.chair, "conference", table.conferenceId, "staff { displayName isSecretariat }")).staff[1],
+      async () =>
+        (await read(table.chair, "conference", table.conferenceId, "staff { displayName isSecretariat }")).staff[1],
       { displayName: "Colleague", isSecretariat: true },
     );
   });
@@ -181,25 +191,27 @@ describeInBrowser("starting and joining", () => {
     const { conference } = await read(secretariat, "roundTable", roundTableId, "conference { id }");
     const { accessCode } = await change(secretariat, "openHallScreen", { roundTableId }, "accessCode");
     const { page: hall } = await environment.visit(accessCode, `/hall/${roundTableId}`, { width: 1280, height: 720 });
-    await expectText(hall.locator(".hall-taking-part"), /To take part, open .*127\.0\.0\.1.* and sign in with your access code/);
-    await shot(hall, "7-hall-closed"); // SHOT
+    await expectText(
+      hall.locator(".hall-taking-part"),
+      /To take part, open .*127\.0\.0\.1.* and sign in with your access code/,
+    );
 
     const { page: desk } = await environment.visit("demo-secretariat", `/conference/${conference.id}`);
     await openDeskPage(desk, "People", "Joining");
     await press(desk, "Open joining");
     await hall.locator(".hall-join svg.qr").waitFor();
-    await shot(hall, "7-hall-open"); // SHOT
     const phone = await visit(new URL(await qrOn(hall)).pathname, { locale: "ar" });
     await phone.getByLabel("بلدكم").selectOption("ZM");
     await phone.getByLabel("اسمكم").fill("ليلى مثال");
     await expectAccessible(phone, "the form in Arabic");
     await expectNoSidewaysScroll(phone, "the form in Arabic");
-    await shot(phone, "7-ar"); // SHOT
     await phone.keyboard.press("Enter");
-    await expectText(desk.getByRole("group", { name: /Another person for Zambia/ }), await phone.locator(".join-number").innerText());
+    await expectText(
+      desk.getByRole("group", { name: /Another person for Zambia/ }),
+      await phone.locator(".join-number").innerText(),
+    );
     await expectAccessible(desk, "the desk");
     await expectAccessible(phone, "waiting in Arabic");
-    await shot(desk, "7-desk"); // SHOT
     await press(desk, "Admit as adviser");
     await phone.locator(".lobby-head").waitFor();
 

@@ -6,7 +6,6 @@ import { step } from "../support/step.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
 import { describeInBrowser, expectAccessible, expectCount, expectText, launchBrowser } from "./environment.js";
 import { qrOn } from "./qr-reader.js";
-const shot = (page: Page, name: string) => page.screenshot({ path: `/tmp/shots/${name}.png` }); // SHOT
 
 const COUNTRIES = ["AO", "BJ", "BW", "CM", "CI", "GH", "KE", "MW", "ML", "NG", "SN", "ZM"];
 const TITLE = "Round table on stolen vehicles";
@@ -51,10 +50,8 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     phone.touchCount += 2;
     await expectFocusInName(phone.page);
     await phone.page.keyboard.type(`Delegate of ${country}`);
-    if (country === "SN") await shot(phone.page, "3-phone"); // SHOT
     await phone.page.getByRole("button", { name: "Ask to join" }).tap();
     await phone.page.getByRole("heading", { name: "Waiting to be admitted" }).waitFor();
-    if (country === "SN") await shot(phone.page, "3-waiting"); // SHOT
     return phone;
   }
 
@@ -76,11 +73,9 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await chair.keyboard.type("1. Checks at ports\n2. Returning a vehicle");
       await chair.getByText("By simple majority").click();
       await expectAccessible(chair, "the form");
-      await shot(chair, "1-start"); // SHOT
       await press("Start the round table");
       await chair.getByRole("heading", { name: "Scan to join" }).waitFor();
       await chair.locator("svg.qr").waitFor();
-      await shot(chair, "4-empty"); // SHOT
     });
 
     await step("the hall shows a QR code with the address for phones", async () => {
@@ -98,7 +93,6 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       const number = await phones[10]!.page.locator(".join-number").innerText();
       await expectText(chair.getByRole("listitem").filter({ hasText: "Senegal" }), number);
       await expectAccessible(chair, "the people who wait");
-      await shot(chair, "4-chair"); // SHOT
     });
 
     await step("one click admits them", async () => {
@@ -108,15 +102,10 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await expectText(hall.locator(".hall-present"), /12 delegations are present[^]*Angola[^]*Zambia/);
       expect(await hall.locator("body").innerText()).not.toContain("Delegate of");
       await expectAccessible(hall, "the hall");
-      await shot(hall, "2-hall");
-      await shot(chair, "4-admitted");
-      await shot(phones[0]!.page, "3-in"); // SHOT
     });
 
     await step("the chair writes a text and opens the vote", async () => {
       await press("Open the sitting");
-      await chair.getByRole("button", { name: "Write one yourself …" }).waitFor();
-      await shot(chair, "5-open"); // SHOT
       await press("Write one yourself …");
       await press("Begin the draft");
       await chair
@@ -124,8 +113,6 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
         .fill("Urges members to check every vehicle at their ports.");
       await press("Show the text to the room");
       await press("Show the text to the room", chair.getByRole("dialog"));
-      await chair.getByRole("button", { name: "Vote at once" }).waitFor();
-      await shot(chair, "5-text"); // SHOT
       await press("Vote at once");
       await press("Open the vote");
     });
@@ -141,9 +128,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
         await waitForRecordedVote(page, index < 9 ? "FOR" : "AGAINST");
       }
       await expectText(hall.locator(".hall-taking-part"), /laptop\.test:\d+\/join.* and type .?[A-Z]{3} [A-Z]{3}/);
-      await shot(hall, "2-vote"); // SHOT
       expect(laptop.touchCount).toBeLessThanOrEqual(12);
-      console.info(`The chair has clicked ${laptop.touchCount} times.`);
     });
 
     await step("the adopted text can be downloaded as the conclusions", async () => {
@@ -152,7 +137,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await expectText(hall.locator("main"), /Adopted/i);
       await chair.getByText("Other steps").click();
       await press("Download conclusions and records");
-      const [download] = await Promise.all([chair.waitForEvent("download"), press(/Conclusions.*CSV/)]);
+      const [download] = await Promise.all([chair.waitForEvent("download"), press("Download as CSV: Conclusions")]);
       expect(readFileSync(await download.path(), "utf8")).toContain("Urges members to check every vehicle");
       await expectCount(chair.locator("main [role=alert]"), 0);
     });

@@ -5,7 +5,6 @@ import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { BallotScene } from "./ballot-scene.js";
-import { BreakScene } from "./break-scene.js";
 import { Multilingual } from "../../features/hall/hall-languages.js";
 import { ResultScene } from "./result-scene.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
@@ -18,7 +17,7 @@ const PresentationScene = lazy(() => withMessages("presentation", import("./pres
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
 const DraftingScene = lazy(() => withMessages("drafting", import("../../features/drafting/scene.js")));
 const loadTakingPart = () => withMessages("takingPart", import("./taking-part.js"));
-const Welcome = lazy(async () => ({ default: (await loadTakingPart()).Welcome }));
+const PauseScene = lazy(async () => ({ default: (await loadTakingPart()).PauseScene }));
 const TakingPartLine = lazy(async () => ({ default: (await loadTakingPart()).TakingPartLine }));
 const RegionsScene = lazy(() => withMessages("priorities", import("./regions-scene.js")));
 
@@ -107,15 +106,12 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
       ) : (
         <BallotScene ballot={ballot} roundTable={roundTable} />
       );
-    default: {
-      const pause = <BreakScene kind={scene.kind} roundTable={roundTable} />;
-      if (scene.kind !== "welcome") return pause;
+    default:
       return (
-        <Suspense fallback={pause}>
-          <Welcome roundTable={roundTable}>{pause}</Welcome>
+        <Suspense>
+          <PauseScene kind={scene.kind} roundTable={roundTable} />
         </Suspense>
       );
-    }
   }
 }
 

@@ -1,5 +1,5 @@
 import "./taking-part.css";
-import { type ReactNode, useEffect } from "react";
+import { type ComponentProps, useEffect } from "react";
 import { JoiningStateDocument } from "../../api/generated/joining-state.js";
 import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../../features/hall/hall-languages.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
@@ -12,6 +12,7 @@ import { nameOf, sortNames } from "../../parts/names.js";
 import { Qr } from "../../parts/qr-code.js";
 import { useNow } from "../../parts/use-now.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import { BreakScene } from "./break-scene.js";
 
 interface Props {
   readonly roundTable: HallRoundTable;
@@ -47,11 +48,11 @@ export function TakingPartLine({ roundTable }: Props) {
   );
 }
 
-/** Before the sitting: the QR code while joining is open, and otherwise `children`. */
-export function Welcome({ roundTable, children }: Props & { readonly children: ReactNode }) {
+/** The scenes outside of a sitting. Before it, the QR code takes their place while joining is open. */
+export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScene>) {
   const address = useAddress(roundTable);
   const languages = useLoadedLanguages(roundTable.conference.workingLanguages, "takingPart");
-  if (!address?.code || !languages) return children;
+  if (kind !== "welcome" || !address?.code || !languages) return <BreakScene kind={kind} roundTable={roundTable} />;
   return (
     <HallLanguagesProvider value={languages}>
       <div className="hall-join">
