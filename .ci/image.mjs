@@ -172,7 +172,8 @@ async function checkApi(origin, accessCode) {
   const { conferences } = await send("{ conferences(first: 1) { nodes { city } } }", { authorization });
   assert.deepEqual(conferences.nodes, [{ city: "Ljubljana" }]);
   assert.match(await (await fetch(origin)).text(), /<script/);
-  say("The server answers a query and serves the web app.");
+  assert.equal((await fetch(`${origin}/sdk.tgz`, { method: "HEAD" })).status, 200);
+  say("The server answers a query, and serves the web app and the SDK.");
 }
 
 async function withDatabase(use) {

@@ -41,6 +41,7 @@ export async function buildRelease(commit, { withPages = true } = {}) {
 function removePages(folder) {
   const pages = ["clients/web", "clients/playground", "clients/reference", "board", "playground"]; // the last two in release 0.0.1
   for (const page of pages) rmSync(join(folder, page, "build.mjs"), { force: true });
+  rmSync(join(folder, "clients/sdk/archives/build.mjs"), { force: true });
   rmSync(join(folder, "clients/web/generate.mjs"), { force: true }); // the types of the web app
   const files = ["package.json", "package-lock.json"].map((name) => join(folder, name));
   const [manifest, lock] = files.map((file) => JSON.parse(readFileSync(file, "utf8")));

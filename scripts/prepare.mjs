@@ -1,7 +1,7 @@
 /**
  * Runs before the commands of `rotunda`, the tests and the benchmarks. Installs packages and PostgreSQL, compiles TypeScript,
- * generates the types of the web app, and builds the playground, the API reference and the web app, but only what is
- * outdated. `--no-pages` leaves out these three builds.
+ * generates the types of the web app, and builds the playground, the API reference, the web app and the package of the
+ * SDK, but only what is outdated. `--no-pages` leaves out these four builds.
  *
  * If nothing is outdated, it prints nothing and writes nothing, so it also works in a folder that the user cannot write.
  * Outputs contain a hash of their sources. File times do not matter, because copies of the folder change them. It must work
@@ -47,6 +47,11 @@ const PAGES = [
     sources: ["clients/reference", "clients/playground", "schema", "src/domain"],
   },
   { title: "the web app", folder: "clients/web", sources: ["clients/web", "clients/sdk", ...TYPES.sources] },
+  {
+    title: "the package of the SDK",
+    folder: "clients/sdk/archives",
+    sources: ["clients/sdk", "schema/schema.graphql", "package.json", "LICENSE"],
+  },
 ];
 const withPages = process.argv[2] !== "--no-pages";
 const BUILDS = withPages ? PAGES : [];

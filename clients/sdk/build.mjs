@@ -2,12 +2,12 @@
  * `npm run pack:sdk`: writes the npm package of the SDK to dist/sdk/, with the schema and its types in TypeScript.
  * With a folder as its argument, it writes to rotunda-sdk/ in that folder.
  */
+import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codegen } from "@graphql-codegen/core";
 import * as typescript from "@graphql-codegen/typescript";
 import { parse } from "graphql";
-import ts from "typescript";
 import * as schemaTypes from "./schema-types.js";
 
 const source = import.meta.dirname;
@@ -16,29 +16,15 @@ const output = process.argv[2] ? join(process.argv[2], "rotunda-sdk") : join(roo
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
 
-const files = readdirSync(source).filter((file) => file.endsWith(".ts"));
-const program = ts.createProgram(
-  files.map((file) => join(source, file)),
-  {
-    target: ts.ScriptTarget.ES2022,
-    module: ts.ModuleKind.ESNext,
-    lib: ["lib.es2022.d.ts", "lib.dom.d.ts"],
-    moduleResolution: ts.ModuleResolutionKind.Bundler,
-    types: [],
-    skipLibCheck: true,
-    strict: true,
-    declaration: true,
-    outDir: output,
-    rootDir: source,
-  },
-);
-const { diagnostics } = program.emit();
-const problems = [...ts.getPreEmitDiagnostics(program), ...diagnostics];
-if (problems.length > 0) {
-  const host = { getCanonicalFileName: (name) => name, getCurrentDirectory: () => root, getNewLine: () => "\n" };
-  console.error(ts.formatDiagnostics(problems, host));
-  process.exit(1);
-}
+// The native compiler needs a tenth of the time, and each build of Rotunda waits for it.
+const compiler = [
+  join(root, "node_modules/typescript-7/bin/tsc"),
+  ...["--ignoreConfig", "--strict", "--skipLibCheck", "--declaration", "--types", ""],
+  ...["--target", "es2022", "--lib", "es2022,dom", "--module", "esnext", "--moduleResolution", "bundler"],
+  ...["--rootDir", source, "--outDir", output],
+];
+const files = readdirSync(source).flatMap((file) => (file.endsWith(".ts") ? [join(source, file)] : []));
+if (spawnSync(process.execPath, [...compiler, ...files], { stdio: ["ignore", 2, 2] }).status !== 0) process.exit(1);
 
 const schema = readFileSync(join(root, "schema/schema.graphql"), "utf8");
 const types = await codegen({

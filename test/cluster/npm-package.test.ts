@@ -104,12 +104,13 @@ interface Demo {
   stop(): Promise<string>;
 }
 
-/** Types the banner's command as it stands, opens the file that the banner names, the web app and the reference, and stops the demo. */
+/** Types the banner's command as it stands, opens the file that the banner names, the web app, the SDK and the reference, and stops the demo. */
 async function followBanner(terminal: Terminal, demo: Demo): Promise<void> {
   expect(terminal.type(demo.walkthrough)).toContain("ADOPTED");
   const [, codes] = /All codes, .*: (.*)\n/.exec(demo.banner)!;
   expect(readFileSync(resolve(terminal.cwd, codes!), "utf8")).toContain("demo-rehearsal-");
   expect((await fetch(`http://127.0.0.1:${demo.port}/`)).status).toBe(200);
+  expect((await fetch(`http://127.0.0.1:${demo.port}/sdk.tgz`, { method: "HEAD" })).status).toBe(200);
   const [, reference] = /Reference +(\S+)/.exec(demo.banner)!;
   expect(await (await fetch(reference!)).text()).toContain("Ballots and votes");
   expect(await demo.stop()).toContain("All confirmed changes are saved.");

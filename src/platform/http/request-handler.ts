@@ -11,6 +11,7 @@ import type { Playground } from "./playground.js";
 import { finishWithResponse, recordOf, startRecord } from "./request-records.js";
 import { type HttpRoute, routeHandler } from "./routes.js";
 import { sendSchema } from "./schema-file.js";
+import { sendSdk } from "./sdk-archive.js";
 import { sendJson } from "./send-json.js";
 
 /**
@@ -41,9 +42,9 @@ export interface RequestHandlerOptions extends GraphQLRequestOptions {
  */
 const UNFINISHED_PER_CONNECTION = 2;
 
-export const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql"]);
+export const FIXED_PATHS = new Set(["/", "/graphql", "/healthz", "/readyz", "/metrics", "/schema.graphql", "/sdk.tgz"]);
 
-/** Returns the handler for all HTTP requests: health checks, metrics, schema, playground, web app, files and GraphQL. */
+/** Returns the handler for all HTTP requests: health checks, metrics, schema, SDK, playground, web app, files and GraphQL. */
 export function requestHandler(
   options: RequestHandlerOptions,
 ): (request: IncomingMessage, response: ServerResponse) => void {
@@ -94,8 +95,10 @@ async function handle(
   if (metrics !== null)
     return endCompressed(response.setHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8"), metrics);
   if (applyCors(options.allowsOrigin, request, response)) return;
-  if (path === "/schema.graphql" && options.introspection && ["GET", "HEAD"].includes(request.method!))
+  const isRead = request.method === "GET" || request.method === "HEAD";
+  if (path === "/schema.graphql" && isRead && options.introspection)
     return sendSchema(options.schema, request, response);
+  if (path === "/sdk.tgz" && isRead) return sendSdk(options.introspection, request, response);
   if (await handleRoute(request, response)) return;
   if (options.playground?.handle(request, response) || options.webApp?.handle(request, response)) {
     // The files of the playground and the web app, or a page below a language.
