@@ -53,9 +53,10 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/platform/kernel/text.ts": "released-retries",
   "src/platform/auth/": "server-keys refresh-tokens revocation failed-attempts clock-jumps",
   "src/platform/database/": "transports cluster/chaos admission failover database- plans frozen-postgres full-disk",
-  "src/platform/graphql/": "limits shared-reads fuzz",
+  "src/platform/graphql/": "limits shared-reads fuzz python-client",
   "src/platform/http/":
     "connection-timeouts large-requests limits event-streams shared-reads draining hostile-sockets proxies",
+  "src/platform/http/sdk-archive.ts": "sdk-from-server",
   "src/platform/kernel/": "lower-priority rates",
   "src/platform/monitoring/": "monitoring",
   "src/platform/sealing/": "secrecy/ secret-ballot-",
@@ -97,7 +98,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/structure/": "random-structure closed-conference released-databases private-round-table",
   "src/domain/webhooks/": "webhook",
 
-  "clients/examples/": "example-app integrators-guide",
+  "clients/examples/": "example-app integrators-guide python-client",
   "clients/playground/": "playground",
   "clients/reference/": "web/reference",
   "clients/rehearsal/": "simulated- demo-",

@@ -195,6 +195,14 @@ describe("the limits of one operation, both over HTTP and over a WebSocket", () 
       for (const [, execute] of transports)
         expect((await execute({ query })).data.__schema.types.length).toBeGreaterThan(100);
     });
+
+    it("introspection names only those locations of directives that Python's gql knows", async () => {
+      for (const [, execute] of transports) {
+        const { text } = await execute({ query: "{ __schema { directives { locations } } }" });
+        expect(text).toContain("ENUM_VALUE");
+        expect(text).not.toContain("DIRECTIVE_DEFINITION");
+      }
+    });
   });
 
   it("a field may be repeated only within the limit of tokens, because validation compares all pairs", async () => {

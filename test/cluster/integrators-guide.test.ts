@@ -17,9 +17,9 @@ const section = (title: string, page = GUIDE): string => {
 describe("docs/api/integrators.md and procedures.md", () => {
   it("quotes each example of clients/examples/, which other tests run", () => {
     const unindented = (code: string): string => code.replace(/^ +/gm, "");
-    const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```ts\n([^]*?)^```$/gm)];
+    const quotes = [...GUIDE.matchAll(/^(?:<!-- (\S+) -->\n\n)?```(?:ts|python)\n([^]*?)^```$/gm)];
     for (const [, path, code] of quotes) expect(unindented(read(path!))).toContain(unindented(code!));
-    const files = readdirSync(join(packageRoot(), "clients/examples")).filter((file) => file.endsWith(".ts"));
+    const files = readdirSync(join(packageRoot(), "clients/examples")).filter((file) => /\.(ts|py)$/.test(file));
     expect(files.filter((file) => !quotes.some(([, path]) => path === `clients/examples/${file}`))).toEqual([]);
   });
 
