@@ -35,7 +35,7 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
     },
     socket(state, detail) {
       element("socket").dataset.state = state;
-      element("socket").textContent = `Live: ${state}${detail ? ` (${detail})` : ""}`;
+      element("socket").textContent = `Socket: ${state}${detail ? ` (${detail})` : ""}`;
       element("socket").title = element("socket").textContent;
     },
   };

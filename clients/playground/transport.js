@@ -130,7 +130,7 @@ function openClient(authorization, report) {
     keepAlive: 15_000,
     on: {
       connecting: () => report("connecting"),
-      connected: () => report("live", "connected"),
+      connected: () => report("live"),
       closed: ({ code, reason }) => (code === 1000 ? report("idle") : report("closed", `${code} ${reason}`.trim())),
     },
   });

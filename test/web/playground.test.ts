@@ -115,7 +115,7 @@ describeInBrowser("the playground in a browser", () => {
     await eventually(async () => JSON.parse(await ide.answer()).received > 20);
     const { received, newestFirst } = JSON.parse(await ide.answer());
     expect(newestFirst).toEqual(Array.from({ length: 20 }, (_, age) => ({ data: { ticks: { seq: received - age } } })));
-    expect(await page.locator("#socket").innerText()).toMatch(/^Live: live \(\d+ received\)$/);
+    expect(await page.locator("#socket").innerText()).toMatch(/^Socket: live \(\d+ received\)$/);
     await ide.stop();
     await page.locator("#socket[data-state=idle]").waitFor();
   });
