@@ -58,11 +58,14 @@ const SOURCES = {
   announcement: "announcementId",
   myActions: "actionId",
   action: "actionId",
+  appointment: "appointmentId",
+  shiftedReferences: "referenceId",
 };
 const IN_PROGRESS = new Set(["IN_SESSION", "OPEN", "UNDER_DISCUSSION", "PROPOSED"]);
 const isInProgress = (entry) => IN_PROGRESS.has(entry?.state);
 /** The examples that return each id. */
 export const SOURCE_OF = {
+  refreshToken: "SignIn",
   conferenceId: "Conferences",
   regionId: "CreateRegion or Structure",
   roundTableId: "Me or Conferences",
@@ -72,6 +75,8 @@ export const SOURCE_OF = {
   otherRecommendationId: "Room",
   paragraphId: "Text",
   amendmentId: "ProposeAmendment or VotingOrder",
+  otherAmendmentId: "ProposeAmendment or VotingOrder",
+  referenceId: "ShiftedReferences",
   draftId: "CreatePrivateDraft",
   commentId: "PostComment or CommentThreads",
   breakoutId: "OpenBreakout or Breakouts",
@@ -93,6 +98,7 @@ export const SOURCE_OF = {
   delegateId: "BallotConduct",
   alternateId: "BallotConduct or Accreditation",
   participationId: "Accreditation",
+  appointmentId: "Appoint",
   rehearsalId: "StartRehearsal or Rehearsal",
   presentationId: "SetPresentation or Presentations",
   questionId: "AskQuestion or Presentations",
@@ -121,7 +127,7 @@ export function rememberIds(value) {
     // The ids in the preferred entry are stored last, so they replace those of the other entries.
     return rememberIds(preferredOf(value));
   }
-  remember("liveCursor", value.liveCursor);
+  for (const name of ["liveCursor", "refreshToken"]) remember(name, value[name]);
   if (value.function === "ALTERNATE" && value.id) known.set("alternateId", value.id);
   for (const [field, child] of Object.entries(value)) {
     const name = SOURCES[field];
@@ -133,12 +139,13 @@ export function rememberIds(value) {
   }
 }
 
-/** The previous recommendation, question, topic and delegation are kept too, for operations that need two. */
+/** The previous recommendation, amendment, question, topic and delegation are kept too, for operations that need two. */
 function remember(name, id) {
   if (typeof id !== "string") return;
   const before = known.get(name);
   const other = {
     recommendationId: "otherRecommendationId",
+    amendmentId: "otherAmendmentId",
     questionId: "otherQuestionId",
     topicId: "otherTopicId",
     delegationId: "otherDelegationId",

@@ -40,7 +40,8 @@ function onResult(result, operationName) {
     return;
   }
   rememberIds(result.data);
-  if (result.data?.signIn?.accessToken) signedIn(result.data.signIn);
+  const tokens = result.data?.signIn ?? result.data?.refreshSession;
+  if (tokens?.accessToken) signedIn(tokens);
   else if (!isUnauthenticated) bar.clearWarning();
 }
 
@@ -58,6 +59,7 @@ async function signIn(accessCode) {
   const query = examples.find(({ name }) => name === "SignIn").query;
   try {
     const { data, errors } = await transport.post({ query, variables: { input: { accessCode } } });
+    rememberIds(data);
     if (data?.signIn?.accessToken) return signedIn(data.signIn);
     return notSignedIn(data?.signIn?.message ?? errors?.[0]?.message ?? "Signing in failed.");
   } catch (failure) {

@@ -12,10 +12,10 @@ import { builtSchema } from "../support/built-schema.js";
 const CONTRACT = "contract.graphql";
 const examples = exampleOperations;
 const variables = exampleVariables;
-const idIn = /^<(\w+Id|liveCursor)>$/;
+const idIn = /^<(\w+Id|liveCursor|refreshToken)>$/;
 const SOME_ID = "018f0000-0000-7000-8000-000000000000";
 
-/** Replaces placeholders of ids and cursors with an id. Other placeholders stay, so that the tests find them. */
+/** Replaces placeholders of ids, cursors and secrets with an id. Other placeholders stay, so that the tests find them. */
 function withIds(variables: Record<string, unknown>): Record<string, unknown> {
   const walk = (_key: string, value: unknown): unknown =>
     typeof value === "string" && idIn.test(value) ? SOME_ID : value;
