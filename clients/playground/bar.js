@@ -26,9 +26,9 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
   return {
     notice,
     addRole,
-    role(title) {
-      element("roles").querySelector("summary").textContent = `Role: ${title}`;
-    },
+    ...wireRole(token),
+    hasNotice: () => !element("notice").hidden,
+    suggestCode: (text) => (element("code").placeholder = text),
     askForCode: () => element("code").focus(),
     clearWarning() {
       if (element("notice").dataset.tone === "warning") element("notice").hidden = true;
@@ -39,6 +39,23 @@ export function createBar({ examples, roles, token, signIn, signOut, open, takeR
       element("socket").title = element("socket").textContent;
     },
   };
+}
+
+/** The menu says "Role" only while the role's own person is signed in. With any other token, it only names the tabs. */
+function wireRole(token) {
+  let current;
+  const role = (title, { isSignedIn }) => {
+    current = title;
+    element("roles").querySelector("summary").textContent = `${isSignedIn ? "Role" : "Tabs"}: ${title}`;
+  };
+  const person = (name = "") => {
+    element("person").textContent = element("person").title = name && `You are ${name}`;
+  };
+  token.onChange(() => {
+    if (current) role(current, { isSignedIn: false });
+    person();
+  });
+  return { role, person };
 }
 
 function wireToken(token, signOut) {

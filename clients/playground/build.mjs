@@ -23,6 +23,7 @@ const MODULES = [
   "live-role",
   "placeholders",
   "role-switch",
+  "session",
   "storage",
   "snippet",
   "bar",

@@ -6,6 +6,7 @@ import { parse, visit } from "graphql";
 /** The groups of the examples menu by file, in the order of the menu. Other files come last, under their own names. */
 const GROUPS = {
   contract: "Start here",
+  joining: "Starting and joining",
   live: "Live votes and comments",
   more: "More of the main job",
   sitting: "Chairing a sitting",

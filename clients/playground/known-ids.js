@@ -60,12 +60,23 @@ const SOURCES = {
   action: "actionId",
   appointment: "appointmentId",
   shiftedReferences: "referenceId",
+  joinRequests: "joinRequestId",
+};
+/** Fields of a response that contain a code: the field of the code, and its placeholder. */
+const CODES = {
+  startRoundTable: ["accessCode", "chairCode"],
+  joining: ["code", "joiningCode"],
+  askToJoin: ["secret", "joinSecret"],
 };
 const IN_PROGRESS = new Set(["IN_SESSION", "OPEN", "UNDER_DISCUSSION", "PROPOSED"]);
 const isInProgress = (entry) => IN_PROGRESS.has(entry?.state);
 /** The examples that return each id. */
 export const SOURCE_OF = {
   refreshToken: "SignIn",
+  chairCode: "StartRoundTable",
+  joiningCode: "StartRoundTable or OpenJoining",
+  joinSecret: "AskToJoin",
+  joinRequestId: "JoinRequests",
   conferenceId: "Conferences",
   regionId: "CreateRegion or Structure",
   roundTableId: "Me or Conferences",
@@ -130,6 +141,8 @@ export function rememberIds(value) {
   for (const name of ["liveCursor", "refreshToken"]) remember(name, value[name]);
   if (value.function === "ALTERNATE" && value.id) known.set("alternateId", value.id);
   for (const [field, child] of Object.entries(value)) {
+    const [code, placeholder] = Object.hasOwn(CODES, field) ? CODES[field] : [];
+    if (code) remember(placeholder, child?.[code]);
     const name = SOURCES[field];
     const entries = child?.edges?.map(({ node }) => node) ?? child;
     const chosen = Array.isArray(entries) ? preferredOf(entries) : entries;

@@ -11,7 +11,7 @@ import { enterLiveMeeting, LIVE_ROLE } from "./live-role.js";
 export function createRoleSwitch({ signIn, signOut, bar, examples }) {
   /** `opened`: the tabs of the role are already open. */
   return async function switchRole(role, { opened = false } = {}) {
-    bar.role(role.title);
+    bar.role(role.title, { isSignedIn: false });
     forgetIds();
     const isDemo = await hasDemoData();
     const code = isDemo && role === LIVE_ROLE ? await enterLiveMeeting() : role.code;
@@ -19,18 +19,25 @@ export function createRoleSwitch({ signIn, signOut, bar, examples }) {
     // The person who was signed in before has another role.
     if (!isDemo) signOut();
     const { name, failure } = isDemo ? await signIn(code) : {};
+    if (name) bar.role(role.title, { isSignedIn: true });
     const tabs = role.tabs.map((tab) => examples.find((example) => example.name === tab));
     await openSet(tabs, { examples, opened });
-    const ready = `${tabs.length} tabs are ready. Run them from left to right; ids are filled in automatically.`;
-    if (name) return bar.notice(`You are ${name}. ${ready}`, "good");
-    const why = failure ?? "This server has no demo data.";
-    bar.notice(
-      `${why} Enter the access code of a ${role.title.toLowerCase()} and press “Sign in”. ${ready}`,
-      "warning",
-    );
-    bar.askForCode();
+    if (name) bar.notice(`You are ${name}. ${howToRun(role)}`, "good");
+    else askForCode(bar, role, failure);
   };
 }
+
+/** Says whose access code the tabs of a role need. `failure`: why the code of the demo did not work. */
+export function askForCode(bar, role, failure) {
+  const person = `${/^[AEIOU]/.test(role.title) ? "an" : "a"} ${role.title.toLowerCase()}`;
+  const source = role.id === "administrator" ? "The command “admin create-admin” prints one." : "";
+  const sentences = [failure, `Enter the access code of ${person} and press “Sign in”.`, source, howToRun(role)];
+  bar.notice(sentences.filter(Boolean).join(" "), "warning");
+  bar.askForCode();
+}
+
+const howToRun = ({ tabs }) =>
+  `${tabs.length} tabs are ready. Run them from left to right; ids are filled in automatically.`;
 
 /** Returns false also if the server does not respond. */
 export async function hasDemoData() {

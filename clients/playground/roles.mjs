@@ -6,7 +6,7 @@ const ROLES = [
   {
     id: "facilitator",
     title: "Facilitator",
-    about: "Opens the sitting in Africa, takes up an item, gives the floor, holds a ballot, watches comments and votes",
+    about: "Opens the sitting, takes up an item, gives the floor, holds a ballot, watches comments and votes",
     code: "demo-facilitator-africa",
     tabs: [
       "Me",
@@ -23,7 +23,7 @@ const ROLES = [
   {
     id: "delegate",
     title: "Delegate",
-    about: "Heads the delegation of Zambia: checks in, asks for the floor, comments, votes",
+    about: "Heads a delegation: checks in, asks for the floor, comments, votes",
     code: "demo-delegate-zm",
     tabs: ["Me", "Conferences", "CheckIn", "Room", "RequestFloor", "PostComment", "CastVote"],
   },
@@ -47,6 +47,29 @@ const ROLES = [
     about: "Decides on credentials, and so on voting rights and the quorum",
     code: "demo-credentials-officer",
     tabs: ["Me", "Conferences", "RuleSet", "Accreditation", "DecideCredentials"],
+  },
+  {
+    id: "administrator",
+    title: "Administrator",
+    about: "Starts a new round table, and plays its chair and a delegate up to a live comment and a live vote",
+    code: "demo-admin",
+    tabs: [
+      "StartRoundTable",
+      "AskToJoin",
+      "JoinRequests",
+      "AdmitJoinRequests",
+      "OpenRoundTable",
+      "TakeUpAgendaItem",
+      "ProposeChairsText",
+      "OpenBallot",
+      "SignInAsDelegate",
+      "PostComment",
+      "LiveComments",
+      "CastVote",
+      "LiveVotes",
+      "SignInAsChair",
+      "CloseBallot",
+    ],
   },
 ];
 

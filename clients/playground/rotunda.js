@@ -5,11 +5,12 @@ import { rememberIds } from "./known-ids.js";
 import { fillPlaceholders } from "./placeholders.js";
 import { storage } from "./storage.js";
 import { LIVE_ROLE } from "./live-role.js";
-import { createRoleSwitch, hasDemoData } from "./role-switch.js";
+import { askForCode, createRoleSwitch, hasDemoData } from "./role-switch.js";
+import { createSession } from "./session.js";
 import { readLink, token } from "./token.js";
 import { createTransport } from "./transport.js";
 
-/** The tabs of the first visit. Later visits restore the person's own tabs. */
+/** The tabs of the first visit to a server with demo data. Later visits restore the person's own tabs. */
 const FIRST_TABS = ["SignIn", "Me", "Conferences", "Room", "RoomEvents"];
 const HOW_TO_GET_A_TOKEN =
   "Not signed in, or the token has expired: enter your access code and press “Sign in”, or run SignIn and the token is filled in.";
@@ -19,18 +20,14 @@ const bar = createBar({
   examples,
   roles,
   token,
-  signIn,
-  signOut,
+  signIn: (accessCode) => signIn(accessCode),
+  signOut: () => signOut(),
   open: openInNewTab,
   takeRole: (role) => switchRole(role),
   activeTab,
 });
+const { signIn, signedIn, signOut } = createSession({ transport, bar, examples });
 const switchRole = createRoleSwitch({ signIn, signOut, bar, examples });
-
-function signOut() {
-  token.set("");
-  transport.closeSockets();
-}
 
 function onResult(result, operationName) {
   const isUnauthenticated = needsToken(result);
@@ -42,6 +39,7 @@ function onResult(result, operationName) {
   rememberIds(result.data);
   const tokens = result.data?.signIn ?? result.data?.refreshSession;
   if (tokens?.accessToken) signedIn(tokens);
+  else if (result.data?.startRoundTable?.accessToken) signedIn(result.data.startRoundTable, "the chair");
   else if (!isUnauthenticated) bar.clearWarning();
 }
 
@@ -54,29 +52,11 @@ function needsToken(result) {
   return codes.includes("UNAUTHENTICATED");
 }
 
-/** Returns `{ name }` of the person, or `{ failure }` with a message. */
-async function signIn(accessCode) {
-  const query = examples.find(({ name }) => name === "SignIn").query;
-  try {
-    const { data, errors } = await transport.post({ query, variables: { input: { accessCode } } });
-    rememberIds(data);
-    if (data?.signIn?.accessToken) return signedIn(data.signIn);
-    return notSignedIn(data?.signIn?.message ?? errors?.[0]?.message ?? "Signing in failed.");
-  } catch (failure) {
-    return notSignedIn(failure.message);
-  }
-}
-
-function notSignedIn(failure) {
-  bar.notice(failure, "warning");
-  return { failure };
-}
-
-function signedIn({ accessToken, accessTokenExpiresAt, viewer }) {
-  token.set(accessToken);
-  const until = accessTokenExpiresAt ? ` until ${new Date(accessTokenExpiresAt).toLocaleTimeString()}` : "";
-  bar.notice(`Signed in${viewer?.displayName ? ` as ${viewer.displayName}` : ""}${until}.`, "good");
-  return { name: viewer?.displayName ?? "signed in" };
+/** GraphiQL underlines variables that lack a non-null field, even if it has a default value. So it gets these as nullable. */
+function withOptionalDefaults(introspection) {
+  for (const field of introspection.data?.__schema?.types.flatMap(({ inputFields }) => inputFields ?? []) ?? [])
+    if (field.defaultValue !== null && field.type.kind === "NON_NULL") field.type = field.type.ofType;
+  return introspection;
 }
 
 /** A server may allow introspection only with a token. Then the schema is loaded again after the sign-in. */
@@ -105,6 +85,18 @@ async function openExample(wanted) {
   await openInNewTab(example);
 }
 
+/** Only a server with demo data mentions its codes and its simulated meeting. Returns `hasDemo`. */
+function showDemoData(hasDemo) {
+  if (hasDemo) {
+    bar.addRole(LIVE_ROLE);
+    bar.suggestCode("demo-…");
+  } else {
+    const example = examples.find(({ name }) => name === "SignIn");
+    example.variables = example.variables.replace(/demo-[\w-]+/, "");
+  }
+  return hasDemo;
+}
+
 const roleOf = (wanted) => [...roles, LIVE_ROLE].find(({ id }) => id === wanted);
 
 endLiveOperationWithItsTab();
@@ -115,13 +107,17 @@ addEventListener("hashchange", () => {
 });
 
 const firstVisit = storage.getItem("graphiql:tabState") === null;
-const firstTabs = (role?.tabs ?? FIRST_TABS).flatMap((wanted) => examples.filter(({ name }) => name === wanted));
+const isDemo = hasDemoData().then(showDemoData);
+/** Without demo data there may be no conference yet, so the first visit begins by starting a round table. */
+const firstRole = role ?? (firstVisit && !(await isDemo) ? roleOf("administrator") : undefined);
+const firstTabs = (firstRole?.tabs ?? FIRST_TABS).flatMap((wanted) => examples.filter(({ name }) => name === wanted));
 
 globalThis.YogaGraphiQL.renderYogaGraphiQL(document.querySelector("#root"), {
   title: "Rotunda",
   logo: " ",
   fetcher(params, options) {
-    if (params.operationName === "IntrospectionQuery") return transport.fetcher(params, options);
+    if (params.operationName === "IntrospectionQuery")
+      return transport.fetcher(params, options).then(withOptionalDefaults);
     const { variables, filled } = fillPlaceholders(params.variables);
     if (filled.length > 0) bar.notice(`Filled in from an earlier response: ${filled.join(", ")}.`, "good");
     return transport.fetcher({ ...params, variables }, options);
@@ -139,5 +135,8 @@ globalThis.YogaGraphiQL.renderYogaGraphiQL(document.querySelector("#root"), {
   onEditQuery: () => undefined,
 });
 void wrapLongLines();
-void hasDemoData().then((isDemo) => isDemo && bar.addRole(LIVE_ROLE));
 if (role) void switchRole(role, { opened: firstVisit });
+else if (firstRole) {
+  bar.role(firstRole.title, { isSignedIn: false });
+  if (!token.get() && !bar.hasNotice()) askForCode(bar, firstRole);
+}

@@ -29,8 +29,7 @@ export function createTransport(on) {
   };
 }
 
-async function post({ query, variables, operationName }) {
-  const authorization = token.authorization();
+async function post({ query, variables, operationName }, authorization = token.authorization()) {
   const response = await fetch(endpoint, {
     method: "POST",
     credentials: "omit",

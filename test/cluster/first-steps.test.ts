@@ -5,19 +5,24 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { packageRoot } from "../../src/platform/package-root.js";
+import { runCommand } from "../support/command.js";
 import { eventually } from "../support/eventually.js";
 import { useServer } from "../support/server.js";
 
-const TUTORIAL = readFileSync(join(packageRoot(), "docs/api/first-steps.md"), "utf8");
+const PAGE = readFileSync(join(packageRoot(), "docs/api/first-steps.md"), "utf8");
+const [TUTORIAL, WITHOUT_DEMO] = PAGE.split("## Without demo data") as [string, string];
+
+/** Returns the blocks of one language, for the server at `url`. */
+const codeOf = (text: string, language: string, url: string): string =>
+  [...text.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)]
+    .flatMap(([, name, block]) => (name === language ? [block] : []))
+    .join("")
+    .replace("127.0.0.1:4000", new URL(url).host);
 
 describe("docs/api/first-steps.md, run in order on a new server with demo data", () => {
   const server = useServer({ DEMO: "on" });
   const cwd = mkdtempSync(join(tmpdir(), "rotunda-first-steps-"));
-  const code = (language: string): string =>
-    [...TUTORIAL.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)]
-      .flatMap(([, name, text]) => (name === language ? [text] : []))
-      .join("")
-      .replace("127.0.0.1:4000", new URL(server.url).host);
+  const code = (language: string): string => codeOf(TUTORIAL, language, server.url);
   let responses: string[];
   let events = "";
 
@@ -65,4 +70,17 @@ describe("docs/api/first-steps.md, run in order on a new server with demo data",
   it("renews the token and signs out with the new one", () => {
     expect(responses.at(-1)).toBe('{"data":{"signOut":{"signedOut":true}}}');
   });
+});
+
+describe("docs/api/first-steps.md, on a server without demo data", () => {
+  const server = useServer();
+
+  it("leads from the code of an administrator to a comment and a vote", async () => {
+    const { out } = await runCommand(server, "admin", ["create-admin", "--name", "Ada"]);
+    const definitions = codeOf(TUTORIAL, "sh", server.url).match(/^(server=.*|\w+\(\) \{( .*|\n[^]*?^\}))$/gm)!;
+    const script = [`admin_code=${out.trim()}`, ...definitions, codeOf(WITHOUT_DEMO, "sh", server.url)].join("\n");
+    const { stdout } = await promisify(execFile)("bash", ["-ec", script]);
+    expect(stdout).not.toMatch(/"errors"|"code"/);
+    expect(stdout).toMatch(/PostCommentSuccess.*\n.*CastVoteSuccess/);
+  }, 60_000);
 });

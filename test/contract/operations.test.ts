@@ -12,7 +12,7 @@ import { builtSchema } from "../support/built-schema.js";
 const CONTRACT = "contract.graphql";
 const examples = exampleOperations;
 const variables = exampleVariables;
-const idIn = /^<(\w+Id|liveCursor|refreshToken)>$/;
+const idIn = /^<(\w+Id|liveCursor|refreshToken|\w+Code|joinSecret)>$/;
 const SOME_ID = "018f0000-0000-7000-8000-000000000000";
 
 /** Replaces placeholders of ids, cursors and secrets with an id. Other placeholders stay, so that the tests find them. */

@@ -78,6 +78,11 @@ export class PlaygroundPage {
     return this.page.getByRole("tab").allInnerTexts();
   }
 
+  /** Returns the messages of everything that the editors underline. */
+  underlined(): Promise<string[]> {
+    return this.page.evaluate("monaco.editor.getModelMarkers({}).map(({ message }) => message)");
+  }
+
   clipboard(): Promise<string> {
     return this.page.evaluate("navigator.clipboard.readText()");
   }

@@ -10,11 +10,12 @@ const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
-it("every role has four to nine different tabs, and the build fails without their examples", () => {
-  expect(ROLES.length).toBe(5);
+it("every role has four to fifteen different tabs, and the build fails without their examples", () => {
+  expect(ROLES.length).toBe(6);
   for (const { tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
-    expect([4, 5, 6, 7, 8, 9]).toContain(tabs.length);
+    expect(tabs.length).toBeGreaterThanOrEqual(4);
+    expect(tabs.length).toBeLessThanOrEqual(15);
   }
   const lacking = exampleOperations.filter(({ name }) => name !== ROLES[0]!.tabs[0]);
   expect(() => readRoles(lacking)).toThrow(/no example/);
@@ -119,13 +120,12 @@ describeInBrowser("choosing a role in a browser", () => {
     async () => {
       server.hasDemo = async () => false;
       await ide.visit("#token=of-somebody-else");
-      await page.getByText("Take a role").click();
+      await page.getByText("Tabs: Administrator").click();
       await page.getByRole("button", { name: /^Facilitator/ }).click();
       await hasTabs(tabsOf("facilitator"));
-      await eventually(async () =>
-        (await notice()).startsWith("This server has no demo data. Enter the access code of a"),
-      );
+      await eventually(async () => (await notice()).startsWith("Enter the access code of a facilitator"));
       expect(await focused()).toBe("code");
+      expect(await page.locator("#roles summary").innerText()).toBe("Tabs: Facilitator");
       expect(await ide.token().inputValue()).toBe("");
       expect(server.headers.map(({ operationName }) => operationName)).not.toContain("SignIn");
       expect(await page.locator("#code").inputValue()).toBe("");
