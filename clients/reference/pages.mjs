@@ -1,4 +1,5 @@
 import { codeBlock, definitions, link, membersOf, paragraph, section } from "./html.mjs";
+import { MAIN_OPERATIONS } from "./main-operations.mjs";
 import { operationsOf } from "./modules.mjs";
 import { operationPage } from "./operation-page.mjs";
 import { deprecatedPage, readTypes, typeListPage, typePage } from "./type-pages.mjs";
@@ -47,10 +48,16 @@ function introductionPage(template, { modules, operations, examples }) {
           ([group, members]) => `<h3>${group}</h3>${definitions(members.map((one) => [moduleLink(one), one.summary]))}`,
         )
         .join(""),
+    main: () => Object.entries(MAIN_OPERATIONS).map(mainGroup).join(""),
     subscriptions: () => operationList(operations, "subscription"),
     example: (wanted) => codeBlock(examples.find(({ name }) => name === wanted).query),
   };
   return template.replace(/\{\{(\w+) ?(\w*)\}\}/g, (_all, part, argument) => parts[part](argument));
+}
+
+function mainGroup([title, summaries]) {
+  const entry = ([path, summary]) => [`<code>${link(path, path.split("/")[1])}</code>`, summary];
+  return `<section><h3>${title}</h3>${definitions(Object.entries(summaries).map(entry))}</section>`;
 }
 
 function modulePage({ title, summary, operations }) {

@@ -34,6 +34,19 @@ describe("the API reference", () => {
     expect(texts).toEqual(["recommendation", "comments", "forwarding", "conclusions"]);
   });
 
+  it("opens with twenty current operations", () => {
+    const [, first] = pages[""]!.split("<h2>");
+    const paths = first!.match(/(?<=href="#\/)(query|mutation|subscription)\/\w+/g)!;
+    expect(new Set(paths).size).toBe(20);
+    expect(paths).toEqual(expect.arrayContaining(["mutation/signIn", "mutation/castVote"]));
+    expect(names.filter(({ path, isDeprecated }) => isDeprecated && paths.includes(path))).toEqual([]);
+  });
+
+  it("has an example from schema/operations for each current operation", () => {
+    const paths = modules.flatMap(({ operations }) => operations.map(({ kind, field }) => `${kind}/${field.name}`));
+    expect(paths.filter((path) => !pages[path]!.includes("<h2>Example</h2>"))).toEqual([]);
+  });
+
   it("has no link to a page or field that does not exist", () => {
     const known = new Set([...Object.keys(pages), ...names.map(({ path }) => path)]);
     const html = navigation + Object.values(pages).join();

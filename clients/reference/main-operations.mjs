@@ -1,0 +1,31 @@
+/** The operations with which the reference opens, by the paths of their pages, in the order in which a client meets them. */
+export const MAIN_OPERATIONS = {
+  "Sign in and read": {
+    "mutation/signIn": "Exchanges an access code for tokens.",
+    "mutation/refreshSession": "Renews the tokens.",
+    "query/viewer": "Who is signed in, and for which delegation.",
+    "query/conferences": "The viewer's conferences and round tables.",
+    "query/roundTable": "Seats, agenda, texts and ballots.",
+  },
+  "Start and join": {
+    "mutation/startRoundTable": "Creates a round table with a joining code.",
+    "mutation/askToJoin": "Asks to take part for a country.",
+    "mutation/admitJoinRequests": "Lets people in.",
+    "mutation/openRoundTable": "Opens the sitting.",
+    "mutation/takeUpAgendaItem": "Begins the discussion of an item.",
+  },
+  "Take part": {
+    "mutation/checkIn": "Marks a delegation as present.",
+    "mutation/proposeRecommendation": "Proposes a text.",
+    "mutation/proposeAmendment": "Proposes a change to a text.",
+    "mutation/postComment": "Comments on a text.",
+    "subscription/roundTableEvents": "Everything that happens, live and in order.",
+  },
+  Decide: {
+    "mutation/openBallot": "Puts a text to the vote.",
+    "mutation/castVote": "Votes for a delegation.",
+    "subscription/ballotTally": "The turnout and the tally, live.",
+    "mutation/closeBallot": "Ends the vote and counts.",
+    "mutation/declareDecision": "Makes the result final.",
+  },
+};
