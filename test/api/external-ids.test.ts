@@ -187,3 +187,13 @@ describe("withdrawDelegate", () => {
     }
   });
 });
+
+it("a token cannot give an external id to a delegate who belongs to the staff, but the secretariat can", async () => {
+  const participationId = await participationOf(secretariat);
+  await change(secretariat, "addDelegate", { delegationId: scene.idOf("zm"), participationId, function: "DELEGATE" });
+  const { displayName } = await read(secretariat, "node", participationId, "... on Participation { displayName }");
+  const input = { conferenceId: scene.conferenceId, rows: [row("u-1", displayName)], dryRun: false };
+  expect(await outcomeOf(program, "enrolDelegates", input)).toBe("PERSON_IS_STAFF");
+  await change(secretariat, "setExternalId", { participationId, externalId: "u-1" });
+  expect(await outcomeOf(program, "enrolDelegates", input)).toBe("OK");
+});

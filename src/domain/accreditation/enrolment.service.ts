@@ -14,6 +14,7 @@ import { lockContacts } from "../mail/lock-contacts.js";
 import { storeContacts } from "../mail/store-contacts.js";
 import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
+import { requireNotStaff } from "../round-table/end-delegate-access.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { EnrolDelegatesInput } from "./accreditation.inputs.js";
@@ -26,7 +27,7 @@ import { problemOf } from "./enrolment-problems.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
 import { contactsOf, delegationsOf, holdersOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
-import { correctedName } from "./external-ids.rules.js";
+import { correctedName, setsExternalId } from "./external-ids.rules.js";
 import { delegationFinder } from "./find-delegations.rules.js";
 
 /** A dry run of more lines only checks them: writing them would hold up votes for seconds. */
@@ -78,6 +79,7 @@ export class EnrolmentService {
     const valid = planned.filter((row) => !row.problem);
     if (!dryRun && valid.length < planned.length)
       refuse(new EnrolmentHasProblems(planned.map((row) => new EnrolmentRow(row))));
+    if (viewer.apiToken) await requireNoIdForStaff(tx, valid);
     await requireRoomForDelegates(tx, id, valid.filter(({ member }) => !member).length);
     if (!roundTables) return planned.map((row) => new EnrolmentRow(row));
     const added = await writeEnrolment(tx, id, valid).catch((error: unknown) => refuseRejected(error, planned, valid));
@@ -114,6 +116,18 @@ export class EnrolmentService {
     );
     return roundTables;
   }
+}
+
+/** An external id may become the subject with which a person signs in, so a program must not choose it for the staff. */
+async function requireNoIdForStaff(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
+  const ids = rows.filter(setsExternalId).map((row) => (row.member ?? row.former)!.participationId);
+  const [first]: { id: string }[] = await tx.query(
+    `SELECT id FROM participation p WHERE id = ANY($1) AND (is_secretariat OR is_credentials_officer
+       OR EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)) LIMIT 1`,
+    [ids],
+  );
+  const advice = "The secretariat must give this person the id with setExternalId.";
+  if (first) await requireNotStaff(tx, await tx.findOneByOrFail(Participation, first), advice);
 }
 
 async function correctListedNames(tx: Transaction, { accountId }: Viewer, rows: readonly PlannedRow[]): Promise<void> {
