@@ -17,7 +17,7 @@ export class Joining1764000300100 implements MigrationInterface {
       expires_at timestamptz NOT NULL,
       CONSTRAINT join_request_pkey PRIMARY KEY (id), CONSTRAINT join_request_secret_hash_key UNIQUE (secret_hash),
       CONSTRAINT join_request_conference_id_number_key UNIQUE (conference_id, number),
-      CONSTRAINT join_request_name CHECK ((name IS NULL) = (participation_id IS NOT NULL)))`);
+      CONSTRAINT join_request_name CHECK ((name IS NULL) = is_admitted AND (participation_id IS NOT NULL) = is_admitted))`);
     await runner.query(
       "CREATE INDEX IF NOT EXISTS join_request_participation_id_idx ON join_request (participation_id)",
     );

@@ -88,7 +88,7 @@ interface Started {
 const SIGN_IN = `mutation ($accessCode: String!) { signIn(input: { accessCode: $accessCode }) { ... on SignInSuccess { accessToken } } }`;
 const START = `mutation { startRoundTable(input: { title: "Measured" }) {
   ... on StartRoundTableSuccess { accessToken conference { id joining { code } } roundTable { id } } } }`;
-const INVITATION = `query ($code: String!) { joiningInvitation(code: $code) { ... on JoiningInvitation { title longCode countries { code name } } } }`;
+const INVITATION = `query ($code: String!) { joiningInvitation(code: $code) { ... on JoiningInvitationSuccess { title longCode countries { code name } } } }`;
 const ASK = `mutation ($input: AskToJoinInput!) { askToJoin(input: $input) { ... on AskToJoinSuccess { secret } } }`;
 const OWN_REQUEST = `query ($secret: String!) { joinRequest(secret: $secret) { isAdmitted title number name roundTableId } }`;
 const WAITING = `query ($id: ID!) { conference(id: $id) { joinRequests { id number name obstacle country { name } } } }`;

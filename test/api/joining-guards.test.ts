@@ -16,8 +16,14 @@ it("what a code or a waiting request shows leads nowhere but to the title and th
     reached.add(type.name);
     if (isObjectType(type)) for (const field of Object.values(type.getFields())) visit(getNamedType(field.type));
   };
-  for (const name of ["JoiningInvitation", "AskToJoinSuccess"]) visit(schema.getType(name)!);
-  expect([...reached]).toEqual(["JoiningInvitation", "Country", "LocalizedName", "AskToJoinSuccess", "OwnJoinRequest"]);
+  for (const name of ["JoiningInvitationSuccess", "AskToJoinSuccess"]) visit(schema.getType(name)!);
+  expect([...reached]).toEqual([
+    "JoiningInvitationSuccess",
+    "Country",
+    "LocalizedName",
+    "AskToJoinSuccess",
+    "OwnJoinRequest",
+  ]);
 });
 
 it("somebody with the code and a waiting request reads nothing and cannot vote", async () => {

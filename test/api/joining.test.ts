@@ -1,8 +1,10 @@
 import { expect, it } from "@jest/globals";
+import { participationOf } from "../support/delegations.js";
 import { downloadRows } from "../support/files.js";
 import { joiningAt, ownRequest, startRoundTable } from "../support/joining.js";
 import { followRoundTable } from "../support/open-round-table.js";
 import { useServer } from "../support/server.js";
+import { columnsContaining } from "../support/sql.js";
 import { buildStructure, change, outcomeOf, read, seatsAt, signInAs } from "../support/structure.js";
 import { verifiedTrail } from "../support/verified-trail.js";
 
@@ -154,6 +156,48 @@ it("undoing an admission ends the access, the seat and the subscription, and the
     await server.sql("SELECT FROM participation WHERE conference_id = $1 AND display_name = 'Awa'", [conferenceId]),
   ).toHaveLength(1);
   expect((await verifiedTrail(server, conferenceId)).findings).toEqual([]);
+});
+
+it("a refusal after an undo leaves no name, and no delegation that came with the people", async () => {
+  const table = await startRoundTable(server);
+  const [head, adviser, anonymised] = [
+    await table.ask("ML", "Rude head"),
+    await table.ask("ML", "Rude adviser"),
+    await table.ask("TG", "Rude third"),
+  ];
+  await table.admit([head], { function: "HEAD", checkInAt: table.roundTableId });
+  await table.admit([adviser], { function: "ADVISER" });
+  await table.admit([anonymised]);
+  await change(table.chair, "anonymisePerson", {
+    participationId: await participationOf(await server.signIn(anonymised.secret)),
+  });
+  const all = table.input([head, adviser, anonymised]);
+  await change(table.chair, "undoJoinAdmissions", all);
+  expect(await table.waiting()).toMatchObject([{ name: "Rude head" }, { name: "Rude adviser" }]);
+  expect(await seatsAt(table.chair, table.roundTableId)).toEqual(["TG"]);
+  await change(table.chair, "refuseJoinRequests", all);
+  expect(await columnsContaining(server, ["Rude "])).toEqual([]);
+  expect((await verifiedTrail(server, table.conferenceId)).findings).toEqual([]);
+});
+
+it("with credentials, a new country's are pending, and a withdrawn one does not come back with its old ones", async () => {
+  const input = { title: "Examined", requiresCredentials: true };
+  const created = await change(await server.administrator(), "createConference", input, "accessCode conference { id }");
+  const [secretariat, conferenceId] = [await server.signIn(created.accessCode), created.conference.id];
+  await change(secretariat, "openJoining", { conferenceId, allowsNewCountries: true });
+  const joining = await joiningAt(server, secretariat, conferenceId);
+  const admitted = await change(
+    secretariat,
+    "admitJoinRequests",
+    joining.input([await joining.ask("ZM")]),
+    "joinRequests { delegation { id credentials } }",
+  );
+  const { id, credentials } = admitted.joinRequests[0].delegation;
+  expect(credentials).toBe("PENDING");
+  await change(secretariat, "acceptCredentials", { delegationIds: [id], reason: "In order" });
+  await change(secretariat, "withdrawDelegation", { delegationId: id });
+  const stranger = await joining.ask("ZM", "Stranger");
+  expect(await outcomeOf(secretariat, "admitJoinRequests", joining.input([stranger]))).toBe("COUNTRY_NOT_LISTED");
 });
 
 it("a secret whose access has ended gives nothing, and cannot ask again", async () => {

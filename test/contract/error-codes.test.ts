@@ -7,6 +7,7 @@ import * as ballot from "../../src/domain/ballot/ballot.errors.js";
 import * as conduct from "../../src/domain/ballot/procedure/procedure.errors.js";
 import * as identity from "../../src/domain/identity/identity.errors.js";
 import * as intake from "../../src/domain/conference-import/conference-import.errors.js";
+import * as joining from "../../src/domain/joining/joining.errors.js";
 import * as programme from "../../src/domain/programme/programme.errors.js";
 import * as recommendation from "../../src/domain/recommendation/recommendation.errors.js";
 import * as writing from "../../src/domain/recommendation/concurrent-edit.errors.js";
@@ -69,6 +70,7 @@ describe("docs/reference/errors.md", () => {
       ...identity,
       ...intake,
       ...programme,
+      ...joining,
       ...recommendation,
       ...rehearsal,
       ...roundTable,
@@ -87,7 +89,7 @@ describe("docs/reference/errors.md", () => {
   it("needs no further reason for errors whose code is a value of ErrorReason", () => {
     const reasons = builtSchema.getType("ErrorReason") as GraphQLEnumType;
     const others = table("Domain errors").flatMap(([code]) => (reasons.getValue(code!) ? [] : [code]));
-    expect(others).toEqual(["INVALID_INPUT", "INVALID_STATE", "NOT_ENTITLED", "RULE_SET_FORBIDS"]);
+    expect(others).toEqual(["INVALID_INPUT", "INVALID_STATE", "JOINING_REFUSED", "NOT_ENTITLED", "RULE_SET_FORBIDS"]);
   });
 
   it("lists exactly the close codes with their reasons", () => {

@@ -13,7 +13,7 @@ export const visitor = ({ url }: Pick<TestServer, "url">, address = `10.${random
 export async function invitationOf(client: Client, code: string): Promise<any> {
   const { data, errors } = await client.send(
     `query I($code: String!) { joiningInvitation(code: $code) {
-      ... on JoiningInvitation { title longCode countries { code name } } ... on JoiningRefused { reason retryAfterSeconds } } }`,
+      ... on JoiningInvitationSuccess { title longCode countries { code name } } ... on JoiningRefused { reason retryAfterSeconds } } }`,
     { code },
   );
   if (errors) throw new Error(JSON.stringify(errors));

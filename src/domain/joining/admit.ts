@@ -1,4 +1,4 @@
-import { In, IsNull } from "typeorm";
+import { In } from "typeorm";
 import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
@@ -10,8 +10,6 @@ import { accessCodeExpiry } from "../conference-import/file/import-warnings.rule
 import { Delegate, DelegateFunction } from "../conference/delegations/delegate.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { insertPeople } from "../conference/insert-people.js";
-import { Participation } from "../conference/participation.entity.js";
-import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import { REASONS } from "../error-reason.enums.js";
 import { AccessCode } from "../identity/access-code.entity.js";
 import { lockOwnAccount } from "../identity/open-sessions.js";
@@ -75,7 +73,8 @@ async function addDelegates(
   await requireRoomForDelegates(tx, conferenceId, requests.length);
   const { delegations, addedIds } = await delegationsFor(change, requests);
   if (requests.length === 1) await requireVacancy(tx, delegations[0]!.id, to);
-  const people = await peopleFor(change, requests);
+  const people = requests.map(({ name }) => newPerson(name!));
+  await insertPeople(tx, conferenceId, people.map(withoutPath));
   const roundTables = await roundTablesOf(
     tx,
     delegations.map(({ id }) => id),
@@ -106,6 +105,14 @@ async function addDelegates(
   return delegates;
 }
 
+const newPerson = (displayName: string) => ({
+  id: uuidv7(),
+  accountId: uuidv7(),
+  displayName,
+  isSecretariat: false,
+  isCredentialsOfficer: false,
+});
+
 const withoutPath = <Row>(row: Row): { path: never[]; row: Row } => ({ path: [], row });
 
 /** Returns the delegation for each request, and adds those that are missing. */
@@ -124,23 +131,4 @@ async function delegationsFor(
     delegations: requests.map(({ countryCode }) => known.get(countryCode)!),
     addedIds: new Set(added.map(({ id }) => id)),
   };
-}
-
-/** Returns a new person for each request, or the one that its own earlier admission has created. */
-async function peopleFor(
-  { tx, conference }: StructureChange,
-  requests: readonly JoinRequest[],
-): Promise<Pick<Participation, "id" | "accountId">[]> {
-  const earlierIds = requests.flatMap(({ participationId }) => participationId ?? []);
-  await requireNotAnonymised(tx, earlierIds);
-  const placed = await tx.findBy(Delegate, { participationId: In(earlierIds), withdrawnAt: IsNull() });
-  if (placed.length > 0) refuseState("PERSON_HAS_DELEGATION", "WAITING", REASONS.PERSON_HAS_DELEGATION, placed);
-  const earlier = new Map((await tx.findBy(Participation, { id: In(earlierIds) })).map((one) => [one.id, one]));
-  const people = requests.map(({ participationId, name }) =>
-    participationId
-      ? earlier.get(participationId)!
-      : { id: uuidv7(), accountId: uuidv7(), displayName: name!, isSecretariat: false, isCredentialsOfficer: false },
-  );
-  await insertPeople(tx, conference.id, people.filter(({ id }) => !earlier.has(id)).map(withoutPath));
-  return people;
 }

@@ -33,10 +33,10 @@ export class AskingService {
     const joining = requireOpen(await this.requireCode(typed, address));
     const delegations = (await delegationsByCountry(this.database, [joining.conferenceId]))[0]!;
     const codes = COUNTRY_CODES.filter((code) => joining.allowsNewCountries || delegations.has(code));
-    const { title, titleTranslations } = joining;
+    const { conferenceId, title, titleTranslations } = joining;
     const countries = codes.map((code) => countryFor(code, delegations));
     const longCode = longCodeOf(joining);
-    return Object.assign(new JoiningInvitation(), { title, titleTranslations, longCode, countries });
+    return Object.assign(new JoiningInvitation(), { conferenceId, title, titleTranslations, longCode, countries });
   }
 
   /** Stores a request, or replaces the one that waits with this secret. A request that was admitted stays as it is. */

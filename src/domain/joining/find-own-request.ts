@@ -15,9 +15,9 @@ type Row = Omit<OwnJoinRequest, "country"> & {
 // One statement, so that a request is never missed while it is being admitted.
 const OWN_REQUEST = `
   SELECT o.*, f.title, f.title_translations AS "titleTranslations" FROM (
-    SELECT r.conference_id AS "conferenceId", false AS "isAdmitted", r.number, coalesce(r.name, p.display_name) AS name,
+    SELECT r.conference_id AS "conferenceId", false AS "isAdmitted", r.number, r.name,
       r.country_code AS "countryCode", d.country_names AS "ownNames", NULL::uuid AS "roundTableId"
-    FROM join_request r LEFT JOIN participation p ON p.id = r.participation_id
+    FROM join_request r
     LEFT JOIN delegation d ON d.conference_id = r.conference_id AND d.country_code = r.country_code
     WHERE r.secret_hash = $1 AND r.expires_at > now() AND NOT r.is_admitted
     UNION ALL

@@ -15,7 +15,7 @@ import { Joining } from "./joining.entity.js";
 @Entity("join_request")
 @Unique(["secretHash"])
 @Unique(["conferenceId", "number"])
-@Check("join_request_name", "(name IS NULL) = (participation_id IS NOT NULL)")
+@Check("join_request_name", "(name IS NULL) = is_admitted AND (participation_id IS NOT NULL) = is_admitted")
 export class JoinRequest {
   @Field(() => ID, { description: "Identifier." })
   @PrimaryColumn({ type: "uuid" })
@@ -38,11 +38,11 @@ export class JoinRequest {
   @Column({ type: "text" })
   countryCode!: string;
 
-  /** Null from the first admission on, so that a correction or an erasure of the person's name misses nothing. */
+  /** Null while it is admitted, so that a correction or an erasure of the person's name misses nothing. */
   @Column({ type: "text", nullable: true })
   name!: string | null;
 
-  /** The person whom the admission has created. It stays if that is undone. */
+  /** The person whom the admission has created. */
   @Index()
   @ForeignKey(() => Participation)
   @Column({ type: "uuid", nullable: true })

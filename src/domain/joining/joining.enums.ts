@@ -13,7 +13,10 @@ registerEnumType(JoinObstacle, {
     COUNTRY_HAS_PEOPLE: { description: "The country has people already. Admit the request alone, with a `function`." },
     SEVERAL_REQUESTS: { description: "Somebody else asks for the same country. Admit one alone, with a `function`." },
     BALLOT: { description: "The country is new, and waits until the result of the plenary's ballot is declared." },
-    NO_DELEGATION: { description: "The country has no delegation, and joining adds none. Use `addDelegations` first." },
+    NO_DELEGATION: {
+      description:
+        "The country has no delegation, and joining adds none, or none whose credentials were decided before. Use `addDelegations` first.",
+    },
   },
 });
 

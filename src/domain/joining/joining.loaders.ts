@@ -65,6 +65,8 @@ interface CountryRow {
   countryCode: string;
   requestCount: number;
   hasDelegation: boolean;
+  /** Its withdrawn delegation would come back with these credentials. */
+  hadCredentials: boolean;
   hasPeople: boolean;
   hasBallot: boolean;
 }
@@ -72,6 +74,9 @@ interface CountryRow {
 const WAITING_COUNTRIES = `
   SELECT r.conference_id AS "conferenceId", r.country_code AS "countryCode", count(*)::int AS "requestCount",
     d.id IS NOT NULL AS "hasDelegation",
+    EXISTS (SELECT FROM delegation w JOIN conference c ON c.id = w.conference_id
+      WHERE c.id = r.conference_id AND c.requires_credentials AND w.country_code = r.country_code
+        AND w.withdrawn_at IS NOT NULL AND w.credentials <> 'PENDING') AS "hadCredentials",
     EXISTS (SELECT FROM delegate WHERE delegation_id = d.id AND withdrawn_at IS NULL) AS "hasPeople",
     d.id IS NULL AND EXISTS (SELECT FROM round_table t JOIN ballot b ON b.round_table_id = t.id
       WHERE t.conference_id = r.conference_id AND t.kind = 'PLENARY' AND b.state IN ('OPEN', 'LOCKING', 'CLOSED')
@@ -95,7 +100,7 @@ export async function obstaclesOf(
 }
 
 function obstacleOf(country: CountryRow, { allowsNewCountries }: JoiningState): JoinObstacle | null {
-  if (!country.hasDelegation && !allowsNewCountries) return JoinObstacle.NO_DELEGATION;
+  if (!country.hasDelegation && (!allowsNewCountries || country.hadCredentials)) return JoinObstacle.NO_DELEGATION;
   if (country.hasBallot) return JoinObstacle.BALLOT;
   if (country.hasPeople) return JoinObstacle.COUNTRY_HAS_PEOPLE;
   return country.requestCount > 1 ? JoinObstacle.SEVERAL_REQUESTS : null;

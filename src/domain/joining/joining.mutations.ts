@@ -1,5 +1,4 @@
 import { type ClassType, Ctx, Extensions, Int, Mutation, Resolver } from "type-graphql";
-import { In } from "typeorm";
 import type { Context } from "../../platform/graphql/context.js";
 import { IdempotencyConflict, InvalidInput, InvalidState } from "../../platform/graphql/domain-errors.js";
 import { input, mutation, mutationResult, returnDomainErrors } from "../../platform/graphql/mutation.js";
@@ -25,8 +24,8 @@ import {
 } from "./joining.inputs.js";
 import { JOINING_LIMITS } from "./joining.rules.js";
 import { OwnJoinRequest } from "./joining.types.js";
-import { lockRequests } from "./lock-requests.js";
 import { closeJoining, openJoining } from "./open-joining.js";
+import { refuseRequests } from "./refuse-requests.js";
 import type { StartRoundTableService } from "./start-round-table.service.js";
 import { undoAdmissions } from "./undo-admissions.js";
 
@@ -154,16 +153,14 @@ export class JoiningMutations {
     @input(RefuseJoinRequestsInput) input: RefuseJoinRequestsInput,
     @currentViewer viewer: Viewer,
   ) {
-    return this.structure.change(viewer, [Conference, input.conferenceId], async ({ tx, conference }) => {
-      const ids = (await lockRequests(tx, conference.id, input)).map(({ id }) => id);
-      const { affected } = await tx.delete(JoinRequest, { id: In(ids), isAdmitted: false });
-      return RefuseJoinRequests.success({ refusedCount: affected ?? 0, conference });
-    });
+    return this.structure.change(viewer, [Conference, input.conferenceId], async (change) =>
+      RefuseJoinRequests.success({ refusedCount: await refuseRequests(change, input), conference: change.conference }),
+    );
   }
 
   @mutation(
     UndoJoinAdmissions,
-    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws people and ends their access, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. ${FOR_SECRETARIAT}`,
+    `Within ${JOINING_LIMITS.undoMinutes} minutes of their admission, withdraws and anonymises people, and lets their requests wait again. A delegation that came with one of them and has nobody else is withdrawn too, which is refused during a ballot. ${FOR_SECRETARIAT}`,
   )
   async undoJoinAdmissions(
     @input(UndoJoinAdmissionsInput) input: UndoJoinAdmissionsInput,

@@ -40,11 +40,16 @@ export interface Titled {
   readonly titleTranslations: Translations;
 }
 
-@ObjectType({ description: "All that a joining code shows of its conference." })
+@ObjectType("JoiningInvitationSuccess", { description: "All that a joining code shows of its conference." })
 @guard(inherited)
 export class JoiningInvitation implements Titled {
   readonly title!: string;
   readonly titleTranslations!: Translations;
+
+  @Field(() => ID, {
+    description: "The id of the conference. By it, a device finds a request that it sent with an earlier code.",
+  })
+  conferenceId!: string;
 
   @Field(() => String, { description: "The long form of the code, which works also while others guess codes." })
   longCode!: string;

@@ -3,17 +3,15 @@ import type { Transaction, Transactions } from "../../event-log/transactions.js"
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId, requireText } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { correctNames, storeNames } from "../accreditation/correct-names.js";
+import { correctNames } from "../accreditation/correct-names.js";
 import { EXTERNAL_ID_LENGTH } from "../accreditation/external-ids.rules.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { holdStructure } from "../conference/lock-conference.js";
 import { Participation } from "../conference/participation.entity.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
-import { Account } from "../identity/account.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { lockContacts } from "../mail/lock-contacts.js";
-import { storeContacts } from "../mail/store-contacts.js";
 import { refuseInput, refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock, lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
@@ -22,11 +20,9 @@ import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { RoundTableState } from "../round-table/round-table.entity.js";
 import { Seat } from "../round-table/seat.entity.js";
+import { forgetPerson } from "./forget-person.js";
 import { PersonalDataRecord, PersonalDataRecordKind } from "./personal-data.entity.js";
-import { lockAsSecretariat, recordStep } from "./record-step.js";
-
-/** The name of an anonymised person. Names have no translations. */
-const ANONYMISED = "[anonymised]";
+import { lockAsSecretariat } from "./record-step.js";
 
 /** Lets the secretariat correct the names and external ids of participants, and anonymise them. All are safe to repeat. */
 export class PersonService {
@@ -77,13 +73,7 @@ export class PersonService {
 
       await lockContacts(tx, person.conferenceId); // before the round tables, as in an enrolment
       await this.endFunctions(tx, viewer, person);
-      await storeContacts(tx, this.codes, person.conferenceId, [{ participationId: id, address: null }]);
-      await tx.update(Account, { id: person.accountId }, { suspendedAt: () => "clock_timestamp()" });
-      await this.codes.revokeAll(tx, person.accountId);
-      for (const sql of OF_ACCOUNT) await tx.query(sql, [person.accountId]);
-      for (const sql of OF_PARTICIPATION) await tx.query(sql, [id]);
-      await storeNames(tx, new Map([[id, ANONYMISED]]));
-      await recordStep(tx, actor, PersonalDataRecordKind.PERSON_ANONYMISED, id);
+      await forgetPerson(tx, this.codes, actor, person);
       return tx.findOneByOrFail(Participation, { id });
     });
   }
@@ -105,19 +95,6 @@ export class PersonService {
     if (delegate) await withdrawDelegate(tx, viewer, delegate);
   }
 }
-
-const OF_ACCOUNT = [
-  "DELETE FROM one_time_code WHERE link_id IN (SELECT id FROM access_code WHERE account_id = $1)",
-  "UPDATE access_code SET issuer = NULL, subject = NULL, email = NULL, revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE account_id = $1",
-  "DELETE FROM calendar_feed WHERE account_id = $1",
-];
-
-const OF_PARTICIPATION = [
-  "UPDATE participation SET is_secretariat = false, is_credentials_officer = false, external_id = NULL WHERE id = $1",
-  "UPDATE presentation_speaker SET office = NULL WHERE participation_id = $1",
-  "DELETE FROM notice WHERE participation_id = $1",
-  "DELETE FROM read_mark WHERE participation_id = $1",
-];
 
 /** Throws `NotFound` for people of other conferences, programs and hall screens. */
 async function lockPerson(
