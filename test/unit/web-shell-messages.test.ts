@@ -42,11 +42,11 @@ describe("the language", () => {
 
   it("isolates names that are written in the other direction", async () => {
     await setLanguage("ar");
-    expect(t("lobby.next", { sitting: "Closing session" })).toContain("\u2068Closing session\u2069");
-    expect(t("lobby.next", { sitting: "الجلسة" })).not.toContain("\u2068");
+    expect(t("item.originates", { sources: "Closing session" })).toContain("\u2068Closing session\u2069");
+    expect(t("item.originates", { sources: "الجلسة" })).not.toContain("\u2068");
     await setLanguage("en");
-    expect(t("lobby.next", { sitting: "Plenary" })).toBe("Next: Plenary");
-    expect(t("lobby.next", { sitting: "الجلسة" })).toContain("\u2068الجلسة\u2069");
+    expect(t("item.originates", { sources: "Plenary" })).toBe("Originates from Plenary");
+    expect(t("item.originates", { sources: "الجلسة" })).toContain("\u2068الجلسة\u2069");
   });
 
   it.each(LANGUAGES)("writes numbers, times and lists with 0-9 in %s", async (language: Language) => {

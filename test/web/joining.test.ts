@@ -102,6 +102,13 @@ describeInBrowser("starting and joining", () => {
       await chair.getByRole("button", { name: /Refuse Issa ?, Nigeria/ }).waitFor();
       await heading(chair, "1 person is waiting");
     });
+    await step("somebody who waits can still use an access code", async () => {
+      const tab = await phone.context().newPage();
+      await tab.goto(`${environment.origin}/en/programme`);
+      await press(tab, "I have an access code");
+      await tab.locator("form.code-form").waitFor();
+      await tab.close();
+    });
     await step("a refused person is told, and can ask again", async () => {
       await press(chair, /^Refuse Issa/);
       await expectText(phone.locator("main [role=alert]"), "Your request was refused");
@@ -117,10 +124,12 @@ describeInBrowser("starting and joining", () => {
       await expectText(phone.locator("header.strip"), "Nigeria");
     });
     await step(
-      "scanning again in a new tab goes on as the same person, and signing out forgets the person",
+      "scanning a new code in a new tab goes on as the same person, and signing out forgets the person",
       async () => {
         const tab = await phone.context().newPage();
-        await tab.goto(`${environment.origin}/join/${table.code}`);
+        const input = { conferenceId: table.conferenceId, replacesCode: true };
+        const { conference } = await change(table.chair, "openJoining", input, "conference { joining { path } }");
+        await tab.goto(environment.origin + conference.joining.path);
         await press(tab, "Continue as Issa");
         await tab.locator("header.strip .menu > summary").click();
         await press(tab, "Sign out");

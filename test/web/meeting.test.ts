@@ -122,6 +122,7 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await last.page.close();
       const pages = [...phones.slice(0, -1).map(({ page }) => page), await last.context.newPage()];
       await pages.at(-1)!.goto(chair.url());
+      await pages.at(-1)!.getByRole("button", { name: "Continue as Delegate of ZM" }).tap();
       for (const [index, page] of pages.entries()) {
         await choose(page, index < 9 ? "FOR" : "AGAINST");
         await send(page);

@@ -89,7 +89,12 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
     );
   if (!isSignedIn) return <SignIn {...form} />;
   // Nobody reads a notice on a hall screen, and each screen has a code of its own.
-  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit) return (<Suspense fallback={<LoadingPage />}><NewCodes session={session} /></Suspense>);
+  if (newCodes.length > 0 && !path.startsWith("/hall/") && !visit)
+    return (
+      <Suspense fallback={<LoadingPage />}>
+        <NewCodes session={session} />
+      </Suspense>
+    );
   const menu = visit && (
     <Suspense fallback={null}>
       <DemoMenu session={session} />

@@ -22,7 +22,7 @@ export function CodePanel({ joining: { conferenceId, terms }, showsQr, children 
   const close = useAction(JoiningCloseDocument);
   const [isReplacing, setReplacing] = useState(false);
   const heading = useId();
-  const { link, host, code, isLocal } = addressOf(terms);
+  const { link, typed, code, isLocal } = addressOf(terms);
   const reopen = async (replacesCode: boolean): Promise<void> => {
     const input = { conferenceId, replacesCode, idempotencyKey: replacesCode ? open.key() : null };
     if ((await open.run({ input, locale: locale() }))?.kind === "done") setReplacing(false);
@@ -40,7 +40,7 @@ export function CodePanel({ joining: { conferenceId, terms }, showsQr, children 
           <>
             {showsQr && <Qr text={link} label={t("joining.qr")} />}
             <p className="waiting-top">
-              <bdi className="quiet">{`${host}/join`}</bdi> <CopyButton text={link} label={t("joining.copy")} />
+              <bdi className="quiet">{typed}</bdi> <CopyButton text={link} label={t("joining.copy")} />
             </p>
             <p className="joining-code">
               <bdi>{code}</bdi>

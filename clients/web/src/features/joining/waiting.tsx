@@ -125,7 +125,8 @@ function Refuse({ joining: { conferenceId }, request: { id, name, country } }: R
       input: { conferenceId, joinRequestIds: [id] },
       locale: locale(),
     });
-    report(outcome.kind === "done" ? t("joining.refused", { name }) : outcome.message, null);
+    if (outcome.kind !== "done") report(outcome.message, null);
+    else report(t(outcome.success.refusedCount > 0 ? "joining.refused" : "joining.changed", { name }), null);
   };
   // The next row takes this place, and must not get the second half of a double click.
   return (

@@ -31,7 +31,7 @@ export default function JoiningPart({ place, joining }: JoiningProps & { readonl
 /** The people who wait. Until there are any, the QR code, because the laptop may be the only screen in the room. */
 function Gathering({ joining }: JoiningProps) {
   const { requests, terms } = joining;
-  const { link, host, code } = addressOf(terms);
+  const { link, typed, code } = addressOf(terms);
   if (requests.length > 0)
     return (
       <section>
@@ -44,7 +44,7 @@ function Gathering({ joining }: JoiningProps) {
       <h1>{t("joining.scan")}</h1>
       <Qr text={link} label={t("joining.qr")} />
       <p>
-        <bdi>{`${host}/join`}</bdi>
+        <bdi>{typed}</bdi>
       </p>
       <p className="joining-code">
         <bdi>{code}</bdi>

@@ -43,8 +43,6 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
   const simple = useSimpleSteps(roundTable);
   const finish = useNextItem(roundTable);
   const writing = useWritingSteps(text);
-  const joining = useJoining();
-  const [, navigate] = useLocation();
   useShortcuts();
   const { presidingOfficer, myAdmission } = roundTable;
   const { mayTakeChair, isPresiding } = myAdmission;
@@ -115,16 +113,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
       t("delegations.allHere"),
       () => openDialog((close) => <AllPresentDialog onClose={close} />),
     ],
-    [
-      joining !== null && !isOver,
-      `${t("desk.joining")} …`,
-      () => openDialog((close) => <JoiningDialog onClose={close} />),
-    ],
-    [
-      joining !== null && !takesVotes,
-      t("other.files"),
-      () => navigate(`/conference/${roundTable.conference.id}/files`),
-    ],
+    ...useJoiningSteps(roundTable, isOver, takesVotes),
     [true, t("other.hall"), () => openDialog((close) => <HallScreenDialog roundTable={roundTable} onClose={close} />)],
     [true, t("shortcuts.title"), () => openDialog((close) => <ShortcutsDialog onClose={close} />)],
     [
@@ -134,6 +123,17 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     ],
   ];
   return <StepsMenu steps={steps} problem={simple.problem ?? finish.problem} />;
+}
+
+/** The steps of a chair who is also the secretariat. */
+function useJoiningSteps({ conference }: RoundTable, isOver: boolean, takesVotes: boolean): OtherStep[] {
+  const openDialog = useDialogs();
+  const [, navigate] = useLocation();
+  if (useJoining() === null) return [];
+  return [
+    [!isOver, `${t("desk.joining")} …`, () => openDialog((close) => <JoiningDialog onClose={close} />)],
+    [!takesVotes, t("other.files"), () => navigate(`/conference/${conference.id}/files`)],
+  ];
 }
 
 /** The step that starts the drafting screens, or returns to them. */

@@ -38,12 +38,10 @@ export function TakingPartLine({ roundTable }: Props) {
   const address = useAddress(roundTable);
   const { state } = roundTable;
   if (!address || state === "CLOSED" || state === "CANCELLED") return null;
-  const { host, code } = address;
+  const { host, typed, code } = address;
   return (
     <p className="hall-taking-part">
-      {code
-        ? t("takingPart.joinLine", { address: `${host}/join`, code })
-        : t("takingPart.badgeLine", { address: host })}
+      {code ? t("takingPart.joinLine", { address: typed, code }) : t("takingPart.badgeLine", { address: host })}
     </p>
   );
 }
@@ -66,7 +64,7 @@ export function PauseScene({ kind, roundTable }: ComponentProps<typeof BreakScen
               <Multilingual text={({ t }) => t("takingPart.open")} />
             </dt>
             <dd>
-              <bdi>{`${address.host}/join`}</bdi>
+              <bdi>{address.typed}</bdi>
             </dd>
             <dt>
               <Multilingual text={({ t }) => t("takingPart.code")} />

@@ -1,5 +1,4 @@
 import { type FormEvent, type ReactNode, useId, useRef, useState } from "react";
-import { Link } from "wouter";
 import { JoinAsk, JoinInvitation } from "../../api/generated/join.js";
 import type { JoinInvitationQuery } from "../../api/generated/types.js";
 import { send } from "../../api/session.js";
@@ -9,7 +8,7 @@ import { useTimes } from "../../parts/app-context.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
 import { CodeForm } from "./code-form.js";
-import { isSameCode, newSecret, type OwnRequest, ownRequests, remember } from "./own-requests.js";
+import { newSecret, type OwnRequest, remember } from "./own-requests.js";
 import { useAnswer } from "./use-answer.js";
 
 export interface Typed {
@@ -23,6 +22,7 @@ interface AskFormProps {
   readonly earlier: OwnRequest | undefined;
   readonly typed: Typed;
   readonly onType: (typed: Typed) => void;
+  readonly onInvited: (conferenceId: string) => void;
   readonly onAsked: (request: OwnRequest) => void;
   readonly children: ReactNode;
 }
@@ -31,10 +31,14 @@ type Invitation = Extract<JoinInvitationQuery["joiningInvitation"], { title: str
 
 /** Shows what a joining code invites to, and asks for a country and a name. */
 export function AskForm(props: AskFormProps) {
-  const { code, earlier, onAsked, children } = props;
+  const { code, earlier, onInvited, onAsked, children } = props;
   const times = useTimes();
   const { value, hasFailed } = useAnswer(
-    async () => (await send(JoinInvitation, { code, locale: locale() })).joiningInvitation,
+    async () => {
+      const { joiningInvitation } = await send(JoinInvitation, { code, locale: locale() });
+      if ("conferenceId" in joiningInvitation) onInvited(joiningInvitation.conferenceId);
+      return joiningInvitation;
+    },
     (answer) => "reason" in answer && answer.reason !== "JOINING_CODE_UNKNOWN",
   );
   if (!value) return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
@@ -58,7 +62,7 @@ export function AskForm(props: AskFormProps) {
 }
 
 function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFormProps & { invitation: Invitation }) {
-  const { ask, isBusy, problem } = useAsking(invitation.longCode, earlier, onAsked);
+  const { ask, isBusy, problem } = useAsking(invitation, earlier, onAsked);
   const id = useId();
   const name = useRef<HTMLInputElement>(null);
   const isPointing = useRef(true);
@@ -122,20 +126,19 @@ function Fields({ invitation, earlier, typed, onType, onAsked, children }: AskFo
         <button type="submit" className="button is-main is-wide" data-busy={isBusy || undefined}>
           {t("join.ask")}
         </button>
-        {ownRequests().some(({ code }) => !isSameCode(code, invitation.longCode)) && (
-          <Link href="/" className="button is-plain is-wide">
-            {t("join.back")}
-          </Link>
-        )}
       </div>
     </form>
   );
 }
 
 /** All attempts have one secret, so a lost response makes no second request. */
-function useAsking(code: string, earlier: OwnRequest | undefined, onAsked: (request: OwnRequest) => void) {
+function useAsking(
+  { longCode: code, conferenceId }: Invitation,
+  earlier: OwnRequest | undefined,
+  onAsked: (request: OwnRequest) => void,
+) {
   const times = useTimes();
-  const [request] = useState(() => ({ code, secret: earlier?.secret ?? newSecret() }));
+  const [request] = useState(() => ({ code, conferenceId, secret: earlier?.secret ?? newSecret() }));
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const ask = async (typed: Typed): Promise<void> => {
@@ -143,7 +146,9 @@ function useAsking(code: string, earlier: OwnRequest | undefined, onAsked: (requ
     setBusy(true);
     setProblem(null);
     remember(request);
-    const response = await send(JoinAsk, { input: { ...request, ...typed }, locale: locale() }).catch(() => null);
+    const response = await send(JoinAsk, { input: { code, secret: request.secret, ...typed }, locale: locale() }).catch(
+      () => null,
+    );
     setBusy(false);
     const result = response?.askToJoin;
     if (!result) setProblem(t("join.notSent"));

@@ -7,7 +7,7 @@ import { VisitorStrip } from "../../parts/strip.js";
 import { AskForm, type Typed } from "./ask-form.js";
 import { CodeForm } from "./code-form.js";
 import { forget, isSameCode, type OwnRequest, ownRequests, requestOfTab } from "./own-requests.js";
-import { Ticket } from "./ticket.js";
+import { asksBeforeEntering, Ticket } from "./ticket.js";
 
 interface JoinProps {
   readonly session: Session;
@@ -45,7 +45,11 @@ function Returning({ session, signIn }: JoinProps) {
   };
   return (
     <Page>
-      <Ticket session={session} request={request} onGone={end} onChange={() => navigate(`/join/${request.code}`)} />
+      <Ticket session={session} request={request} onGone={end} onChange={() => navigate(`/join/${request.code}`)}>
+        <button type="button" className="button is-plain is-wide" onClick={() => setRequest(undefined)}>
+          {t("join.haveBadge")}
+        </button>
+      </Ticket>
     </Page>
   );
 }
@@ -53,22 +57,37 @@ function Returning({ session, signIn }: JoinProps) {
 /** What somebody has typed outlives a change of language, which replaces all components. */
 let lastTyped: Typed = { countryCode: "", name: "" };
 
+/** "first": the form, unless the invitation shows that this browser has asked before, with another code. */
+type View = "first" | "ticket" | "form" | "refused";
+
+/** That of this tab comes first. */
+const findRequest = (matches: (request: OwnRequest) => boolean): OwnRequest | undefined =>
+  [requestOfTab(), ...ownRequests()].find((request) => request && matches(request));
+
 function Joining({ session, code }: { readonly session: Session; readonly code: string }) {
   const [, navigate] = useLocation();
-  const own = requestOfTab();
-  const [request, setRequest] = useState(() =>
-    [own, ...ownRequests()].find((one) => one && isSameCode(one.code, code)),
-  );
-  const [view, setView] = useState<"ticket" | "form" | "refused">(request ? "ticket" : "form");
+  const [request, setRequest] = useState(() => findRequest((one) => isSameCode(one.code, code)));
+  const [view, setView] = useState<View>(request ? "ticket" : "first");
   const [typed, setTyped] = useState(lastTyped);
   const type = (next: Typed): void => setTyped((lastTyped = next));
-  const show = (next: typeof view, of: OwnRequest | undefined): void => {
+  const show = (next: View, of: OwnRequest | undefined): void => {
     setView(next);
     setRequest(of);
   };
+  const recognise = (conferenceId: string): void => {
+    const earlier = view === "first" && findRequest((one) => one.conferenceId === conferenceId);
+    if (earlier) show("ticket", earlier);
+  };
   if (view !== "ticket" || !request)
     return (
-      <AskForm code={code} earlier={request} typed={typed} onType={type} onAsked={(asked) => show("ticket", asked)}>
+      <AskForm
+        code={code}
+        earlier={request}
+        typed={typed}
+        onType={type}
+        onInvited={recognise}
+        onAsked={(asked) => show("ticket", asked)}
+      >
         {view === "refused" && (
           <p className="notice is-warning" role="alert">
             {t("join.gone")}
@@ -87,7 +106,12 @@ function Joining({ session, code }: { readonly session: Session; readonly code: 
       onGone={end}
       onChange={(shown) => (type(shown), show("form", request))}
       onEntered={(roundTableId) => navigate(roundTableId ? `/table/${roundTableId}` : "/", { replace: true })}
-      onOtherPerson={request.secret === own?.secret ? undefined : () => show("form", undefined)}
-    />
+    >
+      {asksBeforeEntering(session, request) && (
+        <button type="button" className="button is-plain is-wide" onClick={() => show("form", undefined)}>
+          {t("join.otherPerson")}
+        </button>
+      )}
+    </Ticket>
   );
 }

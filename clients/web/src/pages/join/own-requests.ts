@@ -7,6 +7,7 @@ export interface OwnRequest {
   readonly secret: string;
   /** The long form of the joining code. */
   readonly code: string;
+  readonly conferenceId: string;
 }
 
 /** Enough for a few meetings, and for somebody who tries the demo in several windows. */

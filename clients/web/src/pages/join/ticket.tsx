@@ -1,11 +1,11 @@
-import { useEffect, useState } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { JoinOwnRequest } from "../../api/generated/join.js";
 import type { OwnRequestFragment } from "../../api/generated/types.js";
 import { send, type Session } from "../../api/session.js";
 import { locale, t } from "../../messages/messages.js";
 import { Problem } from "../../parts/problem.js";
 import type { Typed } from "./ask-form.js";
-import { type OwnRequest, remember } from "./own-requests.js";
+import { type OwnRequest, remember, requestOfTab } from "./own-requests.js";
 import { useAnswer } from "./use-answer.js";
 
 interface TicketProps {
@@ -15,51 +15,59 @@ interface TicketProps {
   readonly onGone: () => void;
   readonly onChange: (shown: Typed) => void;
   readonly onEntered?: (roundTableId: string | null) => void;
-  /** Set if another tab has sent the request. Then an admitted person is asked before the tab signs in. */
-  readonly onOtherPerson?: (() => void) | undefined;
+  /** Further buttons. */
+  readonly children: ReactNode;
 }
 
+/** A tab does not by itself become the person of another tab, or leave its own sign-in. */
+export const asksBeforeEntering = (session: Session, { secret }: OwnRequest): boolean =>
+  session.isSignedIn || requestOfTab()?.secret !== secret;
+
 /** Waits for the decision on a request, and signs in once it is admitted. */
-export function Ticket({ session, request, onGone, onChange, onEntered, onOtherPerson }: TicketProps) {
-  const [asksFirst, setAsksFirst] = useState(onOtherPerson !== undefined);
-  const { value, hasFailed } = useAnswer(
-    async (): Promise<OwnRequestFragment | null> => {
-      const { joinRequest } = await send(JoinOwnRequest, { secret: request.secret, locale: locale() });
-      if (joinRequest && !joinRequest.isAdmitted) setAsksFirst(false);
-      return joinRequest;
-    },
-    (answer) => answer?.isAdmitted === false,
-  );
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when it has gone
-  useEffect(() => void (value === null && onGone()), [value]);
-  if (!value) return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
-  if (value.isAdmitted && !asksFirst)
-    return (
-      <Entering session={session} request={request} onGone={onGone} onEntered={() => onEntered?.(value.roundTableId)} />
-    );
+export function Ticket(props: TicketProps) {
+  const [asksFirst, setAsksFirst] = useState(() => asksBeforeEntering(props.session, props.request));
+  return <Following {...props} asksFirst={asksFirst} onContinue={() => setAsksFirst(false)} key={String(asksFirst)} />;
+}
+
+interface FollowingProps extends TicketProps {
+  readonly asksFirst: boolean;
+  readonly onContinue: () => void;
+}
+
+function Following({ session, request, asksFirst, onGone, onChange, onEntered, onContinue, children }: FollowingProps) {
+  const mayEnter = useRef(!asksFirst);
+  // The callbacks are not called in effects: at other addresses than /join, signing in removes this component.
+  const follow = async (): Promise<OwnRequestFragment | "again" | "over"> => {
+    const { joinRequest } = await send(JoinOwnRequest, { secret: request.secret, locale: locale() });
+    if (!joinRequest) return (onGone(), "over");
+    mayEnter.current ||= !joinRequest.isAdmitted;
+    if (!joinRequest.isAdmitted || !mayEnter.current) return joinRequest;
+    remember(request);
+    // The admission may just have been undone.
+    if ((await session.switchTo(request.secret)) !== "SIGNED_IN") return "again";
+    onEntered?.(joinRequest.roundTableId);
+    return "over";
+  };
+  const { value, hasFailed } = useAnswer(follow, (last) => last === "again" || (last !== "over" && !last.isAdmitted));
+  if (typeof value !== "object") return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
+  const { isAdmitted, title, name, country } = value;
   return (
     <section className="is-waiting">
       <p className="quiet" dir="auto">
-        {value.title}
+        {title}
       </p>
-      <h1>{t(value.isAdmitted ? "join.admitted" : "join.waiting")}</h1>
-      {!value.isAdmitted && <RequestNumber request={value} />}
+      <h1>{t(isAdmitted ? "join.admitted" : "join.waiting")}</h1>
+      {!isAdmitted && <RequestNumber request={value} />}
       <Problem message={hasFailed ? t("join.offline") : null} />
       <div className="join-bottom">
         <button
           type="button"
-          className={value.isAdmitted ? "button is-main is-wide" : "button is-plain is-wide"}
-          onClick={() =>
-            value.isAdmitted ? setAsksFirst(false) : onChange({ countryCode: value.country!.code, name: value.name })
-          }
+          className={isAdmitted ? "button is-main is-wide" : "button is-plain is-wide"}
+          onClick={() => (isAdmitted ? onContinue() : onChange({ countryCode: country!.code, name }))}
         >
-          {value.isAdmitted ? t("join.continueAs", { name: value.name }) : t("join.change")}
+          {isAdmitted ? t("join.continueAs", { name }) : t("join.change")}
         </button>
-        {onOtherPerson && (
-          <button type="button" className="button is-plain is-wide" onClick={onOtherPerson}>
-            {t("join.otherPerson")}
-          </button>
-        )}
+        {children}
       </div>
     </section>
   );
@@ -82,21 +90,4 @@ function RequestNumber({ request }: { readonly request: OwnRequestFragment }) {
       </p>
     </>
   );
-}
-
-function Entering({ session, request, onGone, onEntered }: Pick<TicketProps, "session" | "request" | "onGone"> & Done) {
-  const { hasFailed } = useAnswer(
-    async () => {
-      remember(request);
-      // Not in an effect: at other addresses than /join, signing in removes this component.
-      if ((await session.switchTo(request.secret)) === "SIGNED_IN") onEntered();
-      else onGone();
-    },
-    () => false,
-  );
-  return <p role="status">{t(hasFailed ? "join.offline" : "page.loading")}</p>;
-}
-
-interface Done {
-  readonly onEntered: () => void;
 }

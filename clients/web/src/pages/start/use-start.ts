@@ -4,7 +4,7 @@ import { StartPageStartDocument } from "../../api/generated/joining.js";
 import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/generated/types.js";
 import { queryServer } from "../../live/repeated-queries.js";
-import { list } from "../../messages/formats.js";
+import { deviceTimeZone, list } from "../../messages/formats.js";
 import { LOCALES, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
@@ -44,7 +44,7 @@ export function useStart() {
       if (!reading.isClear) return setProblem(reading.message);
       countryCodes = reading.codes;
     }
-    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+    const timeZone = deviceTimeZone();
     const outcome = await action.run({
       input: {
         title: title.text,

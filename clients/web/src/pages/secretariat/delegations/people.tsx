@@ -27,6 +27,7 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
   const withdraw = useAction(SecretariatWithdrawDelegateDocument);
   const change = useAction(SecretariatChangeDelegateFunctionDocument);
   const handOver = useAction(SecretariatHandOverHeadDocument);
+  const [endAccess, setEndAccess] = useState(false);
   const members = delegation.delegates.filter((one) => one.withdrawnAt === null);
   const hasHead = members.some((one) => one.function === "HEAD");
   const problem = withdraw.problem ?? change.problem ?? handOver.problem;
@@ -70,7 +71,7 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
                 type="button"
                 className="button is-small is-grave"
                 disabled={withdraw.isBusy}
-                onClick={() => void withdraw.run({ input: { delegateId: id } }).then(onChanged)}
+                onClick={() => void withdraw.run({ input: { delegateId: id, endAccess } }).then(onChanged)}
               >
                 {t("people.withdraw")}
                 <span className="unseen"> {displayName}</span>
@@ -79,6 +80,12 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
           </li>
         ))}
       </ul>
+      {isSecretariat && members.length > 0 && (
+        <label className="tick">
+          <input type="checkbox" checked={endAccess} onChange={({ target }) => setEndAccess(target.checked)} />
+          {t("people.endAccess")}
+        </label>
+      )}
       <Problem message={problem} />
       {isSecretariat && <AddMember delegation={delegation} hasHead={hasHead} onChanged={onChanged} />}
     </section>
