@@ -113,7 +113,7 @@ describe("a meeting without a certificate", () => {
       run(meeting.dataDir, ["audit", "verify"]),
       run(meeting.dataDir, ["backup", join(backups, "running.dump"), "--keys", join(backups, "keys")]),
     ]);
-    expect(recount).toContain("of 1 conference");
+    expect(recount).toContain("of 2 conferences");
     expect(doctor).toMatch(/^warning TLS: .*read along/m);
     expect(doctor).toContain(`Phones get the address ${meeting.origin}.`);
     expect(doctor).toMatch(/^ok +backup:[^]*^ok +PORT: Rotunda runs/m);

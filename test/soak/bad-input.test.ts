@@ -18,6 +18,7 @@ const SERVER_ERRORS: Readonly<Record<string, string>> = {
   importConference: "NOT_ENTITLED",
   previewConferenceImport: "NOT_ENTITLED",
   startRehearsal: "REHEARSAL_UNAVAILABLE",
+  startRoundTable: "NOT_ENTITLED",
   stopRehearsal: "REHEARSAL_UNAVAILABLE",
 };
 /** Operations that need no id from a round table. node-query.test.ts tests `nodes`, which returns a list. */

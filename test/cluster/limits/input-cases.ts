@@ -124,7 +124,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   },
   reviseRecommendation: ownText,
   setAgendaItemSources: atItem,
-  startRoundTable: async ({ administrator }) => ({ sender: administrator }),
+  startRoundTable: async ({ administrator }) => ({ sender: administrator, timeZone: "UTC" }),
   saveAnswerPart: async ({ head, secretariat, conference }) => ({
     sender: head,
     consultationId: await openConsultation(secretariat, conference.id),
