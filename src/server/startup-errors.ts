@@ -48,6 +48,10 @@ function listenError({ code, message }: NodeJS.ErrnoException, { host, port, mee
 export function explainStartupError(error: unknown, config?: Config): string {
   if (config?.meeting && error instanceof DataDirectoryInUse)
     return `Rotunda cannot start: ${error.message}\nIf that is your meeting and you need a new link, let it run and type: ${commandLineFor(config, "meeting", "--new-link")}`;
+  if (config?.meeting && error instanceof WrongKeys) {
+    const command = commandLineFor(config, "admin", "adopt-keys"); // the plain one would change the demo's database
+    return `Rotunda cannot start: ${error.message.replace(commandLine("admin", "adopt-keys"), () => command)}`;
+  }
   const known = [ConfigError, KeysMissing, WrongKeys, DataDirectoryInUse, EmbeddedUnavailable, DemoRefused, PortBusy];
   if (known.some((kind) => error instanceof kind)) return `Rotunda cannot start: ${(error as Error).message}`;
   const explanation = explainSystemError(error);

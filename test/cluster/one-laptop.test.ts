@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { join } from "node:path";
@@ -163,6 +163,8 @@ describe("a meeting and the demo", () => {
     await meeting.stop();
     expect(await startAndStop(meeting.dataDir)).toContain("There is no conference yet");
     await expect(startMeeting({ dataDir: demoDir })).rejects.toThrow("A meeting needs a folder of its own");
+    rmSync(join(meeting.dataDir, "keys"), { recursive: true });
+    await expect(startMeeting({ dataDir: meeting.dataDir })).rejects.toThrow(/`MEETING=on DATA_DIR=.* adopt-keys`/);
     const { code, out } = await runForMeeting(demoDir, ["doctor"]);
     expect([code, out]).toEqual([1, expect.stringMatching(/^error +DATA_DIR: .*contains the demo/m)]);
   });
