@@ -88,19 +88,19 @@ describe("the attendance in the records", () => {
   });
 
   it("follows the seats until the close if there is no ballot, and then stays", async () => {
-    const { secretariat, roundTable, idOf, change, add, move, sentences } = await arrange();
+    const { conference, secretariat, roundTable, idOf, change, add, move, sentences } = await arrange();
     await add("AO");
     await move("KE", "AMERICAS");
     await move("KE", "AFRICA");
     await move("GH", "AMERICAS");
-    const expected = [
-      "4 of 6 member delegations attended.",
-      "The seat of Kenya ended on ….",
-      "The seat of Ghana ended on ….",
-    ];
+    await move("GH", "AFRICA");
+    await succeed(await conference.as("head-gh"), "checkIn", { roundTableId: roundTable.id });
+    await move("GH", "AMERICAS");
+    const expected = ["4 of 6 member delegations attended.", "The seat of Ghana ended on …."];
     expect(await sentences()).toEqual(expected);
     await change("closeRoundTable", { roundTableId: roundTable.id });
     const rows = await downloadRows(secretariat, "attendance", roundTable.id);
+    expect(rows.filter((row: any) => ["KE", "GH"].includes(row.country_code))).toHaveLength(2);
     await add("BJ");
     for (const code of ["ZM", "UG"]) await change("withdrawDelegation", { delegationId: idOf(code) });
     expect(await sentences()).toEqual(expected);

@@ -16,7 +16,10 @@ export async function loadAttendanceRecord(context: Context, roundTableId: strin
   };
 }
 
-/** A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then. */
+/**
+ * A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then.
+ * Of the seats that a delegation had before the count, only the last is listed, because nothing says that it returned.
+ */
 const RECORDED_SEATS = `
   SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
     is_counted AS "isCounted", CASE WHEN s.began_at >= counts_at THEN s.began_at END AS "beganAt",
@@ -30,7 +33,11 @@ const RECORDED_SEATS = `
   JOIN seat s ON s.round_table_id = t.id JOIN delegation d ON d.id = s.delegation_id
   CROSS JOIN LATERAL (SELECT coalesce(s.began_at < counts_at, true) AND coalesce(s.ended_at > counts_at, true) AS is_counted) k
   WHERE t.id = ANY($1) AND coalesce(s.began_at < closes_at, true)
-    AND (coalesce(s.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = s.id))
+    AND (coalesce(s.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = s.id)
+      AND NOT EXISTS (
+        SELECT FROM seat o WHERE o.round_table_id = t.id AND o.delegation_id = s.delegation_id
+          AND o.began_at >= s.ended_at AND o.began_at < counts_at
+          AND (coalesce(o.ended_at > counts_at, true) OR EXISTS (SELECT FROM presence_record WHERE seat_id = o.id))))
   ORDER BY d.position, s.began_at NULLS FIRST`;
 
 async function recordedSeatsOf(reader: Reader, roundTableIds: readonly string[]): Promise<RecordedSeat[][]> {

@@ -56,7 +56,7 @@ export class AttendanceRecord {
 
   @Field(() => [RecordedSeat], {
     description:
-      "The counted seats, those that began later, and earlier ones with a check-in, in the order of the delegations.",
+      "The counted seats, those that began later, and earlier ones with a check-in whose delegation had not returned by the count, in the order of the delegations.",
   })
   seats!: RecordedSeat[];
 }
