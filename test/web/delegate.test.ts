@@ -12,6 +12,7 @@ import {
   describeInBrowser,
   eventually,
   expectCount,
+  expectText,
   expectValue,
   openEnvironment,
   type TestEnvironment,
@@ -133,6 +134,10 @@ describeInBrowser("the delegate page: voting", () => {
     await alternate.page.locator(".choice").first().waitFor();
     await roundTable.castVote("zm", id, "FOR");
     await waitForRecordedVote(alternate.page, "FOR");
+    await alternate.page.getByRole("button", { name: "Change my vote" }).click();
+    await choose(alternate.page, "AGAINST");
+    await alternate.page.getByRole("button", { name: "Change vote to: NO" }).click();
+    await expectText(alternate.page.locator("[data-press=refused]"), "Only the head can change it.");
     await alternate.context.close();
   });
 

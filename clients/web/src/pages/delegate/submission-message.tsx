@@ -9,7 +9,7 @@ import type { Submission, VoteRejection, VotingFormState } from "./vote-sender.j
 function rejectionMessage(rejection: VoteRejection, times: ConferenceTimes): string {
   const key = `delegate.refused.${rejection.code}`;
   const { closedAt } = rejection;
-  return isKey(key)
+  return isKey(key) && rejection["reason"] !== "HEAD_VOTED"
     ? t(key, typeof closedAt === "string" ? { at: times.clock(closedAt) } : {})
     : errorMessage(rejection.code, rejection, times, rejection.message);
 }
