@@ -69,6 +69,7 @@ const ROLES = [
       "LiveVotes",
       "SignInAsChair",
       "CloseBallot",
+      "DeclareDecision",
     ],
   },
 ];

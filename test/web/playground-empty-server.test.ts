@@ -74,10 +74,11 @@ describeInBrowser("the playground of an empty server", () => {
     });
 
     await step("the vote arrives, and the last tab adopts the text", async () => {
-      await runUpTo("CloseBallot");
+      await runUpTo("DeclareDecision");
       expect([...responses.keys()]).toEqual(await ide.tabs());
       expect(responses.get("LiveVotes")).toMatch(/"Kenya".*"FOR".*"for": 1/s);
       expect(responses.get("CloseBallot")).toContain('"ADOPTED"');
+      expect(responses.get("DeclareDecision")).toContain("DeclareDecisionSuccess");
     });
 
     await step("the editor underlines a missing field, but none that has a default value", async () => {
