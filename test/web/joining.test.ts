@@ -117,11 +117,20 @@ describeInBrowser("starting and joining", () => {
     await step("an admission is undone and repeated", async () => {
       await press(chair, "Admit 1");
       await press(chair, "Undo");
+      await expectText(chair.locator(".last-change"), "Any vote or comment that was already sent stays.");
       await heading(chair, "1 person is waiting");
       await heading(phone, "Waiting to be admitted");
       expect(await seatsAt(table.chair, table.roundTableId)).toEqual([]);
       await press(chair, "Admit 1");
       await expectText(phone.locator("header.strip"), "Nigeria");
+    });
+    await step("somebody whose delegation is withdrawn can ask again", async () => {
+      const { seats } = await read(table.chair, "roundTable", table.roundTableId, "seats { delegation { id } }");
+      await change(table.chair, "withdrawDelegation", { delegationId: seats[0].delegation.id });
+      await phone.getByRole("link", { name: "Ask to join again" }).click();
+      await ask(phone, "NE", "Issa");
+      await press(chair, "Admit 1");
+      await expectText(phone.locator("header.strip"), /Niger\b/);
     });
     await step(
       "scanning a new code in a new tab goes on as the same person, and signing out forgets the person",
@@ -200,10 +209,7 @@ describeInBrowser("starting and joining", () => {
     const { conference } = await read(secretariat, "roundTable", roundTableId, "conference { id }");
     const { accessCode } = await change(secretariat, "openHallScreen", { roundTableId }, "accessCode");
     const { page: hall } = await environment.visit(accessCode, `/hall/${roundTableId}`, { width: 1280, height: 720 });
-    await expectText(
-      hall.locator(".hall-taking-part"),
-      /To take part, open .*127\.0\.0\.1.* and sign in with your access code/,
-    );
+    await expectText(hall.locator(".hall-taking-part"), /To take part, open .*127\.0\.0\.1.*No access code/);
 
     const { page: desk } = await environment.visit("demo-secretariat", `/conference/${conference.id}`);
     await openDeskPage(desk, "People", "Joining");
@@ -229,6 +235,6 @@ describeInBrowser("starting and joining", () => {
     await press(desk, "New code");
     await expectValue(async () => (await qrOn(hall)) !== first, true);
     await press(desk, "Close joining");
-    await expectText(hall.locator(".hall-taking-part"), "sign in with your access code");
+    await expectText(hall.locator(".hall-taking-part"), "No access code?");
   });
 });

@@ -71,6 +71,8 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await chair.getByLabel("Title").fill(TITLE);
       await chair.keyboard.press("Tab");
       await chair.keyboard.type("1. Checks at ports\n2. Returning a vehicle");
+      await chair.keyboard.press("Tab");
+      await chair.keyboard.type("Ada Banda");
       await chair.getByText("By simple majority").click();
       await expectAccessible(chair, "the form");
       await press("Start the round table");
@@ -141,6 +143,16 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       const [download] = await Promise.all([chair.waitForEvent("download"), press("Download as CSV: Conclusions")]);
       expect(readFileSync(await download.path(), "utf8")).toContain("Urges members to check every vehicle");
       await expectCount(chair.locator("main [role=alert]"), 0);
+    });
+
+    await step("the used link and a new tab of the chair say how to get back in", async () => {
+      await expectText(chair.locator("header.strip"), "Ada Banda");
+      for (const url of [meeting.link, chair.url()]) {
+        const tab = await laptop.context.newPage();
+        await tab.goto(url);
+        await expectText(tab.locator("main"), "npm run meeting -- --new-link");
+        await expectAccessible(tab, "the way back");
+      }
     });
     expect(errors).toEqual([]);
   }, 420_000);

@@ -84,7 +84,7 @@ function Content({ session, code, typed, onType }: AppProps & { readonly onType:
   if (hasJoined || path.startsWith("/join"))
     return (
       <Suspense fallback={<VisitorStrip />}>
-        <Join session={session} signIn={<SignIn {...form} />} />
+        <Join session={session} signIn={(more) => <SignIn {...form}>{more}</SignIn>} />
       </Suspense>
     );
   if (!isSignedIn) return <SignIn {...form} />;

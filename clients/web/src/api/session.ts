@@ -23,6 +23,8 @@ const STORAGE_KEY = "rotunda.tokens";
 const NEW_CODES_KEY = "rotunda.new-codes";
 /** In localStorage: the secrets with which this browser has asked to join. */
 export const JOINED_KEY = "rotunda.joined";
+/** Set in a browser that has started a round table. */
+export const STARTED_KEY = "rotunda.started";
 export const API = "/graphql";
 /** How long signing in and out wait for a response, in milliseconds. */
 const TIMEOUT = 10_000;

@@ -23,11 +23,16 @@ export function useAdmitting({ conferenceId, roundTableId: checkInAt }: Joining)
     if (outcome?.kind !== "done") return;
     const admitted = outcome.success.joinRequests;
     const joinRequestIds = admitted.map(({ id }) => id);
+    const undo = async () => {
+      const undone = await send(JoiningUndoDocument, { input: { conferenceId, joinRequestIds }, locale: locale() });
+      if (undone.kind === "done") report(t("joining.undone"), null);
+      return undone;
+    };
     report(
       admitted.length > MOST_NAMED
         ? t("joining.admittedCount", { count: admitted.length })
         : t("joining.admitted", { names: list(admitted.map(({ country }) => country.name)) }),
-      () => send(JoiningUndoDocument, { input: { conferenceId, joinRequestIds }, locale: locale() }),
+      undo,
     );
   };
   return { admit, isBusy: action.isBusy };

@@ -1,6 +1,6 @@
 import "./join.css";
 import { type ReactNode, useState } from "react";
-import { useLocation } from "wouter";
+import { Link, useLocation } from "wouter";
 import type { Session } from "../../api/session.js";
 import { t } from "../../messages/messages.js";
 import { VisitorStrip } from "../../parts/strip.js";
@@ -12,7 +12,7 @@ import { asksBeforeEntering, Ticket } from "./ticket.js";
 interface JoinProps {
   readonly session: Session;
   /** The page for people who are not signed in, and have no request that could sign them in. */
-  readonly signIn: ReactNode;
+  readonly signIn: (more: ReactNode) => ReactNode;
 }
 
 /**
@@ -38,9 +38,18 @@ function Page({ children }: { readonly children: ReactNode }) {
 function Returning({ session, signIn }: JoinProps) {
   const [, navigate] = useLocation();
   const [request, setRequest] = useState(() => requestOfTab() ?? ownRequests()[0]);
-  if (!request) return signIn;
+  const [gone, setGone] = useState<OwnRequest | null>(null);
+  if (!request)
+    return signIn(
+      gone && (
+        <Link href={`/join/${gone.code}`} className="button is-wide">
+          {t("join.askAgain")}
+        </Link>
+      ),
+    );
   const end = (): void => {
     forget(request);
+    setGone(request);
     setRequest(undefined);
   };
   return (

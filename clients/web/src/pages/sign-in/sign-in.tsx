@@ -1,17 +1,21 @@
-import { lazy, type ReactNode, Suspense, useEffect, useState } from "react";
+import { lazy, type PropsWithChildren, type ReactNode, Suspense, useEffect, useState } from "react";
 import { pauseAfter, timeLimitAfter } from "../../../../sdk/store-timing.js";
-import type { Session } from "../../api/session.js";
+import { useLocation } from "wouter";
+import { type Session, STARTED_KEY } from "../../api/session.js";
 import { t, withMessages } from "../../messages/messages.js";
+import { isDemo } from "../../parts/demo-visit.js";
 import { VisitorStrip } from "../../parts/strip.js";
 import { AccessCodeForm, type AccessCodeFormProps } from "./access-code-form.js";
 
-/** The form also works if this cannot be downloaded. */
-const SignedOut = lazy(() =>
-  withMessages("identity", import("./signed-out.js")).catch(() => ({ default: () => null })),
-);
+/** The form also works if these cannot be downloaded. */
+const nothing = () => ({ default: () => null });
+const SignedOut = lazy(() => withMessages("identity", import("./signed-out.js")).catch(nothing));
+const StarterHint = lazy(() => withMessages("identity", import("./starter-hint.js")).catch(nothing));
 
 /** The sign-in page. */
-export function SignIn(props: Omit<AccessCodeFormProps, "isNextStep">) {
+export function SignIn({ children, ...props }: PropsWithChildren<Omit<AccessCodeFormProps, "isNextStep">>) {
+  const [path] = useLocation();
+  const isStarter = !isDemo && (path === "/start" || localStorage.getItem(STARTED_KEY) !== null);
   const singleSignOn = useSingleSignOn(props.session);
   const { endedToken } = props.session;
   return (
@@ -24,6 +28,8 @@ export function SignIn(props: Omit<AccessCodeFormProps, "isNextStep">) {
           <p>{t("signIn.words")}</p>
           <AccessCodeForm {...props} isNextStep />
           {singleSignOn}
+          <Suspense fallback={null}>{isStarter && <StarterHint />}</Suspense>
+          {children}
         </div>
       </main>
     </>

@@ -9,7 +9,7 @@ import { useQuery } from "../../parts/use-query.js";
 import { itemsOf, readingOf, useStart } from "./use-start.js";
 
 export function StartForm() {
-  const { title, agenda, countries, choices, choose, start, isBusy, problem } = useStart();
+  const { title, agenda, countries, chairName, choices, choose, start, isBusy, problem } = useStart();
   const { workingLanguages, hasList, decisionMethod } = choices;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -33,6 +33,16 @@ export function StartForm() {
       <Lines label={t("start.agenda")} field={agenda}>
         {t("start.agendaHint", { count: itemsOf(agenda.text).length })}
       </Lines>
+      <label className="quick-start-field">
+        {t("start.chairName")}
+        <LimitedInput
+          limit={200}
+          dir="auto"
+          autoComplete="name"
+          value={chairName.text}
+          onChange={({ target }) => chairName.write(target.value)}
+        />
+      </label>
       <fieldset className="quick-start-ticks">
         <legend>{t("start.languages")}</legend>
         {LOCALES.map((one) => (

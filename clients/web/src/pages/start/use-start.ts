@@ -3,6 +3,8 @@ import { useLocation } from "wouter";
 import { StartPageStartDocument } from "../../api/generated/joining.js";
 import { ReadCountryListDocument } from "../../api/generated/set-up.js";
 import type { DecisionMethod, Locale, ReadCountryListQuery } from "../../api/generated/types.js";
+import { STARTED_KEY } from "../../api/session.js";
+import { tryToStore } from "../../api/try-to-store.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { deviceTimeZone, list } from "../../messages/formats.js";
 import { LOCALES, t } from "../../messages/messages.js";
@@ -22,6 +24,7 @@ export function useStart() {
   const { session, api } = useApp();
   const [, navigate] = useLocation();
   const [title, agenda, countries] = [useDraft("start title"), useDraft("start agenda"), useDraft("start countries")];
+  const chairName = useDraft("start chair");
   const stored = useDraft("start choices");
   const choices: Choices = {
     workingLanguages: LOCALES,
@@ -53,12 +56,13 @@ export function useStart() {
         countryCodes,
         decisionMethod,
         timeZone: !timeZone || timeZone === "Etc/Unknown" ? "UTC" : timeZone,
-        chairName: t("start.chair"),
+        chairName: chairName.text.trim() || t("start.chair"),
         idempotencyKey: action.key(),
       },
     });
     if (outcome?.kind !== "done") return;
-    for (const draft of [title, agenda, countries, stored]) draft.remove();
+    for (const draft of [title, agenda, countries, chairName, stored]) draft.remove();
+    tryToStore(localStorage, STARTED_KEY, "");
     await session.switchWith({ ...outcome.success, newAccessCodes: [] });
     navigate(`/table/${outcome.success.roundTable.id}`, { replace: true });
   };
@@ -67,6 +71,7 @@ export function useStart() {
     title,
     agenda,
     countries,
+    chairName,
     choices,
     choose,
     start,
