@@ -134,10 +134,13 @@ describeInBrowser("the delegate page: voting", () => {
     await alternate.page.locator(".choice").first().waitFor();
     await roundTable.castVote("zm", id, "FOR");
     await waitForRecordedVote(alternate.page, "FOR");
+    const client = await environment.client("demo-alternate-zm");
+    await client.mutate("checkIn", { roundTableId: roundTable.id });
     await alternate.page.getByRole("button", { name: "Change my vote" }).click();
     await choose(alternate.page, "AGAINST");
     await alternate.page.getByRole("button", { name: "Change vote to: NO" }).click();
     await expectText(alternate.page.locator("[data-press=refused]"), "Only the head can change it.");
+    await client.mutate("checkOut", { roundTableId: roundTable.id });
     await alternate.context.close();
   });
 

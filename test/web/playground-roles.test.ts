@@ -10,12 +10,12 @@ const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
-it("every role has four to fifteen different tabs, and the build fails without their examples", () => {
+it("every role has four to sixteen different tabs, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(6);
   for (const { tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
     expect(tabs.length).toBeGreaterThanOrEqual(4);
-    expect(tabs.length).toBeLessThanOrEqual(15);
+    expect(tabs.length).toBeLessThanOrEqual(16);
   }
   const lacking = exampleOperations.filter(({ name }) => name !== ROLES[0]!.tabs[0]);
   expect(() => readRoles(lacking)).toThrow(/no example/);

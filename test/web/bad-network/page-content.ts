@@ -19,6 +19,7 @@ export function contentOf(page: Page): Promise<string> {
       return display.startsWith("inline") ? words : `\n${words}\n`;
     };
     return read(document.body)
+      .replaceAll(location.host, "HOST") // each device has a port of its own
       .replace(/\s*\n\s*/g, "\n")
       .replace(/ +/g, " ");
   }, NOT_COMPARED);
