@@ -110,6 +110,10 @@ describe("the query node", () => {
     await presentWithQuestionsAndPolls();
     await consultBureaus();
     await rankIdeas();
+    const conferenceId = viewers.conference.id;
+    const opened = await secretariat.mutate("openJoining", { conferenceId }, "conference { joining { code } }");
+    const request = { code: opened.conference.joining.code, countryCode: "ZM", name: "A latecomer" };
+    await expectSuccess(server.client().mutate("askToJoin", request));
     await announce(secretariat, viewers.conference.id, "Photo at noon.");
     await expectSuccess(facilitator.mutate("openStrawPoll", { agendaItemId }));
     const { ballotId: onMotion } = await openMotion(roundTable, (await proposeText(delegate, agendaItemId)).id);
@@ -128,7 +132,7 @@ describe("the query node", () => {
     const { delegateId } = delegations.get("ke")!.delegates.get("alternate")!;
     await expectSuccess(secretariat.mutate("withdrawDelegate", { delegateId }));
 
-    const conclusionId = await closeWithConclusion(server, viewers.conference.id);
+    const conclusionId = await closeWithConclusion(server, conferenceId);
     await report(delegate, await planAction(delegate, conclusionId, "For the region"), "REGION");
     await planAction(viewers.as["delegate of another region"], conclusionId, "Planned");
   }

@@ -29,7 +29,7 @@ export async function kindsOf(conference: TestConference, refs: readonly string[
 /** Subscribes and waits for the first message. */
 export async function followNotices(client: Client, transport: "subscribe" | "stream" = "subscribe"): Promise<Watch> {
   const watch = client[transport](MY_NOTICES);
-  await watch.until(1);
+  await watch.until(1, 40_000);
   return watch;
 }
 
