@@ -139,6 +139,17 @@ describe("an external id", () => {
     expect((await add(externalId, "[anonymised]")).participation.id).not.toBe(participationId);
   });
 
+  it("gives no name to an anonymised person whom a line without an id has brought back", async () => {
+    const participationId = (await add("1", "Ada")).participation.id;
+    await change(secretariat, "anonymisePerson", { participationId });
+    expect((await add(null, "[anonymised]")).participation.id).toBe(participationId);
+    await enrol([row("2", "[anonymised]", { isNameConfirmed: true })]);
+    await enrol([row("2", "Eve")]);
+    expect(await read(secretariat, "node", participationId, "... on Participation { displayName externalId }")).toEqual(
+      { displayName: "[anonymised]", externalId: null },
+    );
+  });
+
   it("is changed and removed by the secretariat", async () => {
     const [ada, ben] = [(await add("1", "Ada")).participation.id, (await add("2", "Ben")).participation.id];
     const set = (participationId: string, externalId: string | null, client = secretariat) =>

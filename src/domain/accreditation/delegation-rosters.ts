@@ -13,7 +13,8 @@ interface PersonRow {
   name: string;
   function: string;
   external_id: string | null;
-  is_gone: boolean;
+  is_anonymised: boolean;
+  has_later_place: boolean;
   is_in: boolean;
   is_elsewhere: boolean;
 }
@@ -21,9 +22,8 @@ interface PersonRow {
 const PEOPLE = `
   SELECT d.delegation_id, d.id AS delegate_id, d.participation_id, p.display_name AS name, d.function, d.withdrawn_at IS NULL AS is_in,
          d.withdrawn_at IS NOT NULL AND EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at IS NULL) AS is_elsewhere,
-         p.external_id, d.withdrawn_at IS NOT NULL AND (
-           EXISTS (SELECT FROM personal_data_record WHERE subject_id = p.id AND kind = 'PERSON_ANONYMISED')
-           OR EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at > d.withdrawn_at)) AS is_gone
+         p.external_id, EXISTS (SELECT FROM personal_data_record WHERE subject_id = p.id AND kind = 'PERSON_ANONYMISED') AS is_anonymised,
+         d.withdrawn_at IS NOT NULL AND EXISTS (SELECT FROM delegate o WHERE o.participation_id = p.id AND o.withdrawn_at > d.withdrawn_at) AS has_later_place
   FROM delegate d JOIN participation p ON p.id = d.participation_id WHERE d.delegation_id = ANY($1) ORDER BY d.id`;
 
 type NamedDelegation = Pick<DelegationRoster, "id" | "country" | "names">;
@@ -58,9 +58,9 @@ export async function rostersOf(
   const formerMembers = new Map<string, FormerDelegate[]>();
   for (const row of people) {
     const { delegation_id: id, delegate_id: delegateId, participation_id: participationId, name } = row;
-    const person = { participationId, name, externalId: row.external_id };
+    const person = { participationId, name, externalId: row.external_id, isAnonymised: row.is_anonymised };
     if (row.is_in) listIn(members, id).push({ ...person, delegateId, function: row.function });
-    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ ...person, isGone: row.is_gone });
+    else if (!row.is_elsewhere) listIn(formerMembers, id).push({ ...person, hasLaterPlace: row.has_later_place });
   }
   return delegations.map((delegation) => ({
     ...delegation,

@@ -28,8 +28,9 @@ export interface FormerDelegate {
   readonly participationId: string;
   readonly name: string;
   readonly externalId?: string | null;
-  /** True if the person was anonymised, or was in another delegation afterwards. No line with an external id means them. */
-  readonly isGone?: boolean;
+  readonly isAnonymised?: boolean;
+  /** True if the person has been in a delegation again since leaving this time. */
+  readonly hasLaterPlace?: boolean;
 }
 
 /** A delegation with its people. */

@@ -61,7 +61,7 @@ export class KnownPeople {
     const isHolder = (one: FormerDelegate): boolean => one.participationId === holder.participationId;
     const member = this.roster.members.find(isHolder) ?? null;
     const departures = this.roster.formerMembers.filter(isHolder); // one for each time that the person has left
-    const former = departures.find(({ isGone }) => !isGone) ?? null;
+    const former = departures.find(({ hasLaterPlace }) => !hasLaterPlace) ?? null;
     const person = member ?? former;
     if (!person) return { problem: problemOf("EXTERNAL_ID_TAKEN", holder.name) };
     for (const key of [person, ...departures, exactName(name)]) this.firstLines.set(key, line);
@@ -69,13 +69,16 @@ export class KnownPeople {
     return unfit ? { member, problem: confirmable(problemOf(unfit)) } : { member, former };
   }
 
-  /** A line with a new external id can mean only somebody who has none, and gets none from another line. */
+  /** The people whom a line can mean. With a new external id, these are only people who can still get one. */
   private candidates<Person extends FormerDelegate>(
     people: readonly Spelt<Person>[],
     line: Line,
   ): readonly Spelt<Person>[] {
     if (!this.linesWithId.has(line)) return people;
-    return people.filter(({ person }) => person.externalId == null && !person.isGone && !this.firstLines.has(person));
+    return people.filter(
+      ({ person }) =>
+        person.externalId == null && !person.isAnonymised && !person.hasLaterPlace && !this.firstLines.has(person),
+    );
   }
 
   /** Two lines with external ids can have the same name, if the second confirms it. */
