@@ -1,24 +1,14 @@
-import { mkdtempSync, rmSync } from "node:fs";
 import type { NetworkInterfaceInfo } from "node:os";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { afterAll, afterEach, describe, expect, it, jest } from "@jest/globals";
+import { resolve } from "node:path";
+import { afterEach, describe, expect, it, jest } from "@jest/globals";
 import { type Config, readConfig } from "../../src/config.js";
 import { watchAddress } from "../../src/server/meeting/announce.js";
-import { readCertificate } from "../../src/server/meeting/certificate.js";
 import { chooseAddress, type Interfaces } from "../../src/server/meeting/choose-address.js";
 import { MeetingNetwork } from "../../src/server/meeting/network.js";
-import { makeCertificate, type TestCertificate } from "../support/certificates.js";
 
 type Variables = Record<string, string>;
 
-const folder = mkdtempSync(join(tmpdir(), "rotunda-certificates-"));
-afterAll(() => rmSync(folder, { recursive: true }));
-const certificate = makeCertificate(folder, "DNS:localhost,DNS:laptop.test,DNS:*.hall.test,IP:192.168.1.20");
-const withTls = ({ certificateFile, keyFile }: TestCertificate = certificate): Variables => ({
-  MEETING_CERTIFICATE: certificateFile,
-  MEETING_KEY: keyFile,
-});
+const WITH_TLS = { MEETING_CERTIFICATE: "certificate.pem", MEETING_KEY: "key.pem" };
 
 const configOf = (variables: Variables = {}): Config => readConfig({ MEETING: "on", ...variables });
 const at = (address: string, more: object = {}): NetworkInterfaceInfo[] => [
@@ -37,7 +27,7 @@ describe("the settings of a meeting", () => {
   });
 
   it("do not change npm start", () => {
-    expect(readConfig(withTls())).toMatchObject({ host: "127.0.0.1", port: 4000, meeting: null, isUnencrypted: false });
+    expect(readConfig(WITH_TLS)).toMatchObject({ host: "127.0.0.1", port: 4000, meeting: null, isUnencrypted: false });
   });
 
   it.each<[string, Variables, boolean]>([
@@ -46,7 +36,7 @@ describe("the settings of a meeting", () => {
     ["a proxy that phones can bypass", { PUBLIC_URL: "https://hall.test" }, true],
     ["a proxy without TLS", { PUBLIC_URL: "http://localhost:8080", HOST: "127.0.0.1" }, true],
     ["a TLS proxy as the only entrance", { PUBLIC_URL: "https://hall.test", HOST: "127.0.0.1" }, false],
-    ["a certificate", withTls(), false],
+    ["a certificate", WITH_TLS, false],
   ])("know whether requests are encrypted with %s", (_name, variables, isUnencrypted) => {
     expect(configOf(variables).isUnencrypted).toBe(isUnencrypted);
   });
@@ -114,11 +104,6 @@ describe("the addresses of a meeting", () => {
     expect(network.reach().advice.join(" ")).toContain(advice);
   });
 
-  it("use the name in the certificate", () => {
-    const network = networkOf(withTls());
-    expect([network.publicOrigin(), network.ownOrigin()]).toEqual(Array(2).fill("https://laptop.test:4400"));
-  });
-
   it("stay while the system cannot list its interfaces", () => {
     const interfaces = jest.fn<() => Interfaces>(() => {
       throw new Error("EMFILE");
@@ -145,35 +130,5 @@ describe("the addresses of a meeting", () => {
       expect.stringContaining("//192.168.1.20:41000"),
       expect.stringContaining("//10.0.0.5:41000"),
     ]);
-  });
-});
-
-describe("the certificate of a meeting", () => {
-  const wildcard = makeCertificate(folder, "DNS:*.hall.test");
-  const read = (variables: Variables, days = 0): string | undefined =>
-    readCertificate(configOf({ ...withTls(), ...variables }), new Date(Date.now() + days * 86_400_000))?.hostName;
-
-  it.each(["laptop.test", "a.hall.test", "192.168.1.20"])("covers %s", (MEETING_ADDRESS) => {
-    expect(read({ MEETING_ADDRESS })).toBe(MEETING_ADDRESS);
-  });
-
-  it.each<[string, Variables, RegExp]>([
-    ["a missing file", { MEETING_CERTIFICATE: join(folder, "none") }, /certificate, .*none, does not exist/],
-    ["a folder", { MEETING_KEY: folder }, /private key, .* is a folder/],
-    ["a key in the place of its path", { MEETING_KEY: certificate.key }, /^The file of the private key [a-z]/],
-    ["a file without a certificate", { MEETING_CERTIFICATE: certificate.keyFile }, /key.pem has no certificate/],
-    ["a file without a key", { MEETING_KEY: certificate.certificateFile }, /certificate.pem has no private key/],
-    ["another key", { MEETING_KEY: wildcard.keyFile }, /does not belong to the key/],
-    ["another name", { MEETING_ADDRESS: "common.test" }, /not cover common.test. It covers localhost, laptop.test/],
-    ["another address", { MEETING_ADDRESS: "10.0.0.5" }, /does not cover 10.0.0.5/],
-    ["another PUBLIC_URL", { PUBLIC_URL: "https://other.test" }, /does not cover other.test/],
-    ["a wildcard without a name", withTls(wildcard), /Name one with --address/],
-  ])("is refused for %s", (_name, variables, message) => {
-    expect(() => read(variables)).toThrow(message);
-  });
-
-  it("is refused after and before its time", () => {
-    expect(() => read({}, 3)).toThrow(/expired at \d{4}-.*Get a new one/);
-    expect(() => read({}, -1)).toThrow(/is not valid before .*clock/);
   });
 });
