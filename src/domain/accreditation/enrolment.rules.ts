@@ -4,7 +4,7 @@ import { planContacts, type StoredContact } from "./enrolment-contacts.rules.js"
 import { type Line, lineOf, problemOf, type RowProblem } from "./enrolment-problems.rules.js";
 import { delegationFinder, type FoundDelegations } from "./find-delegations.rules.js";
 import type { CurrentDelegate, DelegationRoster, ListedRow, PlannedRow } from "./enrolment-rows.rules.js";
-import { correctedName, type Holder, type ListedId, readExternalIds, setsExternalId } from "./external-ids.rules.js";
+import { replacedName, type Holder, type ListedId, readExternalIds, setsExternalId } from "./external-ids.rules.js";
 import { KnownPeople } from "./known-people.rules.js";
 
 /** A delegation has at most one delegate with this function. */
@@ -90,7 +90,7 @@ function actionOf(row: Omit<PlannedRow, "action">): PlannedRow["action"] {
   if (row.problem) return "PROBLEM";
   if (!row.member) return "ADD";
   if (row.member.function !== row.function) return "CHANGE_FUNCTION";
-  if (correctedName(row) !== null) return "CHANGE_NAME";
+  if (replacedName(row) !== null) return "CHANGE_NAME";
   return setsExternalId(row) ? "SET_EXTERNAL_ID" : "UNCHANGED";
 }
 

@@ -14,7 +14,7 @@ import { lockContacts } from "../mail/lock-contacts.js";
 import { storeContacts } from "../mail/store-contacts.js";
 import { refuseInput } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
-import { requireNotStaff } from "../round-table/end-delegate-access.js";
+import { requireNoStaff } from "../round-table/require-no-staff.js";
 import { EnrolmentHasProblems } from "./accreditation.errors.js";
 import { DelegateAddedEvent, DelegateFunctionChangedEvent, HeadHandedOverEvent } from "./accreditation.events.js";
 import type { EnrolDelegatesInput } from "./accreditation.inputs.js";
@@ -27,7 +27,7 @@ import { problemOf } from "./enrolment-problems.rules.js";
 import { EnrolmentRow } from "./enrolment.types.js";
 import { type AddedDelegate, writeEnrolment } from "./write-enrolment.js";
 import { contactsOf, delegationsOf, holdersOf, rostersOf, roundTablesOf } from "./delegation-rosters.js";
-import { correctedName, setsExternalId } from "./external-ids.rules.js";
+import { replacedName, setsExternalId } from "./external-ids.rules.js";
 import { delegationFinder } from "./find-delegations.rules.js";
 
 /** A dry run of more lines only checks them: writing them would hold up votes for seconds. */
@@ -121,17 +121,11 @@ export class EnrolmentService {
 /** An external id may become the subject with which a person signs in, so a program must not choose it for the staff. */
 async function requireNoIdForStaff(tx: EntityManager, rows: readonly PlannedRow[]): Promise<void> {
   const ids = rows.filter(setsExternalId).map((row) => (row.member ?? row.former)!.participationId);
-  const [first]: { id: string }[] = await tx.query(
-    `SELECT id FROM participation p WHERE id = ANY($1) AND (is_secretariat OR is_credentials_officer
-       OR EXISTS (SELECT FROM appointment WHERE participation_id = p.id AND ended_at IS NULL)) LIMIT 1`,
-    [ids],
-  );
-  const advice = "The secretariat must give this person the id with setExternalId.";
-  if (first) await requireNotStaff(tx, await tx.findOneByOrFail(Participation, first), advice);
+  await requireNoStaff(tx, ids, "The secretariat must give this person the id with setExternalId.");
 }
 
 async function correctListedNames(tx: Transaction, { accountId }: Viewer, rows: readonly PlannedRow[]): Promise<void> {
-  const corrected = rows.filter((row) => correctedName(row) !== null);
+  const corrected = rows.filter((row) => replacedName(row) !== null);
   if (corrected.length === 0) return;
   const names = new Map(corrected.map((row) => [(row.member ?? row.former)!.participationId, row.name]));
   await correctNames(tx, await tx.findOneByOrFail(Participation, { accountId }), names);

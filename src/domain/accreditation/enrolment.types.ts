@@ -8,7 +8,7 @@ import { delegateById, delegationById } from "../conference/delegations/delegati
 import type { ProblemKind } from "./enrolment-problems.rules.js";
 import type { PlannedRow } from "./enrolment-rows.rules.js";
 import { EnrolmentAction, EnrolmentProblem } from "./enrolment.enums.js";
-import { correctedName } from "./external-ids.rules.js";
+import { replacedName } from "./external-ids.rules.js";
 
 @InputType({ description: "One line of a list of delegates." })
 export class DelegateRowInput {
@@ -136,7 +136,7 @@ export class EnrolmentRow {
     this.number = planned.number;
     this.action = EnrolmentAction[planned.action];
     this.before = planned.member && DelegateFunction[planned.member.function as DelegateFunction];
-    this.nameBefore = planned.problem ? null : correctedName(planned);
+    this.nameBefore = planned.problem ? null : replacedName(planned);
     const contact = planned.problem ? undefined : planned.contact?.before;
     this.contactBefore = contact ? { email: contact.address, language: contact.language } : null;
     this.problem = planned.problem?.kind ?? null;

@@ -38,8 +38,8 @@ export function readExternalIds(
   });
 }
 
-/** Returns the name that the line corrects; null if it corrects none. Only a line with an external id can. */
-export function correctedName({ externalId, name, member, former }: Omit<PlannedRow, "action">): string | null {
+/** Returns the stored name if the line replaces it, and otherwise null. Only a line with an external id changes a name. */
+export function replacedName({ externalId, name, member, former }: Omit<PlannedRow, "action">): string | null {
   const before = (member ?? former)?.name;
   return externalId === undefined || before === undefined || before === name ? null : before;
 }

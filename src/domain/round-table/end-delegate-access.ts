@@ -1,34 +1,26 @@
-import { type EntityManager, IsNull } from "typeorm";
+import { IsNull } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
+import { lockAccounts } from "../mail/lock-contacts.js";
 import { refuseViewer } from "../refusals.js";
-import { Appointment } from "./appointment.entity.js";
+import { requireNoStaff } from "./require-no-staff.js";
 
 /** Revokes the access codes of a former delegate. Throws `NotEntitled` if the person needs them for something else. */
 export async function endDelegateAccess(tx: Transaction, codes: AccessCodeService, id: string): Promise<void> {
   // The lock waits for appointments and delegates of this person that are being inserted.
   const person = await tx.findOneOrFail(Participation, { where: { id }, lock: { mode: "pessimistic_write" } });
-  await requireNotStaff(
+  await requireNoStaff(
     tx,
-    person,
+    [id],
     "Withdraw the person without endAccess, or have the secretariat use removeStaff first.",
   );
   const place = await tx.findOneBy(Delegate, { participationId: id, withdrawnAt: IsNull() });
   if (place)
     refuseViewer("PERSON_HAS_DELEGATION", "The person is in a delegation again. Withdraw that delegate.", [place]);
   const { accountId, conferenceId } = person;
-  await tx.query("SELECT FROM account WHERE id = $1 FOR UPDATE", [accountId]);
+  await lockAccounts(tx, [accountId]);
   if ((await codes.revokeAll(tx, accountId)) > 0) tx.publish(AccessCodesRevokedEvent, conferenceId, { accountId });
-}
-
-/** Throws `NotEntitled` for the secretariat, credentials officers and people with an appointment. */
-export async function requireNotStaff(tx: EntityManager, person: Participation, advice: string): Promise<void> {
-  const isStaff =
-    person.isSecretariat ||
-    person.isCredentialsOfficer ||
-    (await tx.existsBy(Appointment, { participationId: person.id, endedAt: IsNull() }));
-  if (isStaff) refuseViewer("PERSON_IS_STAFF", `${person.displayName} also belongs to the staff. ${advice}`, [person]);
 }

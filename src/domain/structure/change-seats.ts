@@ -3,7 +3,6 @@ import { insertInBatches } from "../../platform/database/batch-insert.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { groupBy } from "../../platform/kernel/group-by.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
-import { Participation } from "../conference/participation.entity.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { requireRoom } from "../refusals.js";
 import { lockRoundTable } from "../round-table/access.js";
@@ -102,7 +101,7 @@ async function endGroupChairs(change: StructureChange, ending: readonly SeatRequ
     for (const { id } of rows) {
       const access = await lockRoundTable(tx, viewer, group.id, "write");
       const appointment = await tx.findOneByOrFail(Appointment, { id });
-      await requireTokenRemovesNoStaff(change, await tx.findBy(Participation, { id: appointment.participationId }));
+      await requireTokenRemovesNoStaff(change, [appointment.participationId]);
       await endAppointment(tx, codes, access, appointment);
     }
     consequences.endedAppointmentCount += rows.length;

@@ -1,9 +1,8 @@
 /** What an API token with the scope STRUCTURE may not do, although it may send the mutation. People pass all checks. */
-import type { Participation } from "../conference/participation.entity.js";
 import type { Delegation } from "../conference/delegations/delegation.entity.js";
 import { VALID_CODE } from "../identity/open-sessions.js";
 import { refuseViewer } from "../refusals.js";
-import { requireNotStaff } from "../round-table/end-delegate-access.js";
+import { requireNoStaff } from "../round-table/require-no-staff.js";
 import type { StructureChange } from "./structure-change.js";
 
 const ASK = "A person of the secretariat must make this change.";
@@ -36,7 +35,7 @@ export async function requireTokenAdmitsNobody(
 /** Throws `NotEntitled` if one of these people, whose functions are to end, belongs to the staff. */
 export async function requireTokenRemovesNoStaff(
   { tx, viewer }: StructureChange,
-  people: readonly Participation[],
+  participationIds: readonly string[],
 ): Promise<void> {
-  if (viewer.apiToken) for (const person of people) await requireNotStaff(tx, person, ASK);
+  if (viewer.apiToken) await requireNoStaff(tx, participationIds, ASK);
 }

@@ -36,7 +36,10 @@ export async function withdrawDelegation(
   await recordBureaus(tx, conference.id);
   for (const content of [DELEGATION_CONTENT, MEMBERSHIP_CONTENT]) await tx.auditChange(content, id);
   const people = await peopleOf(tx, id);
-  await requireTokenRemovesNoStaff(change, people);
+  await requireTokenRemovesNoStaff(
+    change,
+    people.map((person) => person.id),
+  );
   // First, so that the end of the seats ends the subscriptions of these people too.
   for (const person of people) await endFunctions(change, person);
   await beginAndEndSeats(change, {

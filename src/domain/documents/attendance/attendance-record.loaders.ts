@@ -18,7 +18,7 @@ export async function loadAttendanceRecord(context: Context, roundTableId: strin
 
 /**
  * A round table that an import or an earlier release has closed has no time of its close. No seat had changed by then.
- * Of the seats that a delegation had before the count, only the last is listed, because nothing says that it returned.
+ * If a delegation left and returned before the count, its earlier seat is left out, so that the delegation is listed once.
  */
 const RECORDED_SEATS = `
   SELECT t.id AS "roundTableId", s.delegation_id AS "delegationId", s.delegation_kind AS "delegationKind",
