@@ -5,6 +5,7 @@ import { EVENTS } from "../domain/modules.js";
 import { RoundTableEvent } from "../domain/round-table/round-table-event.js";
 import { acceptFormerInputFields } from "../former-names/inputs.js";
 import { withFormerNames } from "../former-names/schema.js";
+import { hideNewDirectiveLocation } from "../platform/graphql/directive-locations.js";
 import { enforcePolicies } from "../platform/graphql/policy.js";
 import { enforceRowBudget } from "../platform/graphql/row-budget.js";
 import { DateTime } from "../platform/graphql/scalars.js";
@@ -37,6 +38,7 @@ export function buildRotundaSchema(resolvers: readonly object[]): GraphQLSchema 
     validate: false,
     skipCheck: true, // Apollo validates the finished schema
   });
+  hideNewDirectiveLocation(schema);
   acceptFormerInputFields(schema);
   enforcePolicies(schema);
   enforceScopes(schema, MUTATIONS_BY_SCOPE);

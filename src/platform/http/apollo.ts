@@ -9,7 +9,6 @@ import {
 import { type GraphQLFormattedError, type GraphQLSchema, OperationTypeNode } from "graphql";
 import type { Context } from "../graphql/context.js";
 import { RequestError } from "../graphql/errors.js";
-import { hideNewDirectiveLocation } from "../graphql/directive-locations.js";
 import { limitRules, LIMITS } from "../graphql/limits.js";
 import { wantsSnapshot } from "../graphql/snapshot.js";
 import { describeOperation } from "../monitoring/operation.js";
@@ -85,7 +84,6 @@ function acceptsGzip({ http }: GraphQLRequest): boolean {
  */
 export async function startApollo(options: ApolloOptions): Promise<ApolloServer<Context>> {
   const { schema, introspection, mask } = options;
-  hideNewDirectiveLocation(schema);
   const apollo = new ApolloServer<Context>({
     schema,
     introspection: true, // limitRules switches it off, for HTTP and WebSocket alike
