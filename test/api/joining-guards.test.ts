@@ -98,6 +98,10 @@ it("after 100 guesses an address learns nothing about short codes, but its QR co
     });
     expect(await ask(typed)).toBe("TOO_MANY_JOINING_CODES");
   }
+  const overSocket = guesser.subscribe(`{ joiningInvitation(code: "${code}") { ... on JoiningRefused { reason } } }`);
+  await overSocket.until(1);
+  await guesser.close();
+  expect(JSON.stringify(overSocket.messages)).toContain("TOO_MANY_JOINING_CODES");
   for (const short of ["AAAAAA", code]) expect(await ask(`${short}-AAAAAAAAAA`)).toBe("JOINING_CODE_UNKNOWN");
   expect(await ask(longCode)).toBe("OK");
   expect((await invitationOf(visitor(server), code)).title).toBe("Stolen cars");
