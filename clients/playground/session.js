@@ -3,6 +3,7 @@ import { token } from "./token.js";
 
 /** An access token is valid for ten minutes. */
 const RENEWAL_MS = 8 * 60_000;
+const RETRY_MS = 10_000;
 
 /**
  * Signs in, and renews the token for as long as the page is open. The refresh token is only in memory.
@@ -12,7 +13,7 @@ const RENEWAL_MS = 8 * 60_000;
 export function createSession({ transport, bar, examples }) {
   let renewal;
 
-  /** Sends an example without the token, which may have expired. Returns its result, or `{ message }` of a failure. */
+  /** Sends an example without the token, which may have expired. Without a result, it returns only `{ message }`. */
   async function send(name, input) {
     const { query, field } = examples.find((example) => example.name === name);
     try {
@@ -28,11 +29,14 @@ export function createSession({ transport, bar, examples }) {
     token.set(accessToken);
     bar.person(name);
     clearTimeout(renewal);
-    if (!refreshToken) return;
-    renewal = setTimeout(async () => {
-      const tokens = token.get() === accessToken && (await send("RefreshSession", { refreshToken }));
-      if (tokens.accessToken && token.get() === accessToken) keep(tokens, name);
-    }, RENEWAL_MS);
+    const renew = async () => {
+      if (token.get() !== accessToken) return;
+      const result = await send("RefreshSession", { refreshToken });
+      if (token.get() !== accessToken) return;
+      if (result.accessToken) keep(result, name);
+      else if (!result.__typename) renewal = setTimeout(renew, RETRY_MS); // it has failed, but was not refused
+    };
+    if (refreshToken) renewal = setTimeout(renew, RENEWAL_MS);
   }
 
   /** Goes on with the tokens of a response. Returns `{ name }` of the person. */

@@ -55,11 +55,17 @@ describeInBrowser("the playground of an empty server", () => {
       await page.getByText("You are Ada").waitFor();
     });
 
-    await step("the chair stays signed in while the person reads", async () => {
+    await step("the chair stays signed in while the person reads, also if the first renewal fails", async () => {
       await runUpTo("StartRoundTable");
       const first = await ide.token().inputValue();
-      await page.clock.fastForward("09:00");
-      await eventually(async () => (await ide.token().inputValue()) !== first);
+      await page.route("**/graphql", (route) => route.fulfill({ json: { errors: [{ message: "Busy" }] } }), {
+        times: 1,
+      });
+      await Promise.all([page.waitForResponse("**/graphql"), page.clock.fastForward("09:00")]);
+      await eventually(async () => {
+        await page.clock.fastForward("00:10");
+        return (await ide.token().inputValue()) !== first;
+      });
       await page.getByText("You are the chair").waitFor();
     });
 
