@@ -10,12 +10,11 @@ const PATIENCE = 60_000;
 const ROLES = readRoles(exampleOperations);
 const tabsOf = (wanted: string): readonly string[] => ROLES.find(({ id }) => id === wanted)!.tabs;
 
-it("every role has four to sixteen different tabs, and the build fails without their examples", () => {
+it("every role has four to nine different tabs, the administrator sixteen, and the build fails without their examples", () => {
   expect(ROLES.length).toBe(6);
-  for (const { tabs } of ROLES) {
+  for (const { id, tabs } of ROLES) {
     expect(new Set(tabs).size).toBe(tabs.length);
-    expect(tabs.length).toBeGreaterThanOrEqual(4);
-    expect(tabs.length).toBeLessThanOrEqual(16);
+    expect(id === "administrator" ? [16] : [4, 5, 6, 7, 8, 9]).toContain(tabs.length);
   }
   const lacking = exampleOperations.filter(({ name }) => name !== ROLES[0]!.tabs[0]);
   expect(() => readRoles(lacking)).toThrow(/no example/);
