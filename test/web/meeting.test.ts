@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
 import { endMeetings, type Meeting, startMeeting } from "../support/meeting.js";
 import { step } from "../support/step.js";
 import { choose, send, waitForRecordedVote } from "./delegate-round-table.js";
@@ -55,6 +55,13 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     return phone;
   }
 
+  /** Unlike `fill()`, it clicks if the field lacks the focus, so that this click is counted. */
+  async function typeInto(field: Locator, text: string): Promise<void> {
+    await field.waitFor();
+    if ((await field.and(field.page().locator(":focus")).count()) === 0) await field.click();
+    await field.page().keyboard.type(text);
+  }
+
   const expectFocusInName = (page: Page): Promise<void> => page.locator("input[autocomplete=name]:focus").waitFor();
 
   it("leads from the printed link to a vote of twelve phones, and to its conclusions", async () => {
@@ -62,13 +69,13 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       viewport: { width: 1366, height: 768 },
     });
     const chair = laptop.page;
-    const press = (name: string | RegExp, within = chair.locator("body")) =>
+    const press = (name: string, within = chair.locator("body")) =>
       within.getByRole("button", { name, exact: true }).click();
     const phones: Device[] = [];
     let hall: Page;
 
     await step("the chair fills in one form", async () => {
-      await chair.getByLabel("Title").fill(TITLE);
+      await typeInto(chair.getByLabel("Title"), TITLE);
       await chair.keyboard.press("Tab");
       await chair.keyboard.type("1. Checks at ports\n2. Returning a vehicle");
       await chair.keyboard.press("Tab");
@@ -110,9 +117,8 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
       await press("Open the sitting");
       await press("Write one yourself …");
       await press("Begin the draft");
-      await chair
-        .getByRole("textbox", { name: "Text", exact: true })
-        .fill("Urges members to check every vehicle at their ports.");
+      const field = chair.getByRole("textbox", { name: "Text", exact: true });
+      await typeInto(field, "Urges members to check every vehicle at their ports.");
       await press("Show the text to the room");
       await press("Show the text to the room", chair.getByRole("dialog"));
       await press("Vote at once");
@@ -135,7 +141,9 @@ describeInBrowser("a round table from one laptop, over plain HTTP", () => {
     });
 
     await step("the adopted text can be downloaded as the conclusions", async () => {
-      await press(/^Close the vote/);
+      // As long as the page misses a vote, it asks before it closes.
+      await chair.getByText("12 of 12 have voted").first().waitFor();
+      await press("Close the vote …");
       await press("Announce the result");
       await expectText(hall.locator("main"), /Adopted/i);
       await chair.getByText("Other steps").click();
