@@ -66,10 +66,10 @@ function Returning({ session, signIn }: JoinProps) {
 /** What somebody has typed outlives a change of language, which replaces all components. */
 let lastTyped: Typed = { countryCode: "", name: "" };
 
-/** "first": the form, unless the invitation shows that this browser has asked before, with another code. */
+/** "first" shows the form, and changes to the ticket if this browser has asked in the same conference with an earlier code. */
 type View = "first" | "ticket" | "form" | "refused";
 
-/** That of this tab comes first. */
+/** Prefers the request that this tab follows. */
 const findRequest = (matches: (request: OwnRequest) => boolean): OwnRequest | undefined =>
   [requestOfTab(), ...ownRequests()].find((request) => request && matches(request));
 

@@ -53,7 +53,7 @@ function MailDesk({ id }: { readonly id: string }) {
         </p>
       )}
       {hasMail && (
-        <Sending id={id} counts={{ ...counts, DELIVERED: conference.dueReminderCount ?? 0 }} reload={reload} />
+        <Sending id={id} counts={counts} dueReminderCount={conference.dueReminderCount ?? 0} reload={reload} />
       )}
       <Recipients
         conferenceId={id}
@@ -68,13 +68,13 @@ function MailDesk({ id }: { readonly id: string }) {
 
 interface SendingProps {
   readonly id: string;
-  /** DELIVERED counts only those who are due for a reminder. */
   readonly counts: Counts;
+  readonly dueReminderCount: number;
   readonly reload: () => void;
 }
 
 /** The buttons that send mails to many people. */
-function Sending({ id: conferenceId, counts, reload }: SendingProps) {
+function Sending({ id: conferenceId, counts, dueReminderCount, reload }: SendingProps) {
   const invite = useAction(SecretariatSendInvitationsDocument);
   const remind = useAction(SecretariatSendRemindersDocument);
   const [question, setQuestion] = useState<"remind" | "restore" | null>(null);
@@ -92,15 +92,19 @@ function Sending({ id: conferenceId, counts, reload }: SendingProps) {
     const outcome = await remind.run({ input: { conferenceId, idempotencyKey: remind.key() } });
     finish(outcome?.kind === "done" ? t("mail.reminded", { count: outcome.success.queuedCount }) : null);
   };
-  const button = (status: Exclude<RecipientStatus, "NO_ADDRESS" | "WAITING" | "LEFT">, onClick: () => void) =>
-    counts[status] > 0 && (
+  const button = (
+    status: Exclude<RecipientStatus, "NO_ADDRESS" | "WAITING" | "LEFT">,
+    onClick: () => void,
+    count = counts[status],
+  ) =>
+    count > 0 && (
       <button
         type="button"
         className={status === "NOT_INVITED" ? "button is-main" : "button"}
         disabled={invite.isBusy}
         onClick={onClick}
       >
-        {t(`mail.send.${status}`, { count: counts[status] })}
+        {t(`mail.send.${status}`, { count })}
       </button>
     );
   const cancel = (): void => setQuestion(null);
@@ -108,7 +112,7 @@ function Sending({ id: conferenceId, counts, reload }: SendingProps) {
     <div className="mail-sending">
       <div className="desk-buttons">
         {button("NOT_INVITED", () => void inviteAll("NOT_INVITED"))}
-        {button("DELIVERED", () => setQuestion("remind"))}
+        {button("DELIVERED", () => setQuestion("remind"), dueReminderCount)}
         {button("FAILED", () => void inviteAll("FAILED"))}
         {button("ACCESS_ENDED", () => setQuestion("restore"))}
       </div>
