@@ -11,7 +11,7 @@ const POLL = 2_000;
 type Send = <Result>(query: string, variables: object, token?: string) => Promise<Result>;
 
 /** In milliseconds. */
-type Times = Record<"asking" | "admitting" | "all" | "withBadges", number>;
+type Times = Record<"asking" | "admitting" | "all" | "withBadges" | "undoing", number>;
 
 async function run(settings: Settings): Promise<Outcome> {
   const [rounds, people] = [settings.rounds ?? (settings.short ? 1 : 3), settings.short ? 10 : 200];
@@ -24,17 +24,21 @@ async function run(settings: Settings): Promise<Outcome> {
       results.push(await measure(send, people));
       logProgress(`${people} people have joined after ${roundTo(results.at(-1)!.all / 1_000)} s`);
     });
-  const valuesOf = ({ asking, admitting, all, withBadges }: Times): Record<string, number> => ({
+  const valuesOf = ({ asking, admitting, all, withBadges, undoing }: Times): Record<string, number> => ({
     askingSeconds: asking / 1_000,
     admittingSeconds: admitting / 1_000,
     allSeconds: all / 1_000,
     ratioOfAskingToSigningIn: asking / withBadges,
+    undoingSeconds: undoing / 1_000,
   });
   const tables = { "People behind one address join at once": medianRows(results, () => ({ people }), valuesOf) };
   return { plan: { rounds, people }, tables, failures: [] };
 }
 
-/** All ask at once and poll, the chair admits them together, and they sign in. Then they sign in again, as with badges. */
+/**
+ * All ask at once and poll, the chair admits them together, and they sign in. Then they sign in again, as with badges, and
+ * the chair undoes the admissions.
+ */
 async function measure(send: Send, people: number): Promise<Times> {
   const signIn = async (accessCode: string): Promise<string> =>
     (await send<{ accessToken: string }>(SIGN_IN, { accessCode })).accessToken;
@@ -58,11 +62,14 @@ async function measure(send: Send, people: number): Promise<Times> {
   await Promise.all(entering);
   const enteredAt = performance.now();
   await Promise.all(secrets.map(signIn));
+  const signedInAt = performance.now();
+  await send(UNDO, { input: { conferenceId: conference.id, joinRequestIds } }, accessToken);
   return {
     asking: askedAt - startedAt,
     admitting: admittedAt - askedAt,
     all: enteredAt - startedAt,
-    withBadges: performance.now() - enteredAt,
+    withBadges: signedInAt - enteredAt,
+    undoing: performance.now() - signedInAt,
   };
 }
 
@@ -93,6 +100,7 @@ const ASK = `mutation ($input: AskToJoinInput!) { askToJoin(input: $input) { ...
 const OWN_REQUEST = `query ($secret: String!) { joinRequest(secret: $secret) { isAdmitted title number name roundTableId } }`;
 const WAITING = `query ($id: ID!) { conference(id: $id) { joinRequests { id number name obstacle country { name } } } }`;
 const ADMIT = `mutation ($input: AdmitJoinRequestsInput!) { admitJoinRequests(input: $input) { ... on AdmitJoinRequestsSuccess { joinRequests { id } } } }`;
+const UNDO = `mutation ($input: UndoJoinAdmissionsInput!) { undoJoinAdmissions(input: $input) { ... on UndoJoinAdmissionsSuccess { joinRequests { id } } } }`;
 
 export const joining: Scenario = {
   name: "joining",
