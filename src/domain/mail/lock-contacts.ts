@@ -1,4 +1,3 @@
-import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { refuse } from "../../platform/kernel/refusal.js";
@@ -18,9 +17,4 @@ export async function lockContacts(tx: Transaction, conferenceId: string): Promi
       refuseViewer("SECRETARIAT_ONLY", "Only the people of the secretariat can set e-mail addresses and send mails.");
   }
   await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('contacts ' || $1, 0))", [conferenceId]);
-}
-
-/** The lock under which codes are issued and revoked. In ascending order, so that two requests cannot deadlock. */
-export async function lockAccounts(tx: EntityManager, accountIds: readonly string[]): Promise<void> {
-  await tx.query("SELECT FROM account WHERE id = ANY($1) ORDER BY id FOR UPDATE", [accountIds]);
 }

@@ -4,7 +4,8 @@ import type { Locale } from "../../platform/graphql/locale.js";
 import { requireNotAnonymised } from "../conference/require-not-anonymised.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
 import { isSameAddress } from "./address.rules.js";
-import { lockAccounts, lockContacts } from "./lock-contacts.js";
+import { lockAccounts } from "../identity/lock-accounts.js";
+import { lockContacts } from "./lock-contacts.js";
 import { MailAddressRemovedEvent, MailAddressSetEvent } from "./mail.events.js";
 
 /** A value that is left out stays as it is. */

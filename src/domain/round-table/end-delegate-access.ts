@@ -4,7 +4,7 @@ import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
 import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { Participation } from "../conference/participation.entity.js";
 import type { AccessCodeService } from "../identity/access-code.service.js";
-import { lockAccounts } from "../mail/lock-contacts.js";
+import { lockAccounts } from "../identity/lock-accounts.js";
 import { refuseViewer } from "../refusals.js";
 import { requireNoStaff } from "./require-no-staff.js";
 

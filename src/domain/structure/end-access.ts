@@ -2,7 +2,7 @@ import { IsNull } from "typeorm";
 import { CredentialsOfficerDismissedEvent } from "../accreditation/accreditation.events.js";
 import { AccessCodesRevokedEvent } from "../conference/conference.events.js";
 import { Participation } from "../conference/participation.entity.js";
-import { lockAccounts } from "../mail/lock-contacts.js";
+import { lockAccounts } from "../identity/lock-accounts.js";
 import { lockRoundTable } from "../round-table/access.js";
 import { Appointment } from "../round-table/appointment.entity.js";
 import { endAppointment } from "../round-table/appointment.service.js";
