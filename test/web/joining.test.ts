@@ -162,6 +162,7 @@ describeInBrowser("starting and joining", () => {
       await table.ask(country!, name);
     const question = (name: RegExp) => chair.getByRole("group", { name });
 
+    await heading(chair, "4 people are waiting");
     await expectText(question(/Another person for Kenya: Juma <img/), /The delegation already has: Imani <img src=x/);
     await expectAccessible(chair, "questions");
     await press(chair, "Admit 1");
