@@ -89,6 +89,7 @@ import { ChangeStructure1764000290000 } from "./1764000290000-ChangeStructure.js
 import { RecordConsultedBureaus1764000290100 } from "./1764000290100-RecordConsultedBureaus.js";
 import { ExternalIds1764000300000 } from "./1764000300000-ExternalIds.js";
 import { Joining1764000300100 } from "./1764000300100-Joining.js";
+import { NoticeCorrections1764000310000 } from "./1764000310000-NoticeCorrections.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -183,4 +184,5 @@ export const MIGRATIONS = [
   RecordConsultedBureaus1764000290100,
   ExternalIds1764000300000,
   Joining1764000300100,
+  NoticeCorrections1764000310000,
 ];

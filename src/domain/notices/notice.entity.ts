@@ -2,7 +2,10 @@ import { Field, ID, ObjectType, registerEnumType } from "type-graphql";
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from "typeorm";
 import { Node } from "../../platform/graphql/node.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
+import { Ballot } from "../ballot/ballot.entity.js";
 import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { Breakout } from "../breakout/breakout.entity.js";
+import { Idea } from "../breakout/idea.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Comment } from "../comments/comment.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -18,6 +21,12 @@ export enum NoticeKind {
   BILATERAL_REQUEST = "BILATERAL_REQUEST",
   SITTINGS_CHANGED = "SITTINGS_CHANGED",
   ANNOUNCEMENT = "ANNOUNCEMENT",
+  COMMENT_EDITED = "COMMENT_EDITED",
+  IDEA_EDITED = "IDEA_EDITED",
+  PRIORITY_REMOVED = "PRIORITY_REMOVED",
+  CHANGED_BY_STAFF = "CHANGED_BY_STAFF",
+  ANNULMENT_PROPOSED = "ANNULMENT_PROPOSED",
+  CORRIGENDUM_PROPOSED = "CORRIGENDUM_PROPOSED",
 }
 registerEnumType(NoticeKind, {
   name: "NoticeKind",
@@ -41,6 +50,21 @@ registerEnumType(NoticeKind, {
       description: "`Notice.sittings` have another time or room, were cancelled, or are held again.",
     },
     ANNOUNCEMENT: { description: "The secretariat has made `Notice.announcement`." },
+    COMMENT_EDITED: { description: "`Notice.comment` has other words than when the viewer supported it." },
+    IDEA_EDITED: { description: "`Notice.idea` has other words than when the viewer's delegation supported it." },
+    PRIORITY_REMOVED: {
+      description: "A topic of `Notice.breakout` that the viewer's delegation had chosen as a priority was deleted.",
+    },
+    CHANGED_BY_STAFF: {
+      description:
+        "Staff have corrected or withdrawn `Notice.amendment` of the viewer's delegation, or found that it is another delegation's.",
+    },
+    ANNULMENT_PROPOSED: {
+      description: "The annulment of `Notice.ballot` waits for a second person, and the viewer may confirm it.",
+    },
+    CORRIGENDUM_PROPOSED: {
+      description: "A corrigendum to `Notice.recommendation` waits for a second person, and the viewer may confirm it.",
+    },
   },
 });
 
@@ -83,6 +107,27 @@ export class Notice {
   @ForeignKey(() => Comment)
   @Column({ type: "uuid", nullable: true })
   commentId!: string | null;
+
+  /** Apart from `commentId`, so that nodes of 0.3.0, which do not know its kind, do not list the notice. */
+  @Index()
+  @ForeignKey(() => Comment)
+  @Column({ type: "uuid", nullable: true })
+  editedCommentId!: string | null;
+
+  @Index()
+  @ForeignKey(() => Breakout)
+  @Column({ type: "uuid", nullable: true })
+  breakoutId!: string | null;
+
+  @Index()
+  @ForeignKey(() => Idea)
+  @Column({ type: "uuid", nullable: true })
+  ideaId!: string | null;
+
+  @Index()
+  @ForeignKey(() => Ballot)
+  @Column({ type: "uuid", nullable: true })
+  ballotId!: string | null;
 
   @Index()
   @ForeignKey(() => Amendment)

@@ -2,7 +2,10 @@ import { Args, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import { connectionOf, type Page, PageArgs, pageOf, pageRequest } from "../../platform/graphql/connection.js";
 import type { Context } from "../../platform/graphql/context.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { Ballot } from "../ballot/ballot.entity.js";
 import { BilateralRequest } from "../bilaterals/bilateral-request.entity.js";
+import { Breakout } from "../breakout/breakout.entity.js";
+import { Idea } from "../breakout/idea.entity.js";
 import { Delegation } from "../conference/delegations/delegation.entity.js";
 import { delegationById } from "../conference/delegations/delegation.loaders.js";
 import { ViewerObject } from "../identity/viewer.types.js";
@@ -53,6 +56,9 @@ export class ViewerNoticesResolver {
 const commentById = rowBy(Comment, "id");
 const amendmentById = rowBy(Amendment, "id");
 const recommendationById = rowBy(Recommendation, "id");
+const breakoutById = rowBy(Breakout, "id");
+const ideaById = rowBy(Idea, "id");
+const ballotById = rowBy(Ballot, "id");
 const sittingById = rowBy(Sitting, "id");
 const requestById = rowBy(BilateralRequest, "id");
 
@@ -60,20 +66,42 @@ const requestById = rowBy(BilateralRequest, "id");
 export class NoticeResolver {
   @FieldResolver(() => RoundTable, {
     nullable: true,
-    description: "The round table of the comment, the amendment, the text or the announcement; otherwise null.",
+    description: "The round table of its subject; null if that belongs to none.",
   })
   roundTable(@Root() { roundTableId }: Notice, @Ctx() context: Context): Promise<RoundTable | null> | null {
     return roundTableId === null ? null : context.load(roundTableById, roundTableId);
   }
 
-  @FieldResolver(() => Comment, { nullable: true, description: "For MENTION and REPLY; otherwise null." })
-  comment(@Root() { commentId }: Notice, @Ctx() context: Context): Promise<Comment | null> | null {
-    return commentId === null ? null : context.load(commentById, commentId);
+  @FieldResolver(() => Comment, {
+    nullable: true,
+    description: "For MENTION, REPLY and COMMENT_EDITED; otherwise null.",
+  })
+  comment(@Root() { commentId, editedCommentId }: Notice, @Ctx() context: Context): Promise<Comment | null> | null {
+    const id = commentId ?? editedCommentId;
+    return id === null ? null : context.load(commentById, id);
+  }
+
+  @FieldResolver(() => Breakout, {
+    nullable: true,
+    description: "For IDEA_EDITED and PRIORITY_REMOVED; otherwise null.",
+  })
+  breakout(@Root() { breakoutId }: Notice, @Ctx() context: Context): Promise<Breakout | null> | null {
+    return breakoutId === null ? null : context.load(breakoutById, breakoutId);
+  }
+
+  @FieldResolver(() => Idea, { nullable: true, description: "For IDEA_EDITED; otherwise null." })
+  idea(@Root() { ideaId }: Notice, @Ctx() context: Context): Promise<Idea | null> | null {
+    return ideaId === null ? null : context.load(ideaById, ideaId);
+  }
+
+  @FieldResolver(() => Ballot, { nullable: true, description: "For ANNULMENT_PROPOSED; otherwise null." })
+  ballot(@Root() { ballotId }: Notice, @Ctx() context: Context): Promise<Ballot | null> | null {
+    return ballotId === null ? null : context.load(ballotById, ballotId);
   }
 
   @FieldResolver(() => Amendment, {
     nullable: true,
-    description: "For AMENDMENT, and for ENTERED_BY_STAFF if that is about one; otherwise null.",
+    description: "For AMENDMENT and CHANGED_BY_STAFF, and for ENTERED_BY_STAFF if that is about one; otherwise null.",
   })
   amendment(@Root() { amendmentId }: Notice, @Ctx() context: Context): Promise<Amendment | null> | null {
     return amendmentId === null ? null : context.load(amendmentById, amendmentId);
@@ -82,7 +110,7 @@ export class NoticeResolver {
   @FieldResolver(() => Recommendation, {
     nullable: true,
     description:
-      "For GROUP_FORMED and GROUP_RETURNED, and for ENTERED_BY_STAFF if that is about a text; otherwise null.",
+      "For GROUP_FORMED, GROUP_RETURNED and CORRIGENDUM_PROPOSED, and for ENTERED_BY_STAFF if that is about a text; otherwise null.",
   })
   recommendation(@Root() { recommendationId }: Notice, @Ctx() context: Context): Promise<Recommendation | null> | null {
     return recommendationId === null ? null : context.load(recommendationById, recommendationId);

@@ -38,9 +38,12 @@ export const VISIBLE_NOTICES = `${PEOPLE}
   WHERE ${isConcernedBy("item.round_table_id")}
     AND (item.delegation_id IS NULL OR item.delegation_id = rights.delegation_id)
     AND CASE
-      WHEN item.comment_id IS NOT NULL THEN (
+      WHEN coalesce(item.comment_id, item.edited_comment_id) IS NOT NULL THEN (
         SELECT c.withdrawn_at IS NULL AND r.removed_at IS NULL AND ${readsComment("c.round_table_id", "c.audience")}
-        FROM comment c JOIN recommendation r ON r.id = c.recommendation_id WHERE c.id = item.comment_id)
+        FROM comment c JOIN recommendation r ON r.id = c.recommendation_id
+        WHERE c.id = coalesce(item.comment_id, item.edited_comment_id))
+      WHEN item.idea_id IS NOT NULL THEN (SELECT i.withdrawn_at IS NULL FROM idea i WHERE i.id = item.idea_id)
+      WHEN item.breakout_id IS NOT NULL OR item.ballot_id IS NOT NULL THEN true
       WHEN item.amendment_id IS NOT NULL THEN (
         SELECT r.removed_at IS NULL
         FROM amendment a JOIN recommendation r ON r.id = a.recommendation_id WHERE a.id = item.amendment_id)

@@ -13,8 +13,17 @@ interface LatestNoticeProps {
   readonly ballot: BallotTimes | undefined;
 }
 
-/** These tell people where to be. */
-const URGENT = ["ANNOUNCEMENT", "SITTINGS_CHANGED", "GROUP_FORMED", "GROUP_RETURNED"];
+/** These tell people where to be, or that they are counted for something that has changed. */
+const URGENT = [
+  "ANNOUNCEMENT",
+  "SITTINGS_CHANGED",
+  "GROUP_FORMED",
+  "GROUP_RETURNED",
+  "COMMENT_EDITED",
+  "IDEA_EDITED",
+  "PRIORITY_REMOVED",
+  "CHANGED_BY_STAFF",
+];
 
 /**
  * Shows the newest unread notice of these kinds. It waits while the user can vote, because it would move

@@ -14,10 +14,12 @@ interface NoticeContentProps {
 
 /** What a notice says. Its headline links to the place, unless the notice itself has the whole message. */
 export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentProps) {
-  const { comment, amendment, announcement, sittings, sittingCount } = notice;
-  const text = (comment ?? amendment)?.recommendation ?? notice.recommendation;
-  const href = text
-    ? `/table/${notice.roundTable!.id}/text/${text.id}${comment ? `#comment-${comment.id}` : ""}`
+  const { comment, amendment, ballot, breakout, idea, announcement, sittings, sittingCount } = notice;
+  const text = (comment ?? amendment ?? ballot)?.recommendation ?? notice.recommendation;
+  const place = text ?? breakout;
+  const quoted = comment ?? idea;
+  const href = place
+    ? `/table/${notice.roundTable!.id}/text/${place.id}${comment ? `#comment-${comment.id}` : ""}`
     : `/conference/${conferenceId}/programme`;
   return (
     <div className="notice-content">
@@ -25,15 +27,15 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
         {announcement ? (
           headlineOf(notice)
         ) : (
-          <Link href={href} state={text && OPENS_TEXT} onClick={onFollow}>
+          <Link href={href} state={place && OPENS_TEXT} onClick={onFollow}>
             {headlineOf(notice)}
           </Link>
         )}
       </strong>
       {text && <span dir="auto">{text.title}</span>}
-      {comment && (
-        <p className="notice-excerpt quiet" dir="auto" lang={comment.locale?.toLowerCase()}>
-          {comment.body}
+      {quoted && (
+        <p className="notice-excerpt quiet" dir="auto" lang={quoted.locale?.toLowerCase()}>
+          {quoted.body}
         </p>
       )}
       {announcement && <AnnouncementText announcement={announcement} />}
