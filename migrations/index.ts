@@ -90,6 +90,7 @@ import { RecordConsultedBureaus1764000290100 } from "./1764000290100-RecordConsu
 import { ExternalIds1764000300000 } from "./1764000300000-ExternalIds.js";
 import { Joining1764000300100 } from "./1764000300100-Joining.js";
 import { NoticeCorrections1764000310000 } from "./1764000310000-NoticeCorrections.js";
+import { CorrectTexts1764000310100 } from "./1764000310100-CorrectTexts.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -185,4 +186,5 @@ export const MIGRATIONS = [
   ExternalIds1764000300000,
   Joining1764000300100,
   NoticeCorrections1764000310000,
+  CorrectTexts1764000310100,
 ];

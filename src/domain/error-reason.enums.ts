@@ -107,6 +107,15 @@ export const REASONS = {
 
   // Texts and conclusions
   AGREEMENT_NOT_LAST: "The text has changed since the agreement, so the chair alone cannot undo it.",
+  ALREADY_PROPOSED: "These open amendments change the same words as the editorial correction.",
+  AMENDMENT_HAD_BALLOT: "There was a decision on the words of the amendment, so it cannot be corrected.",
+  CORRECTION_NOT_LAST: "The text has changed since the editorial correction, so it cannot be undone.",
+  LEVEL_DOES_NOT_FIT:
+    "With this level, a sub-paragraph would have no paragraph before it, or an annex be in the preamble.",
+  NEW_VERSION: "The text has another version than the one that the viewer saw.",
+  NO_CORRECTION: "The correction would change nothing.",
+  NOT_EDITORIAL: "The change adds a paragraph or is too long for an editorial correction.",
+  SENT_BY_DELEGATION: "The delegation sent the amendment itself, so staff cannot give it another proposer.",
   AMENDMENT_OPPOSED: "These delegations oppose the amendment, so it needs a ballot.",
   TEXT_WITH_GROUP: "A drafting group has the text, and must give it back first.",
   TEXT_OF_GROUP: "A drafting group gives its text back to its round table, and cannot pass it on.",

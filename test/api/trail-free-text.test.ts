@@ -234,9 +234,15 @@ describe("free text and the audit trail", () => {
     await send(secretariat!, "fileAmendmentTranslation", { amendmentId, locale: "FR", text: TEXT });
     await send(chair, "ruleOnAmendment", { amendmentId, isInOrder: false, reason: TEXT });
     const changes = { recommendationId, expectedVersion: 2, title: TEXT, changes: [{ kind: "ADD", text: TEXT }] };
+    const changeId = await send(kenya!, "proposeAmendment", changes, "amendment");
+    const correction = { amendmentId: changeId, expectedVersion: 2, wordings: [{ changeId, text: TEXT }] };
     await send(kenya!, "withdrawAmendment", {
-      amendmentId: await send(kenya!, "proposeAmendment", changes, "amendment"),
+      amendmentId: await send(kenya!, "correctAmendment", correction, "amendment"),
     });
+    await send(chair, "correctText", { recommendationId, expectedVersion: 2, title: TEXT });
+    await send(chair, "undoTextCorrection", { recommendationId, version: 3 });
+    await send(chair, "correctText", { recommendationId, expectedVersion: 4, paragraphId, text: TEXT });
+    await send(chair, "undoTextCorrection", { recommendationId, version: 5 });
 
     const open = (terms: object) => send(chair, "openBallot", { recommendationId, ...terms }, "ballot");
     const cancelled = await open({ question: TEXT, questionTranslations: TRANSLATIONS });

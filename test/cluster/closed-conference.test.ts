@@ -45,6 +45,7 @@ const AFTER_TRAIL = {
     admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
+    correctAmendment correctText undoTextCorrection
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
     draftRecommendation editComment editIdea extendConsultation fileAmendmentTranslation fileTranslation
     focusParagraph formDraftingGroup forwardRecommendation handOverChair makeAnnouncement markParagraph
@@ -258,6 +259,8 @@ async function buildScene() {
   await expectSuccess(chair.mutate("closeBallot", disputed));
   await expectSuccess(chair.mutate("proposeAnnulment", { ...disputed, reason: "Misheard" }));
   const entries = [{ delegationId, isPresent: false }];
+  const corrected = { recommendationId: await propose(table, "head-ke", draft) };
+  await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
   const special: Record<string, object> = {
     addDelegate: { participationId: null, name: "New", function: "ADVISER" },
     appoint: { role: "RAPPORTEUR" },
@@ -265,6 +268,8 @@ async function buildScene() {
     callTheRoll: { entries },
     cancelRoundTable: unopened,
     confirmAnnulment: disputed,
+    correctAmendment: { wordings: [{ changeId: values.amendmentId, text: "Adds more." }] },
+    correctText: { title: "Late", text: null },
     createPriorityRow: { roundTableId: plenary.id },
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
@@ -284,6 +289,7 @@ async function buildScene() {
     requestFloor: { kind: "POINT_OF_ORDER", ballotId: null, recommendationId: null, amendmentId: null },
     makeAnnouncement: { texts: arrangement.preamble },
     takePosition: { stance: "OPPOSE" },
+    undoTextCorrection: { ...corrected, version: 2 },
     withdrawAnnulment: disputed,
     withdrawQuestion: { questionId: await ask(head, presentationId, "When?") },
   };

@@ -18,6 +18,35 @@ export async function replaceWords(
   return (await expectSuccess(client.mutate("proposeAmendment", input, "amendment { id }"))).amendment.id;
 }
 
+/** Corrects some words of an amendment, in the change that has them. Returns the result, with the id of the new amendment. */
+export async function reword(
+  client: Client,
+  amendmentId: string,
+  before: string,
+  after: string,
+  more = {},
+): Promise<any> {
+  const { baseVersion, changes } = await amendmentOf(client, amendmentId, "baseVersion changes { changeId text }");
+  const { changeId, text } = changes.find((one: any) => one.text?.includes(before));
+  const wordings = [{ changeId, text: text.replace(before, after) }];
+  const input = { amendmentId, expectedVersion: baseVersion, wordings, ...more };
+  return client.mutate("correctAmendment", input, "amendment { id }");
+}
+
+/** Makes an editorial correction in the paragraph that has some words. Returns the result. */
+export async function correctWords(
+  client: Client,
+  recommendationId: string,
+  before: string,
+  after: string,
+): Promise<any> {
+  const fields = "currentVersion { number paragraphs { paragraphId text } }";
+  const { number, paragraphs } = (await recommendationOf(client, recommendationId, fields)).currentVersion;
+  const { paragraphId, text } = paragraphs.find((one: any) => one.text.includes(before));
+  const input = { recommendationId, expectedVersion: number, paragraphId, text: text.replace(before, after) };
+  return client.mutate("correctText", input);
+}
+
 export async function amendmentOf(client: Client, id: string, fields: string): Promise<any> {
   const { data, errors } = await client.send(`query A($id: ID!) { amendment(id: $id) { ${fields} } }`, { id });
   if (errors) throw new Error(JSON.stringify(errors));

@@ -43,3 +43,16 @@ export async function withLock(
     await connection.end(); // releases the lock
   }
 }
+
+/** Sends requests so that they wait for the round table together, and get it in this order. Returns their results. */
+export async function inTurnAtRoundTable(
+  server: TestServer,
+  roundTableId: string,
+  requests: readonly (() => Promise<any>)[],
+): Promise<any[]> {
+  const sent: Promise<any>[] = [];
+  await withRoundTableLocked(server, roundTableId, async (waits) => {
+    for (const send of requests) await waits(sent.push(send()));
+  });
+  return Promise.all(sent);
+}

@@ -18,6 +18,7 @@ const SHARES: Readonly<Record<string, string>> = {
 const OF_ONE_OWNER = ["versions of a text, when its proposer revises it", "progress reports of an action"];
 
 const FILLED_BY_STAFF = [
+  "editorial corrections of a text, with undone ones",
   "topics of an agenda item",
   "agenda items on which a round table reports to the plenary",
   "rows that the secretariat arranges in the table of all regions",

@@ -6,6 +6,7 @@ import type { Json } from "../../platform/kernel/json.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { requireSeenVersion } from "../recommendation/require-seen-version.js";
 import { refuseInput } from "../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { Ballot } from "./ballot.entity.js";
@@ -53,6 +54,7 @@ export class BallotOpeningService {
       }
       requireChair(access.admission, "Opening a ballot");
       requireOpen(access.roundTable);
+      requireSeenVersion(recommendation, input.expectedVersion);
       const moved = motion && { kind: motion.kind, asSubject: () => motionAsSubject(tx, recommendation, motion) };
       const request = { ...input, amendmentId, firstCalledId, question, motion: moved, id };
       return createBallot(tx, access, recommendation, request, this.secrecy);
@@ -78,7 +80,7 @@ function idempotentInput(
   asked: Question | null,
 ): Record<string, Json> {
   const { mode = null, majority = null, tallyVisibility = null, closesAt } = input;
-  const { firstCalledId, amendmentId, majorityName } = input;
+  const { firstCalledId, amendmentId, majorityName, expectedVersion } = input;
   const common = {
     recommendationId,
     mode,
@@ -93,6 +95,7 @@ function idempotentInput(
     ...(firstCalledId == null ? {} : { firstCalledId }),
     ...(amendmentId == null ? {} : { amendmentId }),
     ...(majorityName == null ? {} : { majorityName }),
+    ...(expectedVersion == null ? {} : { expectedVersion }),
     ...(input.questionTranslations == null ? {} : { questionTranslations: { ...asked?.questionTranslations } }),
   };
 }

@@ -1,4 +1,4 @@
-import { Field, ID, InputType } from "type-graphql";
+import { Field, ID, InputType, Int } from "type-graphql";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { BallotMode, Majority, TallyVisibility } from "./ballot.enums.js";
 
@@ -35,4 +35,11 @@ export abstract class BallotTermsInput extends RetryableInput {
     description: "The delegation that is called first in a roll-call vote. If omitted, it is drawn by lot.",
   })
   firstCalledId?: string | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The number of the version of the text that the chair saw. If the text has changed since, the reason of the refusal is NEW_VERSION.",
+  })
+  expectedVersion?: number | null;
 }

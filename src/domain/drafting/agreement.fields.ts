@@ -11,9 +11,9 @@ import { amendmentById, amendmentsOf } from "../recommendation/amendments/amendm
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";
 import { loadDelegationIds } from "../recommendation/amendments/positions/position.loaders.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { isVotable } from "../recommendation/recommendation.rules.js";
+import { isEditable, isVotable } from "../recommendation/recommendation.rules.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
-import { isAgreement } from "./agreement.loaders.js";
+import { isAgreement, isUntouched } from "./agreement.loaders.js";
 import { isLastChange, obstacleToAgreement } from "./agreement.rules.js";
 
 @Resolver(() => Amendment)
@@ -44,6 +44,15 @@ export class BallotAgreementResolver {
 
 @Resolver(() => Recommendation)
 export class RecommendationAgreementResolver {
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether its proposer may still use `reviseRecommendation`: it is undecided, was not forwarded or merged here, and had no ballot except agreements that were undone.",
+  })
+  async canBeRevised(@Root() { id, state }: Recommendation, @Ctx() context: Context): Promise<boolean> {
+    return (isEditable(state) || isVotable(state)) && context.load(isUntouched, id);
+  }
+
   @shareable
   @FieldResolver(() => Ballot, {
     nullable: true,

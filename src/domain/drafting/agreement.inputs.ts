@@ -1,4 +1,4 @@
-import { Field, ID, InputType } from "type-graphql";
+import { Field, ID, InputType, Int } from "type-graphql";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 
 @InputType({ description: "Input for agreeing an amendment." })
@@ -11,6 +11,13 @@ export class AgreeAmendmentInput extends RetryableInput {
     description: "The `wordingHash` that the chair saw. If the wording has changed since, nothing is agreed.",
   })
   wordingHash?: string | null;
+
+  @Field(() => Int, {
+    nullable: true,
+    description:
+      "The number of the version of the text that the chair saw. If the text has changed since, the reason of the refusal is NEW_VERSION.",
+  })
+  expectedVersion?: number | null;
 }
 
 @InputType({ description: "Input for undoing an agreement." })

@@ -16,6 +16,7 @@ import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { Stance } from "../recommendation/amendments/positions/position.enums.js";
 import * as stored from "../recommendation/amendments/positions/stored-positions.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { requireSeenVersion } from "../recommendation/require-seen-version.js";
 import { refuseState } from "../refusals.js";
 import { lockRow, requireChair, requireOpen } from "../round-table/access.js";
 import { AGREEMENT_ROWS } from "./agreement.audit.js";
@@ -40,6 +41,7 @@ export class AgreementService {
         requireChair(access.admission, "Agreeing an amendment");
         requireOpen(access.roundTable);
         const wordingHash = await requireAgreeable(tx, recommendationId, amendmentId, input.wordingHash);
+        requireSeenVersion(recommendation, input.expectedVersion);
         await adoptByConsensus(tx, access, recommendation, { ballotId, amendmentId });
         await tx.insert(Agreement, { ballotId, wordingHash });
         await tx.audit(AGREEMENT_ROWS, { ballot_id: ballotId });

@@ -7,6 +7,12 @@ import {
 } from "./agreement.fields.js";
 import { AgreementMutations } from "./agreement.mutations.js";
 import { AgreementService } from "./agreement.service.js";
+import { AmendmentCorrectionResolver } from "./corrections/amendment-correction.resolver.js";
+import { AmendmentCorrectionService } from "./corrections/amendment-correction.service.js";
+import { EditorialCorrection } from "./corrections/editorial-correction.entity.js";
+import * as correctionEvents from "./corrections/editorial-correction.events.js";
+import { EditorialCorrectionResolver } from "./corrections/editorial-correction.resolver.js";
+import { EditorialCorrectionService } from "./corrections/editorial-correction.service.js";
 import { DraftingGroup } from "./groups/drafting-group.entity.js";
 import * as groupEvents from "./groups/drafting-group.events.js";
 import { DraftingGroupResolver, RecommendationGroupsResolver } from "./groups/drafting-group.fields.js";
@@ -18,10 +24,10 @@ import { AgreedParagraphsResolver, ParagraphFocusResolver, RoundTableFocusResolv
 import { ParagraphsMutations } from "./paragraphs.mutations.js";
 import { ParagraphsService } from "./paragraphs.service.js";
 
-/** An opposed amendment is never agreed. An agreement is a ballot like any other. */
+/** An opposed amendment is never agreed. An agreement is a ballot like any other. A correction rewrites nothing. */
 export const draftingModule: DomainModule = {
-  entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup],
-  events: [paragraphsEvents, groupEvents],
+  entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup, EditorialCorrection],
+  events: [paragraphsEvents, groupEvents, correctionEvents],
   create: ({ transactions, hooks }) => ({
     resolvers: [
       new AgreementMutations(new AgreementService(transactions)),
@@ -32,6 +38,8 @@ export const draftingModule: DomainModule = {
       new RoundTableFocusResolver(),
       new ParagraphFocusResolver(),
       new AgreedParagraphsResolver(),
+      new AmendmentCorrectionResolver(new AmendmentCorrectionService(transactions)),
+      new EditorialCorrectionResolver(new EditorialCorrectionService(transactions)),
       new DraftingGroupMutations(new DraftingGroupService(transactions, hooks.onSittingEnd)),
       new DraftingGroupResolver(),
       new RecommendationGroupsResolver(),

@@ -5,6 +5,7 @@ import type { Participation } from "../conference/participation.entity.js";
 import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { requireNoAmendmentUnderVote } from "../recommendation/amendments/amendment-checks.js";
+import { AmendmentWithdrawal } from "../recommendation/amendments/amendment-withdrawal.entity.js";
 import { Amendment } from "../recommendation/amendments/amendment.entity.js";
 import { isInText } from "../recommendation/amendments/amendment.rules.js";
 import { AmendmentErasedEvent, idsOf } from "../recommendation/amendments/amendment.events.js";
@@ -18,8 +19,8 @@ import { recordStep } from "./record-step.js";
 import { ERASED } from "../erased.rules.js";
 
 /**
- * Erases an amendment that had no ballot and changed nothing. The amendments to it and its copies in drafting groups have
- * the same words, so they are erased with it.
+ * Erases an amendment that had no ballot and changed nothing. The amendments to it, its copies in drafting groups and
+ * those under a corrected name have the same words, so they are erased with it.
  */
 export async function eraseAmendment(
   tx: Transaction,
@@ -67,7 +68,13 @@ async function readRelated(tx: Transaction, id: string, texts: readonly Recommen
   const all = await tx.find(Amendment, { where: { recommendationId: textIds }, order: { number: "ASC" } });
   const groups = await tx.findBy(DraftingGroup, { copyId: textIds });
   const origins = new Map(groups.flatMap(({ amendmentOrigins }) => Object.entries(amendmentOrigins)));
-  const isCopy = (one: Amendment, of: Amendment): boolean => origins.get(one.id) === of.id || isCarriedBack(one, of);
+  const renamed = await tx.findBy(AmendmentWithdrawal, {
+    amendmentId: In(all.map((one) => one.id)),
+    isReworded: false,
+  });
+  const replacements = new Map(renamed.map(({ amendmentId, replacementId }) => [amendmentId, replacementId]));
+  const isCopy = (one: Amendment, of: Amendment): boolean =>
+    origins.get(one.id) === of.id || replacements.get(of.id) === one.id || isCarriedBack(one, of);
   const related = new Set(all.filter((one) => one.id === id));
   for (const known of related)
     for (const one of all) if (one.parentId === known.id || isCopy(one, known) || isCopy(known, one)) related.add(one);

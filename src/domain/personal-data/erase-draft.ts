@@ -55,6 +55,7 @@ const ERASE = [
      before_adoption = NULL WHERE recommendation_id = $1`,
   `UPDATE amendment_text SET text = $2, edits = NULL, changes = NULL
    WHERE amendment_id IN (SELECT id FROM amendment WHERE recommendation_id = $1)`,
+  `UPDATE editorial_correction SET former_words = $2, words = $2 WHERE recommendation_id = $1 AND words IS NOT NULL`,
   // The agenda item of a drafting group has the title of its text.
   `UPDATE agenda_item SET title = $2, title_translations = '{}'
    WHERE id = (SELECT r.agenda_item_id FROM recommendation r JOIN drafting_group g ON g.copy_id = r.id WHERE r.id = $1)`,

@@ -102,6 +102,7 @@ export const SECTIONS: readonly Section[] = [
     ["translationsFiled", "recommendation_text.filed_by_id", "version_id, locale"],
     ["amendmentsSubmitted", "amendment.submitted_by_id", "id, recommendation_id, number, proposed_at"],
     ["amendmentsTranslated", "amendment_text.filed_by_id", "amendment_id, locale"],
+    ["amendmentsWithdrawn", "amendment_withdrawal.withdrawn_by_id", "amendment_id, replacement_id"],
     ["amendmentsAccepted", "amendment_acceptance.accepted_by_id", "amendment_id, accepted_at"],
     ["textsSponsored", "sponsorship.sponsored_by_id", "recommendation_id, sponsored_at"],
     ["textsForwarded", "recommendation_origin.by_id", "recommendation_id, relation, at"],

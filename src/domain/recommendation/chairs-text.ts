@@ -7,11 +7,12 @@ import type { Recommendation } from "./recommendation.entity.js";
 import { DELEGATION_CONTENT, MEMBERSHIP_CONTENT } from "../conference/delegations/delegation.audit.js";
 import type { Transaction } from "../../event-log/transactions.js";
 
+/** Whether a text or an amendment is in the name of the chair. */
 export function isChairsText(tx: EntityManager, text: Pick<Recommendation, "proposedById">): Promise<boolean> {
   return tx.existsBy(Delegation, { id: text.proposedById, position: CHAIR_POSITION });
 }
 
-/** Returns the delegation that stands for the chair in `proposedBy`. The first chair's text of a conference creates it. */
+/** Returns the delegation that stands for the chair in `proposedBy`. The first text or amendment of a chair creates it. */
 export async function chairDelegationId(tx: Transaction, conferenceId: string): Promise<string> {
   const [created]: { id: string }[] = await tx.query(
     `INSERT INTO delegation (id, conference_id, organisation, kind, position, credentials)

@@ -1,5 +1,6 @@
 import type { DomainModule } from "../domain-module.js";
 import { AmendmentProposalService } from "./amendments/amendment-proposal.service.js";
+import { AmendmentWithdrawal } from "./amendments/amendment-withdrawal.entity.js";
 import { AmendmentText } from "./amendments/amendment-text.entity.js";
 import { AmendmentTranslationService } from "./amendments/amendment-translation.service.js";
 import { Amendment, AmendmentAcceptance, DisownedAmendment } from "./amendments/amendment.entity.js";
@@ -74,6 +75,7 @@ export const recommendationModule: DomainModule = {
     AmendmentText,
     AmendmentPosition,
     DisownedAmendment,
+    AmendmentWithdrawal,
   ],
   events: [amendmentEvents, positionEvents, recommendationEvents],
   create: ({ transactions, textQuota }) => ({

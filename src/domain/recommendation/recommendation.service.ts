@@ -33,6 +33,7 @@ import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import { requireNotWithGroup } from "./require-not-with-group.js";
 import { requireProposer } from "./chairs-text.js";
 import type { Sponsorship } from "./sponsorship.entity.js";
+import { hadOnlyUndoneAgreements } from "./undone-agreements.js";
 import { isSameWording } from "./writing/merge-edits.rules.js";
 import { requireChoices, requireMerged } from "./writing/require-merged.js";
 
@@ -43,7 +44,7 @@ const MAX_VERSIONS = 100;
 export class RecommendationService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Replaces the text by a new version. Possible only until a ballot on the recommendation is opened. */
+  /** Replaces the text by a new version. Possible only until a ballot on the recommendation is opened. An undone agreement does not count. */
   async revise(viewer: Viewer, input: ReviseRecommendationInput): Promise<SubmittedText> {
     const choices = requireChoices(input.resolutions);
     const newTitle = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
@@ -199,8 +200,9 @@ async function standingBallots(tx: EntityManager, recommendationId: string): Pro
 const isOnText = ({ amendmentId, motionId }: Ballot): boolean => amendmentId === null && motionId === null;
 
 async function requireRevisable(tx: EntityManager, recommendation: Recommendation): Promise<void> {
-  const { state } = recommendation;
-  if (!isEditable(state))
+  const { id, state } = recommendation;
+  const isAsBefore = state === RecommendationState.UNDER_CONSIDERATION && (await hadOnlyUndoneAgreements(tx, id));
+  if (!isEditable(state) && !isAsBefore)
     refuseState(
       state === RecommendationState.UNDER_CONSIDERATION ? "TEXT_PUT_TO_VOTE" : "RECOMMENDATION_STATE",
       recommendation,

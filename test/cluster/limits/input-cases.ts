@@ -65,6 +65,13 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     const { data } = await secretariat.send("query ($id: ID!) { conference(id: $id) { programmeVersion } }", { id });
     return { expectedVersion: data.conference.programmeVersion, dryRun: true, title: "Lunch" };
   },
+  correctAmendment: async (scene) => {
+    const { recommendationId } = await ownText(scene);
+    const input = { recommendationId, expectedVersion: 1, kind: "ADD", text: "More." };
+    const { amendment } = await expectSuccess(scene.head.mutate("proposeAmendment", input, "amendment { id }"));
+    return { amendmentId: amendment.id };
+  },
+  correctText: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
   correctReferences: async (scene) => ({ recommendationId: (await ownText(scene))["recommendationId"] }),
   createApiToken: async () => ({ scopes: ["COMMENTS"] }),
   createIdeaTopic: inBreakout,
@@ -138,6 +145,7 @@ const QUESTION = { kind: "TEXT", text: "What do you expect?" };
 const FURTHER_VALUES: Readonly<Record<string, Values>> = {
   "proposeRecommendation.title": { paragraphs: PARAGRAPHS },
   "draftRecommendation.title": { paragraphs: PARAGRAPHS },
+  "correctText.text": { paragraphId: randomUUID() },
   "fileTranslation.title": { text: "A" },
   "proposeAmendment.changes": { kind: null },
   "proposeAmendment.title": { text: "More." },

@@ -204,6 +204,15 @@ export const FILLS: Readonly<Record<string, Fill>> = {
       return () => addAndWithdraw(1);
     },
   },
+  "editorial corrections of a text, with undone ones": {
+    pages: ["delegate", "chair", "hall"],
+    fill: ({ secretariat, plenary: { recommendationId } }, limit) =>
+      repeat(limit, async () => {
+        const { currentVersion } = await recommendationOf(secretariat, recommendationId, "currentVersion { number }");
+        const input = { recommendationId, expectedVersion: currentVersion.number };
+        return secretariat.mutate("correctText", { ...input, title: `Title ${currentVersion.number}` });
+      }),
+  },
   "open requests for the floor of a delegation at a round table": {
     pages: [],
     async fill(scene, limit) {

@@ -9,7 +9,7 @@ import { Participation } from "../participation.entity.js";
 import { Region } from "../region.entity.js";
 import { CredentialDecision } from "./credential-decision.entity.js";
 import { Delegate } from "./delegate.entity.js";
-import { Delegation } from "./delegation.entity.js";
+import { CHAIR_POSITION, Delegation } from "./delegation.entity.js";
 import * as load from "./delegation.loaders.js";
 import { mayReadReasons, mayVote } from "./delegation.policy.js";
 import { VotingRightRecord } from "./voting-right-record.entity.js";
@@ -23,6 +23,15 @@ export class DelegationResolver {
   })
   country(@Root() delegation: Delegation): Country | null {
     return countryOf(delegation);
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      'Whether it only stands for the chair, as the proposer of a text or an amendment. It is then an observer with the organisation "Chair", without seats and people.',
+  })
+  isChair(@Root() { position }: Delegation): boolean {
+    return position === CHAIR_POSITION;
   }
 
   @shareable

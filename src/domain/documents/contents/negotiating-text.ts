@@ -14,7 +14,7 @@ export async function readNegotiatingText(query: Query, locale: Locale): Promise
   const recommendation = await query<Recommendation>(NEGOTIATING_TEXT);
   const { symbol, currentVersion, agendaItem, agreedParagraphIds } = recommendation;
   const wording = new Wording(locale, agendaItem.roundTable.conference.timeZone);
-  const rows = rowsOf(recommendation);
+  const rows = rowsOf(recommendation, wording);
   const count = rows.filter(({ kind }) => kind === "CURRENT").length;
   const state = { symbol, version: currentVersion.number, agreed: agreedParagraphIds.length, count };
   const pages = (textsOf: typeof trackedTexts, legend: string): Pages =>
@@ -49,9 +49,12 @@ function styleOf({ kind, level }: Row): Pick<TextBlock, "kind" | "indent"> {
   return { kind: "paragraph", indent: INDENTS[level] ?? 0 };
 }
 
-function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendation): Row[] {
+function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendation, wording: Wording): Row[] {
   const byId = new Map(
-    amendments.map((one) => [one.id, { symbol: one.symbol, name: nameOf(one), at: one.proposedAt }]),
+    amendments.map((one) => {
+      const name = one.delegation.isChair ? wording.text("chair") : nameOf(one);
+      return [one.id, { symbol: one.symbol, name, at: one.proposedAt }];
+    }),
   );
   const named = (list: Ids): Proposal[] => list.map(({ id }) => byId.get(id)!);
   const optionOf = ({ text, amendments: list }: OptionData) => ({ text, by: named(list) });
@@ -75,7 +78,7 @@ function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendat
 const NEGOTIATING_TEXT = parse(`query ($id: ID!, $locale: Locale!) {
   recommendation(id: $id) {
     symbol agreedParagraphIds currentVersion { number } agendaItem { roundTable { ${ROUND_TABLE} } }
-    amendments { id symbol proposedAt delegation: proposedBy { kind organisation country { code name(locale: $locale) } } }
+    amendments { id symbol proposedAt delegation: proposedBy { isChair kind organisation country { code name(locale: $locale) } } }
     negotiatingText(locale: $locale) { title { ...Row } paragraphs { ...Row } }
   }
 }
@@ -90,7 +93,7 @@ interface Recommendation {
   agreedParagraphIds: string[];
   currentVersion: { number: number };
   agendaItem: { roundTable: RoundTableData };
-  amendments: (WithDelegation & { id: string; symbol: string; proposedAt: string })[];
+  amendments: (WithDelegation & { id: string; symbol: string; proposedAt: string; delegation: { isChair: boolean } })[];
   negotiatingText: { title: RowData; paragraphs: RowData[] };
 }
 

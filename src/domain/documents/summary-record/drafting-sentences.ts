@@ -1,5 +1,7 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { participationById } from "../../conference/conference.loaders.js";
+import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { groupsOfOrigin } from "../../drafting/groups/drafting-group.loaders.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
@@ -18,6 +20,8 @@ export async function proposalSentences(
   symbol: string,
 ): Promise<TimedSentence[]> {
   const [at, name] = [source.proposedAt, await delegationName(context, wording, source.proposedById)];
+  if ((await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION)
+    return [{ source, at, text: wording.text("record.chairsAmendment", { symbol }) }];
   if (!source.isEnteredByStaff) return [{ source, at, text: wording.text("record.amendment", { symbol, name }) }];
   const { displayName: person } = (await context.load(participationById, source.submittedById!))!;
   const entered = { source, at, text: wording.text("record.oralAmendment", { symbol, name, person }) };

@@ -16,7 +16,7 @@ import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
 import { type Recommendation, RecommendationState } from "../../recommendation/recommendation.entity.js";
-import { recommendationsOfItem, versionsOf } from "../../recommendation/recommendation.loaders.js";
+import { recommendationsOfItem } from "../../recommendation/recommendation.loaders.js";
 import type { AgendaItem } from "../../round-table/agenda-item.entity.js";
 import { type RoundTable, RoundTableState } from "../../round-table/round-table.entity.js";
 import type { Intervention } from "../../speakers-list/intervention.entity.js";
@@ -26,6 +26,7 @@ import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-p
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
 import { breakoutSentences } from "./breakout-sentences.js";
+import { editorialSentences, withdrawalSentences } from "./correction-sentences.js";
 import { groupSentences, isAdoptedByGroup, proposalSentences } from "./drafting-sentences.js";
 import { itemStateSentence } from "./item-state-sentence.js";
 import { pollSentences } from "./poll-sentences.js";
@@ -138,7 +139,7 @@ class SentenceWriter {
     const others = await Promise.all([
       this.entryByStaff(source),
       ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
-      this.editorialChanges(source),
+      editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
       ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
     ]);
@@ -173,16 +174,9 @@ class SentenceWriter {
     return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol }) }] : [];
   }
 
-  private async editorialChanges({ id, symbol }: Recommendation): Promise<TimedSentence[]> {
-    return (await this.context.load(versionsOf, id)).flatMap((source) =>
-      (source.corrections ?? []).flatMap(({ cited, corrected }) => {
-        const text = this.wording.text("record.reference", { symbol, cited, corrected });
-        return cited === corrected ? [] : { source, text, at: source.createdAt };
-      }),
-    );
-  }
-
   private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {
+    const withdrawn = await withdrawalSentences(this.context, this.wording, source, symbol);
+    if (withdrawn) return withdrawn;
     const { proposedAt, settledAt } = source;
     const end = (await isAdoptedByGroup(this.context, source))
       ? [{ source, text: this.wording.text("record.adoptedByGroup", { symbol }) }]

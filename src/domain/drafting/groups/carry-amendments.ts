@@ -1,21 +1,21 @@
 import type { Transaction } from "../../../event-log/transactions.js";
 import { uuidv7 } from "../../../platform/kernel/ids.js";
 import { Refusal } from "../../../platform/kernel/refusal.js";
-import type { RequestedAmendment, RequestedChange } from "../../recommendation/amendments/amendment-input.js";
+import type { RequestedAmendment } from "../../recommendation/amendments/amendment-input.js";
 import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/amendment-limits.js";
-import { AMENDMENT_CONTENT, AMENDMENT_ROWS } from "../../recommendation/amendments/amendment.audit.js";
-import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
-import { paragraphBefore } from "../../recommendation/amendments/apply-amendment.rules.js";
-import { type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
+import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { changesOf } from "../../recommendation/amendments/change.rules.js";
 import { checkAgainstText } from "../../recommendation/amendments/check-against-text.js";
-import { AmendmentPosition } from "../../recommendation/amendments/positions/position.entity.js";
-import { hashIn } from "../../recommendation/amendments/positions/positions.rules.js";
-import { readPositions, readSharedWordings } from "../../recommendation/amendments/positions/stored-positions.js";
+import { insertAmendment } from "../../recommendation/amendments/insert-amendment.js";
+import {
+  copyPositions,
+  readPositions,
+  readSharedWordings,
+} from "../../recommendation/amendments/positions/stored-positions.js";
 import { unsettledAmendments } from "../../recommendation/amendments/settle-amendments.js";
-import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { type CurrentText, readCurrentText } from "../../recommendation/text-versions.js";
-import { Seat } from "../../round-table/seat.entity.js";
+import { requestFor } from "../request-for.rules.js";
 
 interface Route {
   readonly from: Recommendation;
@@ -38,11 +38,13 @@ export async function carryAmendments(
   const to = await tx.findOneByOrFail(Recommendation, { id: toId });
   const [source, target] = [await readCurrentText(tx, from), await readCurrentText(tx, to)];
   const [parents, open] = [await unsettledAmendments(tx, from.id), await unsettledAmendments(tx, toId)];
-  const seated = new Set((await tx.findBy(Seat, { roundTableId: to.roundTableId })).map((seat) => seat.delegationId));
   const carried = new Map<string, Amendment>();
   for (const amendment of amendments) {
     const { id, parentId } = amendment;
-    const changes = changesOf(amendment).map((change) => requestFor(change, source.paragraphs, from.id, toId));
+    const changes = changesOf(amendment).map((change) => ({
+      ...requestFor(change, source.paragraphs),
+      ...(change.paragraphId === from.id && { paragraphId: toId }), // the title
+    }));
     const newParentId = parentId && (carried.get(parentId)?.id ?? counterparts.get(parentId));
     const parent = open.find((one) => one.id === newParentId);
     if (parentId !== null && !parent) continue;
@@ -50,28 +52,11 @@ export async function carryAmendments(
     const requested = { parentId: parent?.id ?? null, parentChangeId, changes };
     const added = await proposeAgain(tx, { to, target, open }, amendment, requested);
     if (!added) continue;
-    await copyPositions(tx, id, added.id, seated);
+    await copyPositions(tx, await readPositions(tx, await readSharedWordings(tx, id)), added.id);
     open.push(added);
     carried.set(id, added);
   }
   return carried;
-}
-
-function requestFor(
-  { kind, paragraphId, paragraphKind, place, text, levels }: AmendmentChange,
-  paragraphs: readonly Paragraph[],
-  fromId: string,
-  toId: string,
-): RequestedChange {
-  const part = paragraphKind ?? paragraphs.find(({ id }) => id === paragraphId)?.kind;
-  return {
-    kind,
-    paragraphId: paragraphId === fromId ? toId : paragraphId, // the title
-    afterParagraphId: place && paragraphBefore(paragraphs, part!, place, paragraphId),
-    paragraphKind,
-    text,
-    levels: levels ?? null,
-  };
 }
 
 /** Returns the id of the change of `newParent` that stands where the one that `sub` amends stands in its own parent. */
@@ -97,29 +82,5 @@ async function proposeAgain(
     if (error instanceof Refusal) return null;
     throw error;
   }
-  await tx.insert(Amendment, {
-    ...checked.columns,
-    roundTableId: to.roundTableId,
-    number,
-    baseVersion: to.currentVersion,
-    state,
-    proposedById,
-    submittedById,
-    isEnteredByStaff,
-  });
-  tx.auditNew(AMENDMENT_CONTENT, id);
-  await tx.audit(AMENDMENT_ROWS, { id });
-  return tx.findOneByOrFail(Amendment, { id });
-}
-
-async function copyPositions(
-  tx: Transaction,
-  fromId: string,
-  amendmentId: string,
-  seated: ReadonlySet<string>,
-): Promise<void> {
-  const positions = await readPositions(tx, await readSharedWordings(tx, fromId));
-  const wordingHash = hashIn(await readSharedWordings(tx, amendmentId), amendmentId);
-  const rows = positions.flatMap((one) => (seated.has(one.delegationId) ? { ...one, amendmentId, wordingHash } : []));
-  if (rows.length > 0) await tx.insert(AmendmentPosition, rows);
+  return insertAmendment(tx, to, { ...checked.columns, number, state, proposedById, submittedById, isEnteredByStaff });
 }

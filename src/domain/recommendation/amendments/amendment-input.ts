@@ -7,7 +7,7 @@ import { MAX_TITLE_LENGTH } from "../text-input.js";
 import { AmendmentKind } from "./amendment.enums.js";
 import type { AmendmentChangeInput, ProposeAmendmentInput } from "./propose-amendment.inputs.js";
 
-const MAX_CHANGES = 50;
+export const MAX_CHANGES = 50;
 
 /** A validated request. */
 export interface RequestedAmendment {

@@ -8,11 +8,9 @@ import { Conference } from "../../conference/conference.entity.js";
 import { RuleSet } from "../../conference/rule-set.entity.js";
 import { claimIdempotencyKey } from "../../identity/idempotency.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
-import { notifyAboutAmendment, notifyEnteredForDelegation } from "../../notices/notify.js";
 import { RATES } from "../../quotas.rules.js";
 import { refuseInput } from "../../refusals.js";
 import { lockRow, requireOpen } from "../../round-table/access.js";
-import { requireActingDelegation } from "../../round-table/acting-delegation.js";
 import { limitRate } from "../../round-table/limit-rate.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import { Recommendation } from "../recommendation.entity.js";
@@ -20,12 +18,12 @@ import { readCurrentText } from "../text-versions.js";
 import { requireAmendable } from "./amendment-checks.js";
 import { idempotentInput, requireAmendment } from "./amendment-input.js";
 import { nextNumber, requireRoomForAmendment } from "./amendment-limits.js";
-import { AMENDMENT_CONTENT, AMENDMENT_ROWS } from "./amendment.audit.js";
 import { Amendment } from "./amendment.entity.js";
 import { AmendmentState } from "./amendment.enums.js";
-import { AmendmentProposedEvent, idsOf } from "./amendment.events.js";
+import { announceAmendment, insertAmendment } from "./insert-amendment.js";
 import { startPositions } from "./positions/stored-positions.js";
 import type { ProposeAmendmentInput } from "./propose-amendment.inputs.js";
+import { requireAmendmentProposer } from "./proposer.js";
 import { unsettledAmendments } from "./settle-amendments.js";
 import { checkAgainstText } from "./check-against-text.js";
 
@@ -44,14 +42,16 @@ export class AmendmentProposalService {
       const requested = requireAmendment(input);
       const id = uuidv7();
       const onBehalfOfId = input.onBehalfOfId == null ? null : requireId(input.onBehalfOfId);
+      const isChairsProposal = input.isChairsProposal === true;
       const hashedInput = {
         ...idempotentInput(recommendationId, input.expectedVersion, requested),
         ...(onBehalfOfId && { onBehalfOfId }),
+        ...(isChairsProposal && { isChairsProposal }),
       };
       const earlierId = await claimIdempotencyKey(tx, viewer, "proposeAmendment", key, hashedInput, id);
       if (earlierId) return tx.findOneByOrFail(Amendment, { id: earlierId });
-      const acting = await requireActingDelegation(tx, admission, onBehalfOfId, "propose amendments");
-      const { delegationId, isByStaff } = acting;
+      const proposer = await requireAmendmentProposer(tx, access, { onBehalfOfId, isChairsProposal });
+      const { proposedById, isEnteredByStaff } = proposer;
       requireOpen(roundTable);
       await requireAmendable(tx, recommendation);
       if (recommendation.currentVersion !== input.expectedVersion)
@@ -60,26 +60,18 @@ export class AmendmentProposalService {
       await limitRate(tx, admission, "drafting", RATES.drafting);
       if (requested.parentId !== null) await requireSubAmendments(tx, roundTable);
       const [text, open] = [await readCurrentText(tx, recommendation), await unsettledAmendments(tx, recommendationId)];
-      const checked = checkAgainstText(text, open, { id, number, proposedById: delegationId }, requested);
-      await requireRoomForAmendment(tx, recommendation, delegationId, checked);
-      await tx.insert(Amendment, {
+      const checked = checkAgainstText(text, open, { id, number, proposedById }, requested);
+      await requireRoomForAmendment(tx, recommendation, proposedById, checked);
+      const amendment = await insertAmendment(tx, recommendation, {
         ...checked.columns,
-        roundTableId: roundTable.id,
         number,
-        baseVersion: recommendation.currentVersion,
         state: AmendmentState.PROPOSED,
-        proposedById: delegationId,
+        proposedById,
         submittedById: admission.participationId,
-        isEnteredByStaff: isByStaff,
+        isEnteredByStaff,
       });
-      tx.auditNew(AMENDMENT_CONTENT, id);
-      await tx.audit(AMENDMENT_ROWS, { id });
-      const amendment = await tx.findOneByOrFail(Amendment, { id });
-      await startPositions(tx, amendment);
-      await notifyAboutAmendment(tx, amendment);
-      if (isByStaff) await notifyEnteredForDelegation(tx, roundTable.id, delegationId, { amendmentId: id });
-      const payload = { ...idsOf(amendment), ...(isByStaff && { onBehalfOfId: delegationId }) };
-      tx.publish(AmendmentProposedEvent, roundTable.id, payload);
+      await startPositions(tx, amendment, proposer);
+      await announceAmendment(tx, amendment);
       return amendment;
     });
   }

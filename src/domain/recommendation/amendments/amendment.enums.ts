@@ -39,7 +39,7 @@ registerEnumType(AmendmentState, {
     PUT_TO_VOTE: { description: "A ballot on it has been opened, but there is no final decision yet." },
     ADOPTED: { description: "Adopted by vote. It is part of the text." },
     REJECTED: { description: "Rejected by vote." },
-    WITHDRAWN: { description: "Withdrawn by the delegation that proposed it." },
+    WITHDRAWN: { description: "Withdrawn by its proposer, or corrected: see `Amendment.replacement`." },
     LAPSED: {
       description:
         "Ended without a decision, because another decision made it obsolete. `Amendment.reason` gives the reason.",

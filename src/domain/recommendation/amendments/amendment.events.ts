@@ -79,6 +79,18 @@ export class AmendmentLapsedEvent extends AmendmentEvent<{ reason: string }> {
 @roundTableEvent("AMENDMENT_WITHDRAWN", actorForEveryone, "An amendment was withdrawn.")
 export class AmendmentWithdrawnEvent extends AmendmentEvent {}
 
+@roundTableEvent(
+  "AMENDMENT_CORRECTED",
+  actorForEveryone,
+  "An amendment was replaced by its correction. The events of the withdrawal and of the proposal come before this one.",
+)
+export class AmendmentCorrectedEvent extends AmendmentEvent<{ replacementId: string; isReworded: boolean }> {
+  @Field(() => Amendment, { description: "The new amendment in its current state." })
+  replacement(@Ctx() context: Context): Promise<Amendment> {
+    return this.load(context, amendmentById, this.payload.replacementId);
+  }
+}
+
 @roundTableEvent("AMENDMENT_ERASED", actorForStaff, "The secretariat erased the words of an amendment.")
 export class AmendmentErasedEvent extends AmendmentEvent {}
 

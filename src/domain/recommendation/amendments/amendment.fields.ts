@@ -129,7 +129,9 @@ export class AmendmentResolver {
   }
 
   @shareable
-  @FieldResolver(() => Delegation, { description: "The delegation that proposed the amendment." })
+  @FieldResolver(() => Delegation, {
+    description: "The delegation that proposed the amendment. For a proposal of the chair, see `Delegation.isChair`.",
+  })
   async proposedBy(@Root() amendment: Amendment, @Ctx() context: Context): Promise<Delegation> {
     return (await context.load(delegationById, amendment.proposedById))!;
   }

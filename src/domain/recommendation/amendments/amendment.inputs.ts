@@ -15,6 +15,12 @@ export class RuleOnAmendmentInput {
     description: "The reason, up to 500 characters. Required if the amendment is not in order.",
   })
   reason?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "True to rule again on an amendment that is IN_ORDER. Without it, the chair can rule only once.",
+  })
+  replacesRuling?: boolean | null;
 }
 
 @InputType({ description: "Input for ruling on an amendment that adopted amendments contradict." })
@@ -77,4 +83,11 @@ export class FileAmendmentTranslationInput {
 export class WithdrawAmendmentInput {
   @Field(() => ID, { description: "The amendment." })
   amendmentId!: string;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "For staff: the delegation that proposed the amendment, and has withdrawn it aloud. It gets a notice, and the record names who entered this.",
+  })
+  onBehalfOfId?: string | null;
 }

@@ -119,12 +119,9 @@ export class AmendmentMutations {
 
   @mutation(
     WithdrawAmendment,
-    "Withdraws an amendment that has not been put to the vote. The delegation that proposed it may do this, and staff if they entered it. Safe to repeat.",
+    "Withdraws an amendment that has not been put to the vote. The delegation that proposed it may do this, and staff if they entered it, if it is the chair's, or with `onBehalfOfId`. Safe to repeat.",
   )
-  async withdrawAmendment(
-    @input(WithdrawAmendmentInput) { amendmentId }: WithdrawAmendmentInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return WithdrawAmendment.success({ amendment: await this.amendments.withdraw(viewer, amendmentId) });
+  async withdrawAmendment(@input(WithdrawAmendmentInput) input: WithdrawAmendmentInput, @currentViewer viewer: Viewer) {
+    return WithdrawAmendment.success({ amendment: await this.amendments.withdraw(viewer, input) });
   }
 }

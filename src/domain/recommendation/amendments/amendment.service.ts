@@ -4,10 +4,13 @@ import { requireId, requireText } from "../../../platform/graphql/input.js";
 import { NotFound } from "../../../platform/graphql/domain-errors.js";
 import { refuse } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
+import { NoticeKind } from "../../notices/notice.entity.js";
+import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { Seat } from "../../round-table/seat.entity.js";
 import { isChairsText } from "../chairs-text.js";
 import { sponsorsOf } from "../sponsorship.service.js";
+import { hadOnlyUndoneAgreements } from "../undone-agreements.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { requireChair, requireNotOver, requireOpen } from "../../round-table/access.js";
 import {
@@ -17,7 +20,8 @@ import {
   AmendmentWithdrawnEvent,
   idsOf,
 } from "./amendment.events.js";
-import type { RuleOnAlternativesInput, RuleOnAmendmentInput } from "./amendment.inputs.js";
+import type { RuleOnAlternativesInput, RuleOnAmendmentInput, WithdrawAmendmentInput } from "./amendment.inputs.js";
+import { AmendmentWithdrawal } from "./amendment-withdrawal.entity.js";
 import { handOverOpposition } from "./positions/stored-positions.js";
 import { requireApplicable } from "./require-applicable.js";
 import { incorporate, lapseSubAmendments, readContradictions, settle } from "./settle-amendments.js";
@@ -34,8 +38,9 @@ export const MAX_REASON_LENGTH = 500;
 export class AmendmentService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Records whether an amendment is in order. The chair can rule only once. */
-  async rule(viewer: Viewer, { amendmentId, isInOrder, reason }: RuleOnAmendmentInput): Promise<Amendment> {
+  /** Records whether an amendment is in order. */
+  async rule(viewer: Viewer, input: RuleOnAmendmentInput): Promise<Amendment> {
+    const { amendmentId, isInOrder, reason } = input;
     const rulingReason = reason == null ? null : requireText("reason", reason, MAX_REASON_LENGTH);
     return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
       requireChair(access.admission, "Ruling on an amendment");
@@ -44,7 +49,11 @@ export class AmendmentService {
       await requireNoAmendmentUnderVote(tx, recommendation);
       if (!isInOrder && rulingReason === null)
         refuseInput("VALUE_MISSING", "reason", "Give the reason why the amendment is not in order.");
-      requireState(amendment, AmendmentState.PROPOSED, "The chair can rule on it only once.");
+      // An agreement rules that the amendment is in order, and its undoing gives this choice back.
+      const mayRuleAgain =
+        amendment.state === AmendmentState.IN_ORDER &&
+        (input.replacesRuling || (await hadOnlyUndoneAgreements(tx, recommendation.id, amendment.id)));
+      if (!mayRuleAgain) requireState(amendment, AmendmentState.PROPOSED, "The chair can rule on it only once.");
       tx.publish(AmendmentRuledEvent, amendment.roundTableId, {
         ...idsOf(amendment),
         inOrder: isInOrder,
@@ -125,12 +134,14 @@ export class AmendmentService {
   }
 
   /** Withdraws an amendment that has not been put to the vote, and ends the amendments to it. Safe to repeat. */
-  async withdraw(viewer: Viewer, amendmentId: string): Promise<Amendment> {
+  async withdraw(viewer: Viewer, { amendmentId, onBehalfOfId }: WithdrawAmendmentInput): Promise<Amendment> {
     return this.withLockedAmendment(viewer, amendmentId, async (tx, { access, recommendation, amendment }) => {
       const { admission } = access;
       const isOwn = maySpeakForDelegation(admission) && admission.seat!.delegationId === amendment.proposedById;
-      // Staff take back what they have mistyped, or what the delegation withdraws aloud.
-      if (!isOwn && !(amendment.isEnteredByStaff && viewerRoleOf(admission) === "STAFF"))
+      const isChairs = await isChairsText(tx, amendment);
+      const isSaidAloud = !isOwn && !isChairs && onBehalfOfId?.toLowerCase() === amendment.proposedById;
+      const mayStaff = isChairs || isSaidAloud || (amendment.isEnteredByStaff && onBehalfOfId == null);
+      if (!isOwn && !(mayStaff && viewerRoleOf(admission) === "STAFF"))
         refuseViewer("PROPOSER_ONLY", "Only the delegation that proposed the amendment may withdraw it.");
       if (amendment.state === AmendmentState.WITHDRAWN) return;
       requireNotOver(access.roundTable);
@@ -142,6 +153,7 @@ export class AmendmentService {
           `The amendment is ${amendment.state} and can no longer be withdrawn.`,
         );
       await endByWithdrawal(tx, amendment);
+      if (isSaidAloud) await recordWithdrawalByStaff(tx, amendment, admission.participationId);
     });
   }
 
@@ -195,6 +207,13 @@ export async function endByWithdrawal(tx: Transaction, amendment: Amendment): Pr
   await settle(tx, amendment.id, AmendmentState.WITHDRAWN);
   tx.publish(AmendmentWithdrawnEvent, amendment.roundTableId, idsOf(amendment));
   await lapseSubAmendments(tx, amendment, "The amendment that it amends was withdrawn.");
+}
+
+async function recordWithdrawalByStaff(tx: Transaction, amendment: Amendment, withdrawnById: string): Promise<void> {
+  const { id: amendmentId, roundTableId, proposedById } = amendment;
+  await tx.insert(AmendmentWithdrawal, { amendmentId, withdrawnById });
+  const notice = { kind: NoticeKind.CHANGED_BY_STAFF, roundTableId, amendmentId } as const;
+  await notifyDelegations(tx, [proposedById], withdrawnById, notice);
 }
 
 function acceptancesOf(tx: EntityManager, amendmentId: string): Promise<AmendmentAcceptance[]> {

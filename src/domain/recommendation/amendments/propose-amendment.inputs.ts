@@ -98,4 +98,10 @@ export class ProposeAmendmentInput extends RetryableInput {
     description: "For staff: the delegation that proposed this aloud. It gets a notice, and can disown the amendment.",
   })
   onBehalfOfId?: string | null;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "For staff: true for a proposal of the chair, such as a compromise. It is decided like any other.",
+  })
+  isChairsProposal?: boolean | null;
 }

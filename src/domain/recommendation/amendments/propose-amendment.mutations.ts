@@ -25,7 +25,7 @@ export class ProposeAmendmentMutations {
 
   @mutation(
     ProposeAmendment,
-    "Proposes to add, delete, replace, split or move paragraphs, to change the title, or to change the text of another amendment. Delegations seated at the round table may do this, and staff for them.",
+    "Proposes to add, delete, replace, split or move paragraphs, to change the title, or to change the text of another amendment. Delegations seated at the round table may do this, and staff for them or for the chair.",
   )
   async proposeAmendment(@input(ProposeAmendmentInput) input: ProposeAmendmentInput, @currentViewer viewer: Viewer) {
     return ProposeAmendment.success({ amendment: await this.proposals.propose(viewer, input) });

@@ -70,9 +70,13 @@ const DELETE = `
 
 /**
  * Lets the proposer support a new amendment, which inherits the opposition to the same change, also from withdrawn and rejected ones.
- * What staff enter replaces no position, because they may have picked the wrong delegation.
+ * What staff enter replaces no position, because they may have picked the wrong delegation. The chair takes none.
  */
-export async function startPositions(tx: EntityManager, amendment: Amendment): Promise<void> {
+export async function startPositions(
+  tx: EntityManager,
+  amendment: Amendment,
+  { isChair }: { readonly isChair: boolean },
+): Promise<void> {
   const { id, proposedById: delegationId, isEnteredByStaff: isByStaff } = amendment;
   const alike = await readAlike(tx, id);
   const shared = sharedWordings(alike);
@@ -83,7 +87,7 @@ export async function startPositions(tx: EntityManager, amendment: Amendment): P
   // The latest one has inherited from those before it, and delegations may have changed their minds since.
   const source = (open.length > 0 ? open : earlier).at(-1);
   const opponentIds = source ? await copyOpposition(tx, shared.get(source.id)!, own) : [];
-  if (isByStaff && opponentIds.includes(delegationId)) return;
+  if (isChair || (isByStaff && opponentIds.includes(delegationId))) return;
   await writePosition(tx, isByStaff ? own : shared.get(id)!, { delegationId, isByStaff }, Stance.SUPPORT);
 }
 
@@ -92,6 +96,17 @@ export async function handOverOpposition(tx: EntityManager, id: string): Promise
   const wordings = await readSharedWordings(tx, id);
   const others = wordings.filter(({ amendmentId }) => amendmentId !== id);
   if (others.length > 0) await copyOpposition(tx, wordings, others);
+}
+
+/** Gives a new amendment the positions on another one with the same words, of the delegations that are seated at its round table. */
+export async function copyPositions(
+  tx: EntityManager,
+  positions: readonly AmendmentPosition[],
+  amendmentId: string,
+): Promise<void> {
+  const wordingHash = hashIn(await readSharedWordings(tx, amendmentId), amendmentId);
+  const rows = positions.map((position) => ({ ...position, amendmentId, wordingHash }));
+  if (rows.length > 0) await tx.query(COPY, [JSON.stringify(rows)]);
 }
 
 /** Returns the delegations that oppose. */
