@@ -73,7 +73,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/conference-import/": "new-conference set-up released-files demo-meeting",
   "src/domain/consultation/": "consultation",
   "src/domain/documents/": "file fonts negotiating-text record/",
-  "src/domain/drafting/": "drafting simulated-drafting negotiating-text",
+  "src/domain/drafting/": "drafting simulated-drafting negotiating-text slips random-corrections",
   "src/domain/feed/": "live-text admission event-streams private-round-table watching",
   "src/domain/follow-up/": "follow-up",
   "src/domain/forwarding/": "secretariat-texts random-conferences",
@@ -119,7 +119,8 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/consultation/": "consultation",
   "clients/web/src/features/delegation/":
     "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start",
-  "clients/web/src/features/drafting/": "bad-network drafting",
+  "clients/web/src/features/corrections/": "slips amendments",
+  "clients/web/src/features/drafting/": "bad-network drafting slips",
   "clients/web/src/features/drafting-group/": "drafting-group structure-page",
   "clients/web/src/features/files/": "web/files",
   "clients/web/src/features/follow-up/": "follow-up",

@@ -6,6 +6,7 @@ import type comments from "../../messages/comments/en.json";
 import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
+import type corrections from "../../messages/corrections/en.json";
 import type delegate from "../../messages/delegate/en.json";
 import type demo from "../../messages/demo/en.json";
 import type drafting from "../../messages/drafting/en.json";
@@ -75,6 +76,7 @@ export type Part =
   | "conclusions"
   | "conference"
   | "consultation"
+  | "corrections"
   | "notices"
   | "planning"
   | "presentation"
@@ -114,6 +116,7 @@ export type Key = keyof (typeof shell &
   typeof conclusions &
   typeof conference &
   typeof consultation &
+  typeof corrections &
   typeof notices &
   typeof planning &
   typeof presentation &

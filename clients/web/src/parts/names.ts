@@ -1,13 +1,15 @@
-import { tag } from "../messages/messages.js";
+import { t, tag } from "../messages/messages.js";
 
 interface Named {
   readonly kind?: string;
+  readonly isChair?: boolean;
   readonly organisation: string | null;
   readonly country: { readonly code: string; readonly name: string } | null;
 }
 
-/** Returns the name of a delegation: its country in the current language, or its organisation. */
-export const nameOf = (delegation: Named): string => delegation.country?.name ?? delegation.organisation ?? "?";
+/** Returns the name of a delegation: its country in the current language, its organisation, or "Chair". */
+export const nameOf = (delegation: Named): string =>
+  delegation.isChair ? t("name.chair") : (delegation.country?.name ?? delegation.organisation ?? "?");
 
 /**
  * Returns a short code for a delegation: the two-letter country code, or the first three letters of the organisation.

@@ -11,7 +11,7 @@ interface NotAdmissibleProps {
 
 export function NotAdmissibleDialog({ amendment, onClose }: NotAdmissibleProps) {
   const rule = useAction(FacilitatorRuleOnAmendmentDocument);
-  const input = { amendmentId: amendment.id, isInOrder: false };
+  const input = { amendmentId: amendment.id, isInOrder: false, replacesRuling: true };
   return (
     <ReasonDialog
       draft={`not admissible ${amendment.id}`}

@@ -2,23 +2,28 @@ import { useState } from "react";
 import { DraftingEnterAmendmentDocument, DraftingWithdrawAmendmentDocument } from "../../api/generated/drafting.js";
 import { locale, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
-import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { useSend } from "../../parts/use-send.js";
+import { useDelegationField } from "../chair/delegation-field.js";
 import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";
-import { useDelegationField } from "./delegation-field.js";
 import { numberIn } from "./labels.js";
 import type { Passage } from "./outline.js";
 
 const KINDS = ["REPLACE", "DELETE", "ADD", "TITLE"] as const;
 type Kind = (typeof KINDS)[number];
 
-/** Enters an amendment that a delegation has proposed aloud. It stays with its paragraph if the chair goes on. */
-export function AloudDialog({ paragraphId, onClose }: Closable & { readonly paragraphId: string }) {
+interface AloudDialogProps extends Closable {
+  readonly paragraphId: string;
+  /** Whether it is the chair's own proposal, so that nobody is named. */
+  readonly isOfChair: boolean;
+}
+
+/** Enters an amendment that a delegation or the chair has proposed aloud. It stays with its paragraph if the chair goes on. */
+export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProps) {
   const { outline } = useDesk();
   const { id: recommendationId, currentVersion: version } = outline.text;
   const current = outline.passages.find(({ id }) => id === paragraphId);
@@ -27,7 +32,8 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
   const sendLater = useSend();
   const report = useReportChange();
   const [kind, setKind] = useState<Kind>("REPLACE");
-  const { field, delegation } = useDelegationField(enter.reset);
+  const first = isOfChair ? t("name.chair") : undefined;
+  const { field, proposer } = useDelegationField({ onChange: enter.reset, mayBeChair: true, first });
   const wording = version.original.find((one) => one.paragraphId === paragraphId)?.text ?? "";
   const present = { REPLACE: wording, DELETE: wording, ADD: "", TITLE: version.title }[kind];
   const draft = useDraft(`aloud ${kind} ${paragraphId}`, present);
@@ -36,15 +42,18 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
   const send = async () => {
     const isSame = kind !== "DELETE" && draft.text.trim() === present.trim();
     setUnchanged(isSame);
-    if (!delegation || isRevised || isSame) return null;
+    if (!proposer || isRevised || isSame) return null;
     const change = changeOf(kind, passage, draft.text.trim());
-    const input = { recommendationId, expectedVersion: version.number, onBehalfOfId: delegation.id, ...change };
+    const input = { recommendationId, expectedVersion: version.number, ...proposer.input, ...change };
     const outcome = await enter.run({ input: { ...input, idempotencyKey: enter.key() } });
     if (outcome?.kind !== "done") return outcome;
     draft.remove();
     const entered = { input: { amendmentId: outcome.success.amendment.id } };
-    report(t("drafting.aloud.entered", { name: nameOf(delegation) }), () =>
-      sendLater(DraftingWithdrawAmendmentDocument, entered),
+    report(
+      t("isChairsProposal" in proposer.input ? "drafting.chair.entered" : "drafting.aloud.entered", {
+        name: proposer.name,
+      }),
+      () => sendLater(DraftingWithdrawAmendmentDocument, entered),
     );
     return outcome;
   };
@@ -54,7 +63,7 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
   };
   return (
     <FormDialog
-      title={t("drafting.aloud.title")}
+      title={t(isOfChair ? "drafting.chair.title" : "drafting.aloud.title")}
       label={t("drafting.aloud.send")}
       action={enter}
       onSend={send}
@@ -79,7 +88,7 @@ export function AloudDialog({ paragraphId, onClose }: Closable & { readonly para
           {t("drafting.aloud.language", { language: enumLabel("language", version.originalLocale) })}
         </p>
       )}
-      {field}
+      {!isOfChair && field}
       <Problem message={isUnchanged ? t("drafting.aloud.unchanged") : null} />
     </FormDialog>
   );

@@ -52,7 +52,9 @@ function Track({ desk, text, page }: TrackProps) {
   const place = PLACES[step.kind];
   const amendmentId = "change" in step ? step.change.amendment.id : null;
   const amendment = text?.amendments.find(({ id }) => id === amendmentId);
-  const isLoading = step.kind === "vote" ? !amendment : step.kind === "voteOnText" && !text;
+  // The dialog of a ballot must begin with the version that is on the screen.
+  const isLoaded = text?.currentVersion.number === desk.outline.text.currentVersion.number;
+  const isLoading = step.kind === "vote" ? !amendment || !isLoaded : step.kind === "voteOnText" && !isLoaded;
   // A drafting group need not adopt its copy.
   const givesBack = step.kind === "voteOnText" && !!text?.copyFor;
   const run = async (): Promise<void> => {
@@ -126,7 +128,7 @@ function useOtherSteps(id: string, desk: Desk | null): readonly OtherStep[] {
     const ruleOut = (): void => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />);
     return [
       [quorum.isMet && mayAgree(change) && !isNext, t("drafting.step.agree", name), () => agree(desk, change)],
-      [amendment.state === "PROPOSED", t("drafting.ruleOut", name), ruleOut],
+      [amendment.state !== "PUT_TO_VOTE", t("drafting.ruleOut", name), ruleOut],
     ];
   });
   return [

@@ -1,23 +1,24 @@
 import { Fragment, useEffect } from "react";
-import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { Commented, ParagraphComments } from "../comments/paragraph-comments.js";
 import { NewComments, TextComments } from "../comments/text-comments.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { nameOf } from "../../parts/names.js";
+import { Corrected } from "../../parts/text/corrected.js";
+import { CorrectButton } from "../corrections/lazy-corrections.js";
 import { DraftingGroups } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { useText } from "../chair/text-query.js";
 import { AskAboutParagraph } from "../straw-poll/ask-about-paragraph.js";
 import { AloudDialog } from "./aloud-dialog.js";
-import { Count, PassageState } from "./brackets.js";
+import { PassageState } from "./brackets.js";
 import { useDesk } from "./chair-context.js";
+import { Positions } from "./chair-positions.js";
 import { QuotedBrackets, TextDiscussion } from "./commented-text.js";
-import { draftingStep, mayAgree } from "./drafting-step.js";
-import { headingOf, numberIn, someOf } from "./labels.js";
-import { type Change, type Passage, wordingOf } from "./outline.js";
+import { draftingStep } from "./drafting-step.js";
+import { numberIn } from "./labels.js";
+import { type Passage, wordingOf } from "./outline.js";
 import { PositionDialog } from "./position-dialog.js";
 import { useChairActions } from "./use-chair-actions.js";
 
@@ -44,6 +45,8 @@ export function ChairText({ page }: WithPageParts) {
         <div>
           {item && <p className="quiet small">{t("drafting.item", { number: item.position, title: item.title })}</p>}
           <h1 dir="auto">{wordingOf(text.negotiatingText.title)}</h1>
+          <Corrected text={text} paragraphId={null} />
+          <CorrectButton text={text} paragraphId={null} />
         </div>
         <div className="drafting-lead-margin">
           <h2>{t("drafting.comments")}</h2>
@@ -69,7 +72,7 @@ export function showPassage(id: string): HTMLElement | null {
 
 function Passages({ isBeside }: { readonly isBeside: boolean }) {
   const desk = useDesk();
-  const { passages, focus, amendments } = desk.outline;
+  const { text, passages, focus, amendments } = desk.outline;
   const { mayPreside } = useRoundTable();
   const { takeUp } = useChairActions();
   return passages.map((passage) => (
@@ -80,6 +83,7 @@ function Passages({ isBeside }: { readonly isBeside: boolean }) {
         ) : (
           <>
             <QuotedBrackets passage={passage} open={amendments} />
+            <Corrected text={text} paragraphId={passage.id} />
             {passage.isAgreed && <PassageState passage={passage} />}
           </>
         )}
@@ -100,6 +104,7 @@ function Passages({ isBeside }: { readonly isBeside: boolean }) {
             {t("drafting.takeUp")}
           </button>
         )}
+        {passage !== focus && <CorrectButton text={text} paragraphId={passage.id} number={numberIn(passage)} />}
       </ParagraphComments>
     </Fragment>
   ));
@@ -114,7 +119,8 @@ function InFocus({ passage }: { readonly passage: Passage }) {
   const { id, own, changes } = passage;
   const step = draftingStep(desk.outline);
   const next = "change" in step ? step.change : undefined;
-  const enter = (): void => openDialog((close) => <AloudDialog paragraphId={id} onClose={close} />);
+  const enter = (isOfChair: boolean): void =>
+    openDialog((close) => <AloudDialog paragraphId={id} isOfChair={isOfChair} onClose={close} />);
   const note = (): void =>
     openDialog((close) => <PositionDialog paragraphId={id} firstId={next!.amendment.id} onClose={close} />);
   return (
@@ -130,10 +136,14 @@ function InFocus({ passage }: { readonly passage: Passage }) {
           <PassageState passage={passage} />
         </header>
         <QuotedBrackets passage={passage} open={amendments} hasLabel={false} />
+        <Corrected text={text} paragraphId={id} />
         {changes.length > 0 && <Positions changes={changes} next={next} />}
         <footer>
-          <button type="button" className="button is-small" onClick={enter}>
+          <button type="button" className="button is-small" onClick={() => enter(false)}>
             <Icon name="speaker" /> {t("drafting.aloud.title")}
+          </button>
+          <button type="button" className="button is-small" onClick={() => enter(true)}>
+            {t("drafting.chair.title")}
           </button>
           {next && (
             <button type="button" className="button is-small" onClick={note}>
@@ -145,58 +155,10 @@ function InFocus({ passage }: { readonly passage: Passage }) {
               {t("drafting.reopen")}
             </button>
           )}
+          <CorrectButton text={text} paragraphId={id} number={numberIn(passage)} />
           <AskAboutParagraph text={text} paragraphId={id} number={own.paragraph!.number} wording={wordingOf(own)} />
         </footer>
       </section>
     </>
-  );
-}
-
-function Positions({ changes, next }: { readonly changes: readonly Change[]; readonly next: Change | undefined }) {
-  const { seats } = useRoundTable();
-  const names = (ids: readonly string[]) => {
-    const all = ids.flatMap((id) => (seats.has(id) ? nameOf(seats.get(id)!.delegation) : []));
-    if (someOf(all) === list(all)) return <small>{list(all)}</small>;
-    return (
-      <details>
-        <summary>
-          <small>{someOf(all)}</small>
-        </summary>
-        <small>{list(all)}</small>
-      </details>
-    );
-  };
-  return (
-    <table className="positions">
-      <thead className="unseen">
-        <tr>
-          <th scope="col">{t("drafting.change")}</th>
-          <th scope="col">{t("drafting.stance.SUPPORT")}</th>
-          <th scope="col">{t("drafting.stance.OPPOSE")}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {changes.map((change) => {
-          const { id, supporterIds, opponentIds } = change.amendment;
-          const { words, note } = headingOf(change);
-          return (
-            <tr key={id} data-next={change === next || undefined}>
-              <th scope="row">
-                <bdi>{words}</bdi>
-                <small>{note}</small>
-              </th>
-              <td>
-                <Count stance="SUPPORT" count={supporterIds.length} />
-                {names(supporterIds)}
-              </td>
-              <td>
-                <Count stance="OPPOSE" count={opponentIds.length} />
-                {mayAgree(change) ? <small>{t("drafting.mayAgree")}</small> : names(opponentIds)}
-              </td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
   );
 }

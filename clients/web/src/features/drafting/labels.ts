@@ -21,7 +21,9 @@ export function nameOfChange({ amendment, edits, goesFurther }: Change): string 
   const words = edits.length === 1 && !goesFurther && edits[0]!.kind === "words" ? edits[0]!.after.trim() : "";
   return words !== "" && words.length <= FITS_BUTTON
     ? t("drafting.quoted", { words })
-    : t("drafting.changeOf", { name: nameOf(amendment.proposedBy) });
+    : t(amendment.proposedBy.isChair ? "drafting.chairsChange" : "drafting.changeOf", {
+        name: nameOf(amendment.proposedBy),
+      });
 }
 
 /** Returns the two lines that head the positions on a change. */
@@ -33,6 +35,7 @@ export function headingOf({ amendment, edits, goesFurther }: Change): { words: s
     shortened(joined(1, " · "), FITS_ROW),
     amendment.parent && t("drafting.edit.subAmendment"),
     goesFurther && t("drafting.edit.further"),
+    amendment.isReworded && t("drafting.edit.reworded"),
   ];
   return {
     words: shortened(joined(0, " … "), FITS_ROW) || numberOf(amendment),

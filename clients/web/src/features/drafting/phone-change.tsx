@@ -6,6 +6,7 @@ import { Mark } from "../../parts/ballot/mark.js";
 import { Problem } from "../../parts/problem.js";
 import { useSend } from "../../parts/use-send.js";
 import { EnteredByStaff } from "../amendments/entered-by-staff.js";
+import { AmendmentButtons } from "../corrections/lazy-corrections.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { type TextStore, unlessShown, untilShown } from "./use-drafting.js";
 import { type Drafting, stanceOf } from "./drafting-state.js";
@@ -17,17 +18,21 @@ export const HasCurrentWords = createContext(false);
 
 interface ChangeRowProps {
   readonly change: Change;
+  readonly textId: string;
   readonly store: TextStore;
   readonly viewer: Viewer;
 }
 
 /** A change with its counts. A button is pressed only when the server has the position, and off while the words may be old. */
-export function ChangeRow({ change, store, viewer }: ChangeRowProps) {
+export function ChangeRow({ change, textId, store, viewer }: ChangeRowProps) {
   const { supporterIds, opponentIds } = change.amendment;
   const { words, note } = headingOf(change);
   const { recorded, isSending, problem, tap } = usePosition(change, store, viewer.delegation.id);
   const isCurrent = use(HasCurrentWords);
   const heading = useId();
+  const own = change.amendments.filter(
+    ({ proposedBy }) => proposedBy.id === viewer.delegation.id && maySpeakForDelegation(viewer),
+  );
   const support = t("drafting.count.SUPPORT", { count: supporterIds.length });
   const opposition =
     opponentIds.length > 0 ? t("drafting.count.OPPOSE", { count: opponentIds.length }) : t("drafting.nobodyOpposes");
@@ -60,6 +65,9 @@ export function ChangeRow({ change, store, viewer }: ChangeRowProps) {
       <Problem message={problem} />
       {change.amendments.map((one) => (
         <EnteredByStaff key={one.id} amendment={one} viewer={viewer} />
+      ))}
+      {own.map((one) => (
+        <AmendmentButtons key={one.id} amendment={one} textId={textId} isStaff={false} />
       ))}
     </li>
   );

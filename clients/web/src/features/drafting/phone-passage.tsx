@@ -6,6 +6,7 @@ import { type Quotation, selectedWords } from "../comments/selection.js";
 import { Threads } from "../comments/thread.js";
 import { commentsIn } from "../comments/threads.js";
 import { Icon } from "../../parts/icon.js";
+import { Corrected } from "../../parts/text/corrected.js";
 import { UnreadMark } from "../unread/unread-mark.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
@@ -14,6 +15,7 @@ import { QuotedBrackets } from "./commented-text.js";
 import type { TextStore } from "./use-drafting.js";
 import { stanceOf } from "./drafting-state.js";
 import { numberIn } from "./labels.js";
+import { LatestCorrection } from "./latest-correction.js";
 import { LeadIn } from "./lead-in.js";
 import type { Outline, Passage } from "./outline.js";
 import { ChangeRow } from "./phone-change.js";
@@ -44,10 +46,12 @@ export function PassageView({ passage, outline, store, viewer, amend, back }: Pa
       <div className="drafting-passage commented">
         <QuotedBrackets passage={passage} open={outline.amendments} hasLabel={false} />
       </div>
+      <Corrected text={outline.text} paragraphId={id} />
+      <LatestCorrection outline={outline} shown={passage} />
       {passage.isAgreed && <PassageState passage={passage} />}
       <ul className="drafting-changes">
         {changes.map((change) => (
-          <ChangeRow key={change.amendment.id} change={change} store={store} viewer={viewer} />
+          <ChangeRow key={change.amendment.id} change={change} textId={outline.text.id} store={store} viewer={viewer} />
         ))}
       </ul>
       <Comments paragraphId={id} key={id} />

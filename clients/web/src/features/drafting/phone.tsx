@@ -3,7 +3,9 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
+import { Dialogs } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
+import { Corrected } from "../../parts/text/corrected.js";
 import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
 import AmendmentForm from "../amendments/amendment-form.js";
 import { useBallot } from "../delegation/ballot-query.js";
@@ -49,7 +51,9 @@ export default function Phone({ id, viewer, ballotId, besideId, cardOf }: PhoneP
       {outline && (
         <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
           <HasCurrentWords value={isCurrent && isBesideSame}>
-            <Reading outline={outline} store={store} viewer={viewer} />
+            <Dialogs>
+              <Reading outline={outline} store={store} viewer={viewer} />
+            </Dialogs>
           </HasCurrentWords>
         </TextDiscussion>
       )}
@@ -136,10 +140,12 @@ function WholeText({ outline, open }: { readonly outline: Outline; readonly open
       <h2 tabIndex={-1} dir="auto">
         {wordingOf(outline.text.negotiatingText.title)}
       </h2>
+      <Corrected text={outline.text} paragraphId={null} />
       <ol className="whole-text">
         {outline.passages.map((passage) => (
           <li key={passage.id} aria-current={passage === outline.focus && "step"}>
             <Brackets passage={passage} open={outline.amendments} />
+            <Corrected text={outline.text} paragraphId={passage.id} />
             <button type="button" className="button is-small is-plain" onClick={() => open(passage.id)}>
               {t("drafting.paragraph", { number: numberIn(passage) })} <PassageState passage={passage} />
             </button>

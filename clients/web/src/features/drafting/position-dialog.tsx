@@ -5,9 +5,9 @@ import { useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { useSend } from "../../parts/use-send.js";
+import { useDelegationField } from "../chair/delegation-field.js";
 import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";
-import { useDelegationField } from "./delegation-field.js";
 import { stanceOf } from "./drafting-state.js";
 import { headingOf, nameOfChange } from "./labels.js";
 

@@ -1,13 +1,15 @@
 import "./scene.css";
-import { useCallback, useLayoutEffect, useState } from "react";
+import { Fragment, useCallback, useLayoutEffect, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { causeOf } from "../../parts/failure.js";
 import { Icon } from "../../parts/icon.js";
+import { Corrected } from "../../parts/text/corrected.js";
 import { HallLanguagesProvider, Multilingual, useLoadedLanguages } from "../hall/hall-languages.js";
 import { PageNumber, usePagination } from "../hall/pagination.js";
 import type { HallRoundTable } from "../hall/types.js";
 import { Brackets, Count, progressOf } from "./brackets.js";
 import { headingOf, numberIn } from "./labels.js";
+import { LatestCorrection } from "./latest-correction.js";
 import { LeadIn } from "./lead-in.js";
 import { type Change, leadInOf, type Outline, type Passage, wordingOf } from "./outline.js";
 import { useDrafting } from "./use-drafting.js";
@@ -75,7 +77,7 @@ function signOf({ own }: Passage): string {
 
 /** A long paragraph first gets smaller, then takes the place of the positions, and at last turns pages. */
 function InFocus({ passage, outline }: { readonly passage: Passage; readonly outline: Outline }) {
-  const content = JSON.stringify([passage.lines, leadInOf(outline, passage)]);
+  const content = JSON.stringify([passage.lines, leadInOf(outline, passage), outline.text.editorialCorrections]);
   const [crowded, setCrowded] = useState<string | null>(null);
   const hasRoom = crowded !== content;
   const { box, page, pages } = usePagination(`${content} ${passage.changes.length} ${hasRoom}`, PARAGRAPH_SIZES);
@@ -89,6 +91,8 @@ function InFocus({ passage, outline }: { readonly passage: Passage; readonly out
         <div ref={box} className="hall-text-columns">
           <LeadIn outline={outline} passage={passage} />
           <Brackets passage={passage} open={outline.amendments} hasLabel={false} />
+          <Corrected text={outline.text} paragraphId={passage.id} />
+          <LatestCorrection outline={outline} shown={passage} />
         </div>
       </div>
       {hasRoom ? <Positions changes={passage.changes} /> : <PageNumber page={page} pages={pages} />}
@@ -128,8 +132,12 @@ function WholeText({ outline: { text, passages, amendments } }: { readonly outli
     <>
       <div className="hall-paged">
         <div ref={box} className="hall-text-columns">
+          {part === 0 && <Corrected text={text} paragraphId={null} />}
           {passages.slice(part * PART, (part + 1) * PART).map((passage) => (
-            <Brackets key={passage.id} passage={passage} open={amendments} />
+            <Fragment key={passage.id}>
+              <Brackets passage={passage} open={amendments} />
+              <Corrected text={text} paragraphId={passage.id} />
+            </Fragment>
           ))}
         </div>
       </div>

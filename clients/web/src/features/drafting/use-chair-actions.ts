@@ -57,7 +57,8 @@ export function useChairActions() {
     },
     agree: async (desk: Desk, change: Change): Promise<void> => {
       const { id: amendmentId, wordingHash } = change.amendment;
-      const input = { amendmentId, wordingHash, idempotencyKey: idempotencyKey() };
+      const expectedVersion = desk.outline.text.currentVersion.number;
+      const input = { amendmentId, wordingHash, expectedVersion, idempotencyKey: idempotencyKey() };
       const sending = send(DraftingAgreeAmendmentDocument, { input });
       const words = t("drafting.agreedOn", { change: nameOfChange(change) });
       const shown: Shown = [desk.store, ({ amendments }) => amendments.every(({ id }) => id !== amendmentId)];

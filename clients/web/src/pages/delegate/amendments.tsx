@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import { DelegateAcceptAmendmentDocument, DelegateWithdrawAmendmentDocument } from "../../api/generated/delegate.js";
+import { DelegateAcceptAmendmentDocument } from "../../api/generated/delegate.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
@@ -7,6 +7,8 @@ import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { t } from "../../messages/messages.js";
 import { Confirmation } from "../../parts/confirmation.js";
+import { Dialogs } from "../../parts/dialog.js";
+import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js";
 import { EnteredByStaff } from "../../features/amendments/entered-by-staff.js";
 import type { Text } from "../../features/delegation/text-query.js";
 import { maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
@@ -34,32 +36,34 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
     <section className="panel stack" aria-labelledby="amendments">
       <h2 id="amendments">{t("delegate.amendments.title")}</h2>
       {amendments.length === 0 && <p className="quiet">{t("delegate.amendments.none")}</p>}
-      <ul className="stack" ref={list}>
-        {amendments.map((one) => (
-          <li key={one.id} className="amendment" id={`change-${one.id}`}>
-            <p>
-              <strong>
-                <bdi>{nameOf(one.proposedBy)}</bdi>
-              </strong>{" "}
-              {changeOf(one)}
-            </p>
-            <p className="small quiet">
-              <bdi dir="ltr">{numberOf(one)}</bdi> · {enumLabel("amendmentState", one.state)}
-              {rank.has(one.id) && <> · {t("delegate.amendments.rank", { rank: rank.get(one.id)! })}</>}
-            </p>
-            <p dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
-              <Pieces pieces={one.pieces} />
-            </p>
-            {one.id === proposedId && one.state === "PROPOSED" && (
-              <p className="notice is-good" role="status">
-                {t("delegate.amendments.sent")}
+      <Dialogs>
+        <ul className="stack" ref={list}>
+          {amendments.map((one) => (
+            <li key={one.id} className="amendment" id={`change-${one.id}`}>
+              <p>
+                <strong>
+                  <bdi>{nameOf(one.proposedBy)}</bdi>
+                </strong>{" "}
+                {changeOf(one)}
               </p>
-            )}
-            <EnteredByStaff amendment={one} viewer={viewer} />
-            <Actions amendment={one} text={text} viewer={viewer} />
-          </li>
-        ))}
-      </ul>
+              <p className="small quiet">
+                <bdi dir="ltr">{numberOf(one)}</bdi> · {enumLabel("amendmentState", one.state)}
+                {rank.has(one.id) && <> · {t("delegate.amendments.rank", { rank: rank.get(one.id)! })}</>}
+              </p>
+              <p dir="auto" lang={text.currentVersion.originalLocale.toLowerCase()}>
+                <Pieces pieces={one.pieces} />
+              </p>
+              {one.id === proposedId && one.state === "PROPOSED" && (
+                <p className="notice is-good" role="status">
+                  {t("delegate.amendments.sent")}
+                </p>
+              )}
+              <EnteredByStaff amendment={one} viewer={viewer} />
+              <Actions amendment={one} text={text} viewer={viewer} />
+            </li>
+          ))}
+        </ul>
+      </Dialogs>
     </section>
   );
 }
@@ -71,13 +75,12 @@ interface ActionsProps {
 }
 
 /**
- * The delegation can withdraw its own amendment. The sponsors of the text can accept one without a vote, and so can the
- * proposer of an amendment that it amends. Neither can be undone, so the page asks first.
+ * The sponsors of the text can accept an amendment without a vote, and so can the proposer of an amendment that it amends.
+ * That cannot be undone, so the page asks first. The delegation can correct or withdraw its own.
  */
 function Actions({ amendment, text, viewer }: ActionsProps) {
-  const withdraw = useAction(DelegateWithdrawAmendmentDocument);
   const accept = useAction(DelegateAcceptAmendmentDocument);
-  const [asked, ask] = useState<"accept" | "withdraw" | null>(null);
+  const [isAsking, ask] = useState(false);
   const { id } = viewer.delegation;
   const { state, parent, acceptances, proposedBy } = amendment;
   if (state !== "PROPOSED" && state !== "IN_ORDER") return null;
@@ -86,14 +89,13 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
     ? parent.proposedBy.id === id
     : !text.isChairsText && text.sponsors.some(({ delegation }) => delegation.id === id);
   const mayAct = maySpeakForDelegation(viewer);
-  const action = asked === "accept" ? accept : withdraw;
-  if (asked && !(asked === "accept" && hasAccepted))
+  if (isAsking && !hasAccepted)
     return (
       <Confirmation
-        label={t(`delegate.amendments.${asked}`)}
-        action={action}
-        onCancel={() => ask(null)}
-        onConfirm={() => void action.run({ input: { amendmentId: amendment.id } })}
+        label={t("delegate.amendments.accept")}
+        action={accept}
+        onCancel={() => ask(false)}
+        onConfirm={() => void accept.run({ input: { amendmentId: amendment.id } })}
       >
         {t("delegate.amendments.sure", { symbol: numberOf(amendment) })}
       </Confirmation>
@@ -103,16 +105,12 @@ function Actions({ amendment, text, viewer }: ActionsProps) {
     <>
       {hasAccepted && <p className="small quiet">{t("delegate.amendments.accepted")}</p>}
       {mayAccept && (
-        <button type="button" className="button is-small" disabled={state === "PROPOSED"} onClick={() => ask("accept")}>
+        <button type="button" className="button is-small" disabled={state === "PROPOSED"} onClick={() => ask(true)}>
           {t("delegate.amendments.accept")}
         </button>
       )}
       {mayAccept && state === "PROPOSED" && <p className="small quiet">{t("delegate.amendments.acceptLater")}</p>}
-      {mayAct && proposedBy.id === id && (
-        <button type="button" className="button is-small" onClick={() => ask("withdraw")}>
-          {t("delegate.amendments.withdraw")}
-        </button>
-      )}
+      {mayAct && proposedBy.id === id && <AmendmentButtons amendment={amendment} textId={text.id} isStaff={false} />}
     </>
   );
 }

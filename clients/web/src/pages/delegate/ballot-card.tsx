@@ -84,7 +84,7 @@ export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: V
   const author = roundTable.seats.find(({ delegation }) => delegation.id === amendment.proposedBy.id)?.delegation;
   const subject = t("ballot.amendment", {
     number: numberOf(amendment),
-    name: author ? nameOf(author) : "?",
+    name: author ? nameOf(author) : amendment.proposedBy.isChair ? t("name.chair") : "?",
   });
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
 }

@@ -51,7 +51,7 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
     <>
       <Problem message={sponsor.problem ?? propose.problem} />
       <p className="row-of-buttons">
-        {isProposer && isEditable && (
+        {isProposer && text.canBeRevised && (
           <button type="button" className="button is-small" onClick={onRevise}>
             {t("delegate.write.revise")}
           </button>

@@ -10,6 +10,7 @@ import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../features/comments/news.js";
+import { Corrected } from "../../parts/text/corrected.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { language, locale, t } from "../../messages/messages.js";
@@ -24,8 +25,6 @@ import { isTakingVotes, maySpeakForDelegation, type Viewer, votedTexts } from ".
 
 /** Loaded only when somebody writes an amendment. */
 const AmendmentForm = lazy(() => import("../../features/amendments/amendment-form.js"));
-
-type Version = Text["currentVersion"];
 
 interface TextPanelProps {
   readonly id: string;
@@ -96,6 +95,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         <h2 id="text-title" dir="auto">
           {text.title}
         </h2>
+        <Corrected text={text} paragraphId={null} />
         <p className="quiet">
           <bdi dir="ltr">{text.symbol}</bdi> · {enumLabel("textState", text.state)} ·{" "}
           {t("delegate.text.version", { number: text.currentVersion.number })} ·{" "}
@@ -107,7 +107,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
           </Suspense>
         )}
         <DraftingGroups text={text} mayPreside={false} />
-        <Paragraphs textId={id} version={text.currentVersion} amend={mayPropose ? amend : null} />
+        <Paragraphs of={text} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />
         <p className="row-of-buttons">
           {lastBallot && (
@@ -148,15 +148,14 @@ function useDiffersFromVote(text: Text | null | undefined, { roundTable }: Viewe
  * Missing translations are replaced by the original, with a note.
  */
 function Paragraphs({
-  textId,
-  version,
+  of,
   amend,
 }: {
-  readonly textId: string;
-  readonly version: Version;
-  /** Begins an amendment to a paragraph, or with `textId` to the title. Null if the user cannot propose one. */
+  readonly of: Text;
+  /** Begins an amendment to a paragraph, or with the id of the text to its title. Null if the user cannot propose one. */
   readonly amend: ((paragraphId: string) => void) | null;
 }) {
+  const { id: textId, currentVersion: version } = of;
   const [isChoosing, setChoosing] = useState(false);
   const [wantsOriginal, setOriginal] = useState(false);
   const own = version.languages.find((one) => one.locale === locale());
@@ -206,6 +205,7 @@ function Paragraphs({
                       </>
                     )}
                   </ParagraphLine>
+                  <Corrected text={of} paragraphId={paragraphId} />
                   {amend && isChoosing && (
                     <Choose label={t("delegate.propose.choose")} onClick={() => amend(paragraphId)} />
                   )}

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { FacilitatorRuleOnAmendmentDocument } from "../../api/generated/facilitator-actions.js";
 import { NotAdmissibleDialog } from "../../features/chair/not-admissible-dialog.js";
+import { AmendmentButtons } from "../../features/corrections/lazy-corrections.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
@@ -61,7 +62,9 @@ function ChangeActions({ text, amendment }: Pick<ChangeProps, "text" | "amendmen
   const openDialog = useDialogs();
   // A vote also rules that the amendment is admissible. Without a vote, the sponsors can accept it only after this ruling.
   const rule = useAction(FacilitatorRuleOnAmendmentDocument);
-  if (!mayPreside || roundTable.state !== "OPEN" || isVoting) return null;
+  if (roundTable.state !== "OPEN" || isVoting) return null;
+  const corrections = isOpen(amendment) && <AmendmentButtons amendment={amendment} textId={text.id} isStaff />;
+  if (!mayPreside) return corrections;
   const previous = amendment.state === "REJECTED" ? ballotToRepeat(text, amendment.id) : undefined;
   const vote = (): void => openDialog((close) => <VoteDialog text={text} amendmentId={amendment.id} onClose={close} />);
   return (
@@ -76,24 +79,25 @@ function ChangeActions({ text, amendment }: Pick<ChangeProps, "text" | "amendmen
           {t("steps.voteAgain")}
         </button>
       )}
+      {corrections}
       {amendment.state === "PROPOSED" && (
-        <>
-          <button
-            type="button"
-            className="button is-small is-plain"
-            disabled={rule.isBusy}
-            onClick={() => void rule.run({ input: { amendmentId: amendment.id, isInOrder: true } })}
-          >
-            {t("change.admissible")}
-          </button>
-          <button
-            type="button"
-            className="button is-small is-plain"
-            onClick={() => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />)}
-          >
-            {t("change.notAdmissible")}
-          </button>
-        </>
+        <button
+          type="button"
+          className="button is-small is-plain"
+          disabled={rule.isBusy}
+          onClick={() => void rule.run({ input: { amendmentId: amendment.id, isInOrder: true } })}
+        >
+          {t("change.admissible")}
+        </button>
+      )}
+      {isOpen(amendment) && (
+        <button
+          type="button"
+          className="button is-small is-plain"
+          onClick={() => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />)}
+        >
+          {t("change.notAdmissible")}
+        </button>
       )}
       <Problem message={rule.problem} />
     </>

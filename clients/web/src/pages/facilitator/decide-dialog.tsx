@@ -70,6 +70,7 @@ export function DecideDialog({ text, amendment, onClose }: DecideDialogProps) {
             </div>
           ))}
         </fieldset>
+        {choice !== "VOTE" && <p className="small">{t("deciding.final")}</p>}
         <Problem message={rule.problem} />
       </form>
     </Dialog>

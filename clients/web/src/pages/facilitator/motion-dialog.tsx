@@ -24,6 +24,7 @@ import {
   useDeadline,
   useRules,
 } from "./ballot-terms.js";
+import { useChangedMeanwhile } from "./changed-meanwhile.js";
 import { trackOpenings } from "./track-openings.js";
 import { Shifts } from "./references.js";
 import { NobodyMayVoteDialog, useNobodyMayVote } from "./nobody-may-vote-dialog.js";
@@ -48,6 +49,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
   const { mode, majority, tallyVisibility } = terms;
   // The same key opens the same motion again only if the same values were chosen.
   const [keys] = useState(() => new Map<string, string>());
+  const { notice, seenVersion } = useChangedMeanwhile(text);
   if (useNobodyMayVote()) return <NobodyMayVoteDialog onClose={onClose} />;
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
@@ -55,6 +57,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
     const paragraphIds = kind === "SEPARATE_VOTE" ? [...chosen] : null;
     const input = {
       recommendationId: text.id,
+      expectedVersion: seenVersion,
       kind,
       paragraphIds,
       movedById,
@@ -88,6 +91,7 @@ export default function MotionDialog({ text, onClose }: { readonly text: TextDet
       }
     >
       <form id="motion" className="form" onSubmit={(event) => void submit(event)}>
+        {notice}
         <Kinds title={text.title} kind={kind} onChoose={setKind} />
         <p className="notice">{t(mode === "CONSENSUS" ? `motions.consensus.${kind}` : `motions.yes.${kind}`)}</p>
         <Mover id={movedById} onChoose={setMover} />

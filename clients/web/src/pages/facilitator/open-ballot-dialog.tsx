@@ -21,6 +21,7 @@ import {
   useDeadline,
   useRules,
 } from "./ballot-terms.js";
+import { useChangedMeanwhile } from "./changed-meanwhile.js";
 import { trackOpenings } from "./track-openings.js";
 
 interface OpenBallotDialogProps {
@@ -52,18 +53,20 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const deadline = useDeadline();
   const [question, setQuestion] = useState("");
   const [key, setKey] = useState(idempotencyKey);
+  const { notice, seenVersion } = useChangedMeanwhile(text);
   if (useNobodyMayVote()) return <NobodyMayVoteDialog onClose={onClose} />;
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     const closesAt = hasDeadline(mode) ? deadline.closesAt() : null;
     const input = {
       recommendationId: text.id,
+      expectedVersion: seenVersion,
       ...(amendmentId ? { amendmentId } : {}),
       ...termsOf(mode, majority, tallyVisibility),
       ...(question.trim() ? { question } : {}),
       ...(closesAt ? { closesAt } : {}),
       // The same key opens the same ballot again only if the same values were chosen.
-      idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt}`,
+      idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt} ${seenVersion}`,
     };
     const outcome = await open.run({ input });
     if (hasOpened(input, outcome)) onClose();
@@ -89,6 +92,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       }
     >
       <form id="opening" className="form" onSubmit={(event) => void submit(event)}>
+        {notice}
         <div className="passage">
           {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
         </div>

@@ -1,4 +1,4 @@
-import { Fragment, useState } from "react";
+import { type ComponentProps, Fragment, useState } from "react";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
@@ -7,6 +7,8 @@ import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
 import { News } from "../../features/comments/news.js";
+import { Corrected } from "../../parts/text/corrected.js";
+import { CorrectButton } from "../../features/corrections/lazy-corrections.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { list } from "../../messages/formats.js";
 import { language, t } from "../../messages/messages.js";
@@ -58,6 +60,8 @@ export default function TextPanel({ id }: { readonly id: string }) {
       <h1 id="text-title" dir="auto">
         {text.title}
       </h1>
+      <Corrected text={text} paragraphId={null} />
+      <Correct text={text} paragraphId={null} />
       <DraftingGroups text={text} mayPreside={roundTable.myAdmission.mayPreside} />
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />
@@ -101,6 +105,15 @@ export default function TextPanel({ id }: { readonly id: string }) {
   );
 }
 
+function Correct(props: ComponentProps<typeof CorrectButton> & { readonly text: TextDetails }) {
+  const { roundTable, liveBallotId } = useRoundTable();
+  const { state, draftingGroups } = props.text;
+  const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
+  const isHere =
+    (state === "PROPOSED" || state === "UNDER_CONSIDERATION") && draftingGroups.every((one) => one.returnedAt);
+  return isHere && !isOver && !liveBallotId && <CorrectButton {...props} />;
+}
+
 /** The ballot that decided an amendment or a motion, where the chair can annul it. */
 function EarlierVote({ id, name }: { readonly id: string; readonly name: string }) {
   const [isShown, show] = useState(false);
@@ -136,6 +149,7 @@ function Resolution({ text }: { readonly text: TextDetails }) {
                   <ParagraphLine level={level} label={shown.label} lang={lang} headingLevel={2}>
                     {!isReplaced && <Words paragraphId={paragraphId} text={shown.text ?? ""} />}
                   </ParagraphLine>
+                  <Corrected text={text} paragraphId={paragraphId} />
                   {changesTo(paragraphId)}
                 </div>
                 <ParagraphComments
@@ -144,6 +158,7 @@ function Resolution({ text }: { readonly text: TextDetails }) {
                   isPreambular={kind === "PREAMBULAR"}
                   isBeside={isBeside}
                 >
+                  <Correct text={text} paragraphId={paragraphId} number={number} />
                   <AskAboutParagraph text={text} paragraphId={paragraphId} number={number} wording={shown.text ?? ""} />
                 </ParagraphComments>
               </Fragment>

@@ -39,7 +39,7 @@ export function useWritingSteps(text: TextDetails | null): OtherStep[] {
     ]),
     step(item, t("other.write"), ChairsTextDialog, { item }),
     step(current && state === "OPEN", t("other.saidAloud"), SaidAloudDialog, { item }),
-    step(own === "PROPOSED", t("other.revise"), ReviseDialog, ofText),
+    step(own && own !== "DRAFT" && text!.canBeRevised, t("other.revise"), ReviseDialog, ofText),
     step(own === "PROPOSED" || own === "UNDER_CONSIDERATION", t("other.withdraw"), WithdrawDialog, ofText),
   ];
 }

@@ -21,7 +21,9 @@ export function Headline({
       text={({ t, language }) =>
         t("ballot.amendment", {
           number: numberOf(amendment),
-          name: delegationNameIn(language, roundTable, amendment.proposedBy.id),
+          name: amendment.proposedBy.isChair
+            ? t("name.chair")
+            : delegationNameIn(language, roundTable, amendment.proposedBy.id),
         })
       }
     />

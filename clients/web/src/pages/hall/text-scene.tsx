@@ -1,6 +1,7 @@
-import { useCallback, useState } from "react";
+import { Fragment, useCallback, useState } from "react";
 import type { HallTextQuery } from "../../api/generated/types.js";
 import { language, t } from "../../messages/messages.js";
+import { Corrected } from "../../parts/text/corrected.js";
 import { ParagraphLine } from "../../parts/text/paragraph-line.js";
 import { PageNumber, usePagination } from "../../features/hall/pagination.js";
 
@@ -31,16 +32,19 @@ export function TextScene({ text }: { readonly text: Text }) {
       </p>
       <div className="hall-paged" lang={lang} dir={lang === "ar" ? "rtl" : "ltr"}>
         <div ref={box} className="hall-text-columns">
+          {part === 0 && <Corrected text={text} paragraphId={null} />}
           {paragraphs.slice(part * PART, (part + 1) * PART).map((paragraph, index) => (
-            <ParagraphLine
-              key={paragraph.paragraphId}
-              level={paragraph.level}
-              label={(isTranslated ? paragraph : original[index]!).label}
-              lang={lang}
-              headingLevel={2}
-            >
-              {paragraph.text ?? original[index]!.text}
-            </ParagraphLine>
+            <Fragment key={paragraph.paragraphId}>
+              <ParagraphLine
+                level={paragraph.level}
+                label={(isTranslated ? paragraph : original[index]!).label}
+                lang={lang}
+                headingLevel={2}
+              >
+                {paragraph.text ?? original[index]!.text}
+              </ParagraphLine>
+              <Corrected text={text} paragraphId={paragraph.paragraphId} />
+            </Fragment>
           ))}
         </div>
       </div>

@@ -1,0 +1,44 @@
+import { t } from "../../messages/messages.js";
+import { LimitedTextarea } from "../../parts/limited-field.js";
+import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
+import type { DraftField } from "../../parts/use-draft.js";
+
+interface CorrectedFieldProps {
+  /** The number of the paragraph, if it has one. */
+  readonly number: string | null | undefined;
+  readonly draft: DraftField;
+  readonly lang: string;
+  readonly isTitle: boolean;
+  readonly onWrite: () => void;
+}
+
+/** The words that are being corrected, and below them what differs. */
+export function CorrectedField({ number, draft, lang, isTitle, onWrite }: CorrectedFieldProps) {
+  return (
+    <>
+      <RevisedMeanwhile field={draft} lang={lang} />
+      <label>
+        {t(`corrections.field.${isTitle ? "title" : number ? "numbered" : "paragraph"}`, { number: number ?? "" })}
+        <LimitedTextarea
+          name={draft.name}
+          rows={isTitle ? 2 : 5}
+          dir="auto"
+          lang={lang}
+          limit={isTitle ? 300 : 300_000}
+          value={draft.text}
+          onChange={({ target }) => (draft.write(target.value), onWrite())}
+        />
+      </label>
+      <p className="passage" dir="auto" lang={lang}>
+        <Difference before={draft.present} after={draft.text} isShort />
+      </p>
+    </>
+  );
+}
+
+/** Leads the user to a change by others that they have not confirmed yet. Returns false if the open dialog shows none. */
+export function showRevisionInDialog(): boolean {
+  const notice = document.querySelector<HTMLElement>("dialog[open] [data-revised]");
+  notice?.focus();
+  return notice !== null;
+}

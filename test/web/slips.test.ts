@@ -1,0 +1,15 @@
+import { afterAll, beforeAll, it } from "@jest/globals";
+import { DraftingRoundTable } from "./drafting-round-table.js";
+import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
+import { playDrafting } from "./slips/drafting.js";
+
+describeInBrowser("a sitting with slips", () => {
+  let environment: TestEnvironment;
+  beforeAll(async () => void (environment = await openEnvironment()));
+  afterAll(() => environment?.close());
+
+  it("mends each in at most three clicks, on the record", async () => {
+    const sitting = { environment, room: await DraftingRoundTable.open(environment) };
+    await playDrafting(sitting);
+  }, 600_000);
+});
