@@ -168,7 +168,9 @@ it(`${CONFERENCES} random conferences whose corrections race with decisions pass
 
     expect([number, (await recountAfter(server, conference.id)).findings]).toEqual([number, []]);
     expect([number, (await verifiedTrail(server, conference.id)).findings]).toEqual([number, []]);
-    expect((await recordOf(table.chair, table.id)).filter((one) => /undefined|null|^Chair /.test(one))).toEqual([]);
+    expect((await recordOf(table.chair, table.id)).filter((one) => /\b(undefined|null)\b|^Chair /.test(one))).toEqual(
+      [],
+    );
   }
   expect(missing()).toEqual([]);
   expect(server.logged.filter((line) => /deadlock|"level":50/.test(line))).toEqual([]);

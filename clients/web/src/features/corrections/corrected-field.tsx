@@ -17,7 +17,7 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
   return (
     <>
       <RevisedMeanwhile field={draft} lang={lang} />
-      <label>
+      <label className="corrected-field">
         {t(`corrections.field.${isTitle ? "title" : number ? "numbered" : "paragraph"}`, { number: number ?? "" })}
         <LimitedTextarea
           name={draft.name}
@@ -29,9 +29,11 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
           onChange={({ target }) => (draft.write(target.value), onWrite())}
         />
       </label>
-      <p className="passage" dir="auto" lang={lang}>
-        <Difference before={draft.present} after={draft.text} isShort />
-      </p>
+      {draft.text !== draft.present && (
+        <p className="passage" dir="auto" lang={lang}>
+          <Difference before={draft.present} after={draft.text} isShort />
+        </p>
+      )}
     </>
   );
 }

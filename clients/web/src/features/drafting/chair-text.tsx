@@ -45,8 +45,6 @@ export function ChairText({ page }: WithPageParts) {
         <div>
           {item && <p className="quiet small">{t("drafting.item", { number: item.position, title: item.title })}</p>}
           <h1 dir="auto">{wordingOf(text.negotiatingText.title)}</h1>
-          <Corrected text={text} paragraphId={null} />
-          <CorrectButton text={text} paragraphId={null} />
         </div>
         <div className="drafting-lead-margin">
           <h2>{t("drafting.comments")}</h2>
@@ -54,6 +52,10 @@ export function ChairText({ page }: WithPageParts) {
         </div>
       </header>
       <div className="drafting-polls">
+        <div className="drafting-title-correction">
+          <CorrectButton text={text} paragraphId={null} />
+          <Corrected text={text} paragraphId={null} />
+        </div>
         <page.StrawPolls />
         {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
       </div>

@@ -46,12 +46,14 @@ export function TextActions({ text, viewer, onRevise }: TextActionsProps) {
         {t(asked === "leave" ? "delegate.write.leaveWords" : "delegate.write.withdrawWords")}
       </Confirmation>
     );
+  // A ballot on the whole text does not load the text again, so `canBeRevised` can be older than the ballots.
+  const mayRevise = text.canBeRevised && text.ballots.every(({ isAgreement }) => isAgreement);
   const end = hasOthers ? "leave" : "withdraw";
   return (
     <>
       <Problem message={sponsor.problem ?? propose.problem} />
       <p className="row-of-buttons">
-        {isProposer && text.canBeRevised && (
+        {isProposer && mayRevise && (
           <button type="button" className="button is-small" onClick={onRevise}>
             {t("delegate.write.revise")}
           </button>

@@ -10,8 +10,8 @@ import { ResultScene } from "./result-scene.js";
 import type { HallRoundTable } from "../../features/hall/types.js";
 import type { HallBallot, Scene } from "./scene.js";
 import { SpeakerScene } from "./speaker-scene.js";
-import { TextScene } from "./text-scene.js";
 
+const TextScene = lazy(async () => ({ default: (await import("./text-scene.js")).TextScene }));
 const StrawPollScene = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/scene.js")));
 const PresentationScene = lazy(() => withMessages("presentation", import("./presentation-scene.js")));
 const BreakoutScene = lazy(() => withMessages("priorities", withMessages("breakout", import("./breakout-scene.js"))));
@@ -98,7 +98,7 @@ function SceneOf({ scene, roundTable, ballot, text }: HallContent) {
         </Suspense>
       );
     case "text":
-      return text && <TextScene text={text} key={text.id} />;
+      return <Suspense>{text && <TextScene text={text} key={text.id} />}</Suspense>;
     case "ballot":
       if (!ballot) return null;
       return ballot.declaredAt ? (
