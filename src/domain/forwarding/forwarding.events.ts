@@ -1,4 +1,4 @@
-import { Ctx, Field } from "type-graphql";
+import { Ctx, Field, ID } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { actorForEveryone, actorForNobody } from "../round-table/actor.policy.js";
 import { roundTableEvent } from "../round-table/round-table-event.js";
@@ -19,6 +19,19 @@ export class RecommendationForwardedEvent extends RecommendationEvent {}
   "The plenary received a recommendation from another round table. `recommendation` is the plenary's copy.",
 )
 export class RecommendationReceivedEvent extends RecommendationEvent {}
+
+@roundTableEvent("RECOMMENDATION_MOVED", actorForEveryone, "The chair moved a recommendation to another agenda item.")
+export class RecommendationMovedEvent extends RecommendationEvent<{ agendaItemId: string; previousItemId: string }> {
+  @Field(() => ID, { description: "The id of the agenda item to which it was moved." })
+  newAgendaItemId(): string {
+    return this.payload.agendaItemId;
+  }
+
+  @Field(() => ID, { description: "The id of the agenda item under which it stood." })
+  previousAgendaItemId(): string {
+    return this.payload.previousItemId;
+  }
+}
 
 @roundTableEvent(
   "RECOMMENDATIONS_MERGED",

@@ -15,6 +15,15 @@ export class ForwardRecommendationInput extends RetryableInput {
   agendaItemId?: string | null;
 }
 
+@InputType({ description: "Input for moving a recommendation to another agenda item." })
+export class MoveRecommendationInput {
+  @Field(() => ID, { description: "The recommendation. It must be DRAFT, PROPOSED or UNDER_CONSIDERATION." })
+  recommendationId!: string;
+
+  @Field(() => ID, { description: "An agenda item of the same round table that is not closed or deferred." })
+  agendaItemId!: string;
+}
+
 @InputType({ description: "Input for merging recommendations of the plenary." })
 export class MergeRecommendationsInput extends RetryableInput {
   @Field(() => ID, { description: "The agenda item of the plenary for the new recommendation." })

@@ -3,9 +3,10 @@ import { IdempotencyConflict, InvalidInput, InvalidState, StaleVersion } from ".
 import { input, mutation, mutationResult } from "../../platform/graphql/mutation.js";
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { ForwardRecommendationInput, MergeRecommendationsInput } from "./forwarding.inputs.js";
+import { ForwardRecommendationInput, MergeRecommendationsInput, MoveRecommendationInput } from "./forwarding.inputs.js";
 import type { ForwardingService } from "./forwarding.service.js";
 import type { MergeService } from "./merge.service.js";
+import type { MoveService } from "./move.service.js";
 
 const ForwardRecommendation = mutationResult(
   "forwardRecommendation",
@@ -21,6 +22,13 @@ const ForwardRecommendation = mutationResult(
   [InvalidInput, InvalidState, IdempotencyConflict],
 );
 
+const MoveRecommendation = mutationResult(
+  "moveRecommendation",
+  "The recommendation stands under the agenda item.",
+  { recommendation: [Recommendation, "The recommendation."] },
+  [InvalidState],
+);
+
 const MergeRecommendations = mutationResult(
   "mergeRecommendations",
   "The recommendations were merged.",
@@ -28,12 +36,13 @@ const MergeRecommendations = mutationResult(
   [InvalidInput, InvalidState, StaleVersion, IdempotencyConflict],
 );
 
-/** Mutations that forward recommendations to the plenary and merge them there. */
+/** Mutations that forward recommendations to the plenary, merge them there, and move them to another agenda item. */
 @Resolver()
 export class ForwardingMutations {
   constructor(
     private readonly forwarding: ForwardingService,
     private readonly merges: MergeService,
+    private readonly moves: MoveService,
   ) {}
 
   @mutation(
@@ -45,6 +54,17 @@ export class ForwardingMutations {
     @currentViewer viewer: Viewer,
   ) {
     return ForwardRecommendation.success(await this.forwarding.forward(viewer, input));
+  }
+
+  @mutation(
+    MoveRecommendation,
+    "Moves an undecided recommendation to another agenda item of its round table, with its symbol, amendments, comments and earlier ballots. If it is the round table's `focus`, that ends. The summary record notes the move under both items. Only the facilitator, a vice-chair or the secretariat may do this, and not from the opening of a ballot on it until its decision is declared. Safe to repeat.",
+  )
+  async moveRecommendation(
+    @input(MoveRecommendationInput) input: MoveRecommendationInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return MoveRecommendation.success({ recommendation: await this.moves.move(viewer, input) });
   }
 
   @mutation(

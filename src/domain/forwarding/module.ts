@@ -6,14 +6,20 @@ import { ForwardingService } from "./forwarding.service.js";
 import { ParagraphOrigin, RecommendationOrigin } from "./lineage.entity.js";
 import { ParagraphLineageResolver, RecommendationLineageResolver } from "./lineage.fields.js";
 import { MergeService } from "./merge.service.js";
+import { RecommendationMove } from "./move.entity.js";
+import { MoveService } from "./move.service.js";
 
 /** A text of the plenary keeps the origin of each paragraph. */
 export const forwardingModule: DomainModule = {
-  entities: [RecommendationOrigin, ParagraphOrigin],
+  entities: [RecommendationOrigin, ParagraphOrigin, RecommendationMove],
   events: [forwardingEvents],
-  create: ({ transactions }) => ({
+  create: ({ transactions, hooks }) => ({
     resolvers: [
-      new ForwardingMutations(new ForwardingService(transactions), new MergeService(transactions)),
+      new ForwardingMutations(
+        new ForwardingService(transactions),
+        new MergeService(transactions),
+        new MoveService(transactions, hooks.onTextMove),
+      ),
       new RecommendationLineageResolver(),
       new ParagraphLineageResolver(),
       new ForwardingTargetsResolver(),
