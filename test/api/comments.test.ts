@@ -80,6 +80,33 @@ describe("a comment on a paragraph", () => {
     ]);
   });
 
+  it("stays on the very words that it quoted, if they occur twice", async () => {
+    const text = await newText();
+    let expectedVersion = 1;
+    const revise = (words: string) => {
+      const paragraphs = PARAGRAPHS.with(3, { kind: "OPERATIVE", text: words } as never);
+      const input = { recommendationId: text.id, expectedVersion: expectedVersion++, paragraphs };
+      return expectSuccess(zambia!.mutate("reviseRecommendation", input));
+    };
+    const twice = "Invites member countries to meet every year and to share their experience every year.";
+    const longer = twice.replace("to meet", "and all their bureaus, wherever they are, to meet");
+    const [first, second] = [twice.indexOf("every"), twice.lastIndexOf("every")];
+    const quote = (quoteStart: number) =>
+      post(kenya!, text, { paragraphId: text.paragraphIds[3], quote: "every year", quoteStart });
+    await revise(twice);
+    const ids = [await quote(first), await quote(second)];
+    await revise(longer);
+    // Its author was still reading the earlier version.
+    ids.push(await quote(second));
+    const places = () =>
+      Promise.all(ids.map(async (id) => Object.values(await read(id, "anchorState currentQuoteStart"))));
+    const last = ["PRESENT", longer.lastIndexOf("every")];
+    expect(await places()).toEqual([["PRESENT", longer.indexOf("every")], last, last]);
+    await revise(twice.replace(/every year\.$/, "often."));
+    const gone = ["WORDS_GONE", null];
+    expect(await places()).toEqual([["PRESENT", first], gone, gone]);
+  });
+
   it("quotes a translation, and is refused with words or a paragraph that the text does not have", async () => {
     const [text, other] = [await newText(), await newText()];
     const paragraphId = text.paragraphIds[4]!;
@@ -137,6 +164,40 @@ describe("editing a comment", () => {
       expect.stringMatching(/recorded comment .* with quote a different text/),
       expect.stringMatching(/recorded comment_edit .* with body a different text/),
     ]);
+  });
+
+  it("tells the people of each supporter once, who can take their support back", async () => {
+    const commentId = await post(zambia!, await newText());
+    const edit = (body: string, more = {}) =>
+      expectSuccess(zambia!.mutate("editComment", { commentId, body, ...more }));
+    const told = () =>
+      Promise.all(
+        [kenya!, kenyanAdviser!, nigeria!, zambia!].map(async (client) =>
+          (await noticesOf(client)).filter(({ comment }) => comment?.id === commentId).map(({ kind }) => kind),
+        ),
+      );
+    await expectSuccess(kenya!.mutate("supportComment", { commentId, isSupported: true }));
+    await edit("Noted.", { locale: "EN" });
+    expect(await told()).toEqual([[], [], [], []]);
+    await edit("Not noted.");
+    await edit("Not at all noted.");
+    expect(await told()).toEqual([["COMMENT_EDITED"], ["COMMENT_EDITED"], [], []]);
+    await expectSuccess(kenyanAdviser!.mutate("supportComment", { commentId, isSupported: false }));
+    expect(await read(commentId, "supportCount")).toEqual({ supportCount: 0 });
+    await expectSuccess(zambia!.mutate("withdrawComment", { commentId }));
+    expect(await told()).toEqual([[], [], [], []]);
+  });
+
+  it("refuses support for a wording that the supporter has not seen", async () => {
+    const commentId = await post(zambia!, await newText());
+    const support = (seenWordingAt: string, isSupported = true) =>
+      kenya!.mutate("supportComment", { commentId, isSupported, seenWordingAt });
+    const { postedAt } = await read(commentId, "postedAt");
+    await server.advanceClock(1);
+    await expectSuccess(zambia!.mutate("editComment", { commentId, body: "The opposite." }));
+    expect(await support(postedAt)).toMatchObject({ reason: "COMMENT_EDITED" });
+    await expectSuccess(support((await read(commentId, "editedAt")).editedAt));
+    await expectSuccess(support(postedAt, false));
   });
 
   it("is only for the author, and ends with the withdrawal, which hides all words", async () => {

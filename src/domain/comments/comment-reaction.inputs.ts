@@ -7,6 +7,13 @@ export class SupportCommentInput {
 
   @Field(() => Boolean, { description: "True to support the comment, false to take the support back." })
   isSupported!: boolean;
+
+  @Field(() => Date, {
+    nullable: true,
+    description:
+      "The `editedAt` of the comment as the user saw it, or else its `postedAt`. If it was edited since, support is refused with COMMENT_EDITED. If omitted, any wording is supported.",
+  })
+  seenWordingAt?: Date | null;
 }
 
 @InputType({ description: "Input for resolving a thread." })

@@ -45,11 +45,8 @@ export class CommentReactionMutations {
     SupportComment,
     "Supports a comment of another delegation or of staff, or takes the support back. Any person of a member delegation may do this, and the delegation counts once. Safe to repeat.",
   )
-  async supportComment(
-    @input(SupportCommentInput) { commentId, isSupported }: SupportCommentInput,
-    @currentViewer viewer: Viewer,
-  ) {
-    return SupportComment.success({ comment: await this.reactions.support(viewer, commentId, isSupported) });
+  async supportComment(@input(SupportCommentInput) input: SupportCommentInput, @currentViewer viewer: Viewer) {
+    return SupportComment.success({ comment: await this.reactions.support(viewer, input) });
   }
 
   @mutation(

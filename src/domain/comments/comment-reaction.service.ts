@@ -6,13 +6,14 @@ import { refuse } from "../../platform/kernel/refusal.js";
 import { delegateByParticipation } from "../conference/delegations/delegation.loaders.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseInput, refuseViewer } from "../refusals.js";
+import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { findAdmission, requireNotOver } from "../round-table/access.js";
 import { viewerRoleOf } from "../round-table/admission.policy.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { moveReadMark } from "../round-table/read-marks.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
+import type { SupportCommentInput } from "./comment-reaction.inputs.js";
 import { Comment } from "./comment.entity.js";
 import {
   aboutComment,
@@ -29,7 +30,7 @@ export class CommentReactionService {
   constructor(private readonly transactions: Transactions) {}
 
   /** Adds or takes back the support of the viewer's delegation. */
-  async support(viewer: Viewer, commentId: string, isSupported: boolean): Promise<Comment> {
+  async support(viewer: Viewer, { commentId, isSupported, seenWordingAt }: SupportCommentInput): Promise<Comment> {
     const id = requireId(commentId);
     return this.transactions.run(viewer, async (tx) => {
       const { comment, roundTable, admission } = await lockComment(tx, viewer, id);
@@ -40,6 +41,8 @@ export class CommentReactionService {
       requireNotWithdrawn(comment);
       const author = await findIn(tx, delegateByParticipation, comment.authorId);
       if (isSupported && author?.delegationId === delegationId) refuseViewer("OWN_COMMENT");
+      if (isSupported && seenWordingAt && comment.editedAt && comment.editedAt > seenWordingAt)
+        refuseState("COMMENT_EDITED", "EDITED", "The comment was edited meanwhile. Read it again.", [comment]);
       await limitRate(tx, admission, "commentReactions", RATES.commentReactions);
 
       const others = comment.supporterIds.filter((one) => one !== delegationId);

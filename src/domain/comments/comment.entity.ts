@@ -103,7 +103,7 @@ export class Comment {
   @Field(() => Int, {
     nullable: true,
     description:
-      "Where `quote` began in the paragraph, as the author sent it. If the words occur several times, the nearest place is meant.",
+      "Where `quote` began in the paragraph, as the author sent it. If the words occur several times, the nearest place is meant. `currentQuoteStart` says where they are now.",
   })
   @Column({ type: "integer", nullable: true })
   quoteStart!: number | null;

@@ -8,9 +8,9 @@ import { Participation } from "../conference/participation.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { currentAnchors } from "./anchor.loaders.js";
 import { Comment } from "./comment.entity.js";
 import {
-  anchorStates,
   commentById,
   commentCounts,
   firstComments,
@@ -52,7 +52,18 @@ export class CommentResolver {
     description: "Whether the text still has the paragraph and the quoted words; null without `paragraphId`.",
   })
   anchorState(@Root() comment: Comment, @Ctx() context: Context): Promise<CommentAnchorState> | null {
-    return comment.paragraphId ? context.load(anchorStates, comment.id) : null;
+    return comment.paragraphId ? context.load(currentAnchors, comment.id).then(({ state }) => state) : null;
+  }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    nullable: true,
+    description:
+      "Where the quoted words begin in the current version of the paragraph in `quoteLocale`, in Unicode code points. It follows them through changes. Null without `quote`, or if they are gone, even if the same words stand elsewhere in the paragraph.",
+  })
+  currentQuoteStart(@Root() comment: Comment, @Ctx() context: Context): Promise<number | null> | null {
+    if (this.quote(comment) === null) return null;
+    return context.load(currentAnchors, comment.id).then(({ quoteStart }) => quoteStart);
   }
 
   @shareable

@@ -3,7 +3,6 @@ import type { PageRequest } from "../../platform/graphql/connection.js";
 import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { CommentEdit } from "./comment-edit.entity.js";
 import { Comment } from "./comment.entity.js";
-import { CommentAnchorState } from "./comment.types.js";
 
 export const commentById = rowBy(Comment, "id");
 
@@ -11,24 +10,6 @@ export const commentById = rowBy(Comment, "id");
 export const latestEditOf = rowBy(CommentEdit, "commentId", {
   where: "number = (SELECT max(e.number) FROM comment_edit e WHERE e.comment_id = comment_edit.comment_id)",
 });
-
-/** Whether the current version still has the paragraph and the words of each comment that names a paragraph. */
-export async function anchorStates(reader: Reader, ids: readonly string[]): Promise<CommentAnchorState[]> {
-  const rows: { id: string; hasWords: boolean }[] = await reader.read((tx) =>
-    tx.query(
-      `SELECT c.id, c.quote IS NULL OR coalesce(strpos(t.text, c.quote) > 0, false) AS "hasWords"
-       FROM comment c JOIN recommendation r ON r.id = c.recommendation_id
-       JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
-       JOIN recommendation_paragraph p ON p.version_id = v.id AND p.paragraph_id = c.paragraph_id
-       LEFT JOIN paragraph_text t ON t.version_id = v.id AND t.paragraph_id = c.paragraph_id AND t.locale = c.quote_locale
-       WHERE c.id = ANY($1)`,
-      [ids],
-    ),
-  );
-  const { PRESENT, WORDS_GONE, PARAGRAPH_GONE } = CommentAnchorState;
-  const states = new Map(rows.map(({ id, hasWords }) => [id, hasWords ? PRESENT : WORDS_GONE]));
-  return ids.map((id) => states.get(id) ?? PARAGRAPH_GONE);
-}
 
 interface CommentPageKey extends PageRequest {
   readonly recommendationId: string;

@@ -38,7 +38,7 @@ export class CommentMutations {
 
   @mutation(
     EditComment,
-    "Gives a comment a new wording. Only the author may do this. The audit trail keeps a hash of each wording. Delegations that it mentions for the first time are notified.",
+    "Gives a comment a new wording. Only the author may do this. The audit trail keeps a hash of each wording. Delegations that it mentions for the first time are notified, and so are those that support it, which can take their support back.",
   )
   async editComment(@input(EditCommentInput) input: EditCommentInput, @currentViewer viewer: Viewer) {
     return EditComment.success({ comment: await this.comments.edit(viewer, input) });

@@ -8,6 +8,8 @@ import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { NoticeKind } from "../notices/notice.entity.js";
+import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { notifyAboutComment } from "../notices/notify.js";
 import { refuseViewer } from "../refusals.js";
 import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
@@ -84,7 +86,7 @@ export class CommentService {
     });
   }
 
-  /** Adds a new wording. Sending the current wording again changes nothing. */
+  /** Adds a new wording, and tells the delegations that support the comment. Sending the current wording again changes nothing. */
   async edit(viewer: Viewer, input: EditCommentInput): Promise<Comment> {
     const id = requireId(input.commentId);
     const key = requireIdempotencyKey(input.idempotencyKey);
@@ -98,7 +100,8 @@ export class CommentService {
       requireNotWithdrawn(comment);
       const latest = await findIn(tx, latestEditOf, id);
       const locale = input.locale ?? comment.locale;
-      if (body === (latest ?? comment).body && locale === comment.locale) return comment;
+      const hasNewWords = body !== (latest ?? comment).body;
+      if (!hasNewWords && locale === comment.locale) return comment;
       await limitRate(tx, admission, "comments", this.rate);
 
       const mentions = await readMentions(tx, roundTable.id, body);
@@ -116,6 +119,11 @@ export class CommentService {
       );
       await tx.audit(COMMENT_EDIT_ROWS, { id: editId });
       await notify(tx, comment, newlyMentioned, []);
+      await notifyDelegations(tx, hasNewWords ? comment.supporterIds : [], admission.participationId, {
+        kind: NoticeKind.COMMENT_EDITED,
+        roundTableId: roundTable.id,
+        editedCommentId: id,
+      });
       tx.publish(CommentEditedEvent, roundTable.id, aboutComment(comment));
       return tx.findOneByOrFail(Comment, { id });
     });

@@ -13,7 +13,10 @@ registerEnumType(CommentAnchorState, {
   description: "Whether the current version of a text still has what a comment refers to.",
   valuesConfig: {
     PRESENT: { description: "It has the paragraph, and the quoted words if there are any." },
-    WORDS_GONE: { description: "It has the paragraph, but not the quoted words in their language." },
+    WORDS_GONE: {
+      description:
+        "It has the paragraph, but not the quoted words in their language. The same words at another place do not count.",
+    },
     PARAGRAPH_GONE: { description: "It does not have the paragraph." },
   },
 });

@@ -105,7 +105,9 @@ export function EditForm({ comment, ...closable }: Closable & { readonly comment
       isBusy={isBusy}
       problem={problem}
       {...closable}
-    />
+    >
+      {comment.supporterIds.length > 0 && <p className="quiet small">{t("comments.supportersAreTold")}</p>}
+    </CommentForm>
   );
 }
 

@@ -1,5 +1,5 @@
 import "./comments.css";
-import { createContext, type ReactNode, use, useEffect, useMemo, useState } from "react";
+import { createContext, type ReactNode, use, useEffect, useMemo, useRef, useState } from "react";
 import type { CombinedError } from "urql";
 import { CommentsOfTextDocument } from "../../api/generated/comments.js";
 import type { Locale } from "../../api/generated/types.js";
@@ -105,7 +105,14 @@ export function Discussion({ textId, version, roundTable: { seats, state }, user
     <DiscussionContext value={value}>
       {children}
       {cursors.map((after, index) => (
-        <PageLoader key={index} textId={textId} after={after} named={named} onChange={(page) => store(index, page)} />
+        <PageLoader
+          key={index}
+          textId={textId}
+          after={after}
+          named={named}
+          paragraphs={paragraphs}
+          onChange={(page) => store(index, page)}
+        />
       ))}
     </DiscussionContext>
   );
@@ -116,11 +123,12 @@ interface PageLoaderProps {
   readonly after: string | null;
   /** The authors who are shown by their own name, not by that of a delegation. */
   readonly named: readonly Comment["author"][];
+  readonly paragraphs: ReadonlyMap<string, Wordings>;
   readonly onChange: (page: Page) => void;
 }
 
 /** Follows a page of comments in the cache, which adds those of events to the last page. */
-function PageLoader({ textId, after, named, onChange }: PageLoaderProps) {
+function PageLoader({ textId, after, named, paragraphs, onChange }: PageLoaderProps) {
   const { data, error, refetch } = useRoundTableQuery(
     CommentsOfTextDocument,
     { id: textId, after },
@@ -132,6 +140,17 @@ function PageLoader({ textId, after, named, onChange }: PageLoaderProps) {
     onChange({ comments: page?.edges.map(({ node }) => node), next, error, retry: refetch });
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the functions are new in each render
   }, [page, error]);
+  // Only the server knows where quoted words stand after a change of their paragraph.
+  const seen = useRef(paragraphs);
+  useEffect(() => {
+    const before = seen.current;
+    seen.current = paragraphs;
+    if (before === paragraphs) return;
+    const hasChanged = (id: string): boolean => JSON.stringify(before.get(id)) !== JSON.stringify(paragraphs.get(id));
+    const quoted = page?.edges.flatMap(({ node }) => (node.quote === null ? [] : node.paragraphId!));
+    if ((quoted ?? [...paragraphs.keys()]).some(hasChanged)) refetch();
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- only new wordings matter
+  }, [paragraphs]);
   return null;
 }
 

@@ -7,7 +7,7 @@ import { tabStops } from "../../parts/text/tab-stops.js";
 import { useDiscussion } from "./discussion.js";
 import { type Quotation, selectedWords, wordsId } from "./selection.js";
 import { Threads } from "./thread.js";
-import { commentsIn, cutAt, findQuote } from "./threads.js";
+import { commentsIn, cutAt, quotedSpans } from "./threads.js";
 
 /** From this width of a text on, in pixels, its comments stand beside it. */
 const ROOM_FOR_MARGIN = 540;
@@ -39,10 +39,7 @@ export function Commented({ className, children }: CommentedProps) {
 
 /** The words of a paragraph. Those that an open thread quotes are marked. */
 export function Words({ paragraphId, text }: { readonly paragraphId: string; readonly text: string }) {
-  const spans = (useDiscussion().threads.get(paragraphId) ?? []).flatMap(
-    ({ first: { quote, quoteStart, resolvedAt } }) =>
-      (quote !== null && !resolvedAt ? findQuote(text, quote, quoteStart ?? 0) : null) ?? [],
-  );
+  const spans = quotedSpans(useDiscussion().threads.get(paragraphId), text);
   return (
     <span id={wordsId(paragraphId)} style={tabStops(text)}>
       {cutAt(text, spans).map((piece, index) => (index % 2 === 0 ? piece : <mark key={index}>{piece}</mark>))}

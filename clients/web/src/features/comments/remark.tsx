@@ -6,10 +6,12 @@ import { useAction } from "../../parts/action.js";
 import { useTimes } from "../../parts/app-context.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
+import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { editDraft, EditForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { anchorStateOf, type Comment, cutAt } from "./threads.js";
+import { Confirmation } from "../../parts/confirmation.js";
 
 /** More supporters are only counted. */
 const MOST_NAMES = 4;
@@ -63,7 +65,8 @@ export function Remark({ comment, children }: { readonly comment: Comment; reado
       ) : (
         <>
           <Body comment={comment} />
-          <Actions comment={comment} edit={edit} onWithdrawn={keepFocus}>
+          {draft.key !== "" && <UnsentWords text={draft.text} onDiscard={draft.remove} />}
+          <Actions comment={comment} edit={edit} keepFocus={keepFocus}>
             {children}
           </Actions>
         </>
@@ -82,6 +85,7 @@ function Quote({ comment }: { readonly comment: Comment }) {
         </blockquote>
       )}
       {state === "WORDS_GONE" && <p className="remark-gone">{t("comments.wordsGone")}</p>}
+      {state === "WORDS_ELSEWHERE" && <p className="remark-gone">{t("comments.wordsElsewhere")}</p>}
       {state === "PARAGRAPH_GONE" && <p className="remark-gone">{t("comments.paragraphGone")}</p>}
     </>
   );
@@ -108,33 +112,44 @@ function Body({ comment: { body, locale, mentions } }: { readonly comment: Comme
 interface ActionsProps {
   readonly comment: Comment;
   readonly edit: () => void;
-  readonly onWithdrawn: () => void;
+  /** Gives the focus to the comment, when the button that had it goes. */
+  readonly keepFocus: () => void;
   readonly children: ReactNode;
 }
 
 function Actions({
-  comment: { id: commentId, author, body, supporterIds },
+  comment: { id: commentId, author, body, supporterIds, postedAt, editedAt },
   edit,
-  onWithdrawn,
+  keepFocus,
   children,
 }: ActionsProps) {
-  const { user, names, isOver } = useDiscussion();
+  const { user, isOver, target } = useDiscussion();
+  const [isAsking, setAsking] = useState(false);
   const support = useAction(CommentsSupportDocument);
   const withdraw = useAction(CommentsWithdrawDocument);
   const isOwn = body !== null && author.id === user.participationId;
   const maySupport = body !== null && !isOver && user.delegationId && user.delegationId !== author.delegation?.id;
   const isSupported = supporterIds.includes(user.delegationId ?? "");
   const withdrawNow = async (): Promise<void> => {
-    if ((await withdraw.run({ input: { commentId } }))?.kind === "done") onWithdrawn();
+    if ((await withdraw.run({ input: { commentId } }))?.kind === "done") keepFocus();
   };
+  const input = { commentId, isSupported: !isSupported, seenWordingAt: editedAt ?? postedAt };
+  if (isAsking && isOwn)
+    return (
+      <Confirmation
+        label={t("comments.withdrawNow")}
+        action={withdraw}
+        onCancel={() => (setAsking(false), keepFocus())}
+        onConfirm={() => void withdrawNow()}
+      >
+        {t("comments.withdrawWords")}
+      </Confirmation>
+    );
   return (
     <>
-      {body !== null && supporterIds.length > 0 && (
-        <p className="quiet small">
-          {supporterIds.length > MOST_NAMES
-            ? t("comments.supportCount", { count: supporterIds.length })
-            : t("comments.supporters", { names: list(supporterIds.flatMap((id) => names.get(id) ?? [])) })}
-        </p>
+      {body !== null && <Supporters ids={supporterIds} />}
+      {maySupport && isSupported && editedAt && target?.id === commentId && (
+        <p className="small">{t("comments.takeSupportBack")}</p>
       )}
       <p className="remark-actions">
         {maySupport && (
@@ -142,7 +157,7 @@ function Actions({
             type="button"
             className="button is-small is-plain"
             aria-pressed={isSupported}
-            onClick={() => void support.run({ input: { commentId, isSupported: !isSupported } })}
+            onClick={() => void support.run({ input })}
           >
             {isSupported && <Icon name="check" />}
             {t("comments.support")}
@@ -150,10 +165,22 @@ function Actions({
         )}
         {children}
         {isOwn && !isOver && <ActionButton label={t("comments.edit")} onClick={edit} />}
-        {isOwn && <ActionButton label={t("comments.withdraw")} onClick={withdrawNow} />}
+        {isOwn && <ActionButton label={t("comments.withdraw")} onClick={() => (setAsking(true), keepFocus())} />}
       </p>
-      <Problem message={support.problem ?? withdraw.problem} />
+      <Problem message={support.problem} />
     </>
+  );
+}
+
+function Supporters({ ids }: { readonly ids: readonly string[] }) {
+  const { names } = useDiscussion();
+  if (ids.length === 0) return null;
+  return (
+    <p className="quiet small">
+      {ids.length > MOST_NAMES
+        ? t("comments.supportCount", { count: ids.length })
+        : t("comments.supporters", { names: list(ids.flatMap((id) => names.get(id) ?? [])) })}
+    </p>
   );
 }
 

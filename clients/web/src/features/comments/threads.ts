@@ -33,8 +33,14 @@ export function threadsByParagraph(
 
 export const commentsIn = ({ first, replies }: Thread): Comment[] => [first, ...replies];
 
-/** A new version causes no event about comments, so the page compares with its own wording if it has the language. */
-export function anchorStateOf(comment: Comment, paragraphs: ReadonlyMap<string, Wordings>): Comment["anchorState"] {
+/**
+ * A new version causes no event about comments. Until the server has said where their words are now, the page compares with its
+ * own wording if it has the language. WORDS_ELSEWHERE: they are gone, but the paragraph has the same words at another place.
+ */
+export function anchorStateOf(
+  comment: Comment,
+  paragraphs: ReadonlyMap<string, Wordings>,
+): Comment["anchorState"] | "WORDS_ELSEWHERE" {
   const { paragraphId, quote, quoteLocale, anchorState } = comment;
   if (paragraphId === null) return null;
   const wordings = paragraphs.get(paragraphId);
@@ -42,7 +48,8 @@ export function anchorStateOf(comment: Comment, paragraphs: ReadonlyMap<string, 
   if (quote === null) return "PRESENT";
   const wording = wordings[quoteLocale!];
   if (wording === undefined) return anchorState;
-  return wording?.includes(quote) ? "PRESENT" : "WORDS_GONE";
+  if (!wording?.includes(quote)) return "WORDS_GONE";
+  return anchorState === "WORDS_GONE" ? "WORDS_ELSEWHERE" : "PRESENT";
 }
 
 /** A part of a text, in Unicode code points. */
@@ -51,17 +58,13 @@ export interface Span {
   readonly end: number;
 }
 
-/** Returns where a quotation stands in a wording: if it occurs several times, the place nearest to `near`. */
-export function findQuote(wording: string, quote: string, near: number): Span | null {
-  let best: number | null = null;
-  let [start, counted] = [0, 0];
-  for (let index = wording.indexOf(quote); index >= 0; index = wording.indexOf(quote, index + 1)) {
-    start += [...wording.slice(counted, index)].length;
-    counted = index;
-    if (best !== null && Math.abs(start - near) >= Math.abs(best - near)) break;
-    best = start;
-  }
-  return best === null ? null : { start: best, end: best + [...quote].length };
+/** Returns the words of a wording that open threads quote. A place that belongs to another wording marks nothing. */
+export function quotedSpans(threads: readonly Thread[] | undefined, wording: string): Span[] {
+  return (threads ?? []).flatMap(({ first: { quote, currentQuoteStart: start, resolvedAt } }) => {
+    if (quote === null || start === null || resolvedAt) return [];
+    const end = start + [...quote].length;
+    return [...wording].slice(start, end).join("") === quote ? { start, end } : [];
+  });
 }
 
 /** Cuts a text at the spans, which may overlap. Plain and marked pieces take turns, and the first is plain. */
