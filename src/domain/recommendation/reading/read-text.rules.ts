@@ -88,14 +88,22 @@ export interface WordingParagraph {
  * one of them has line breaks or what looks like a number, these are its words, and only blank lines separate paragraphs.
  */
 export function readWording(text: string, earlier: readonly string[] = []): WordingParagraph[] {
-  const isLiteral = earlier.some((one) => one.includes("\n") || readWording(one)[0]?.level);
-  if (isLiteral) return splitText(text).map((part) => ({ text: part, level: null }));
+  if (isLiteral(earlier)) return splitText(text).map((part) => ({ text: part, level: null }));
   const blocks = blocksOf(linesOf(text, new Set()), earlier).map(withText);
   return typedLevels(blocks).map((level, index) => {
     const block = blocks[index]!;
     if (level === null || level === ParagraphLevel.UNNUMBERED) return { text: typedText(block), level: null };
     return { text: block.text.trimStart() || typedText(block), level };
   });
+}
+
+/** Returns a note for each hyphen that `readWording()` removes. */
+export function notesOnWording(text: string, earlier: readonly string[]): Note[] {
+  return isLiteral(earlier) ? [] : blocksOf(linesOf(text, new Set()), earlier).flatMap(hyphenNotes);
+}
+
+function isLiteral(earlier: readonly string[]): boolean {
+  return earlier.some((one) => one.includes("\n") || readWording(one)[0]?.level);
 }
 
 function structureOf(
@@ -174,9 +182,7 @@ function textOf(block: Block, { ordinal, level }: Count): string {
 
 function notesOn(block: Block, { ordinal, level }: Count, label: string | null): Note[] {
   const { number, text } = block;
-  const notes = block.dividedWords.map((word) =>
-    note("HYPHEN_REMOVED", block, word, `“${word}” at the end of a line was joined without its hyphen.`),
-  );
+  const notes = hyphenNotes(block);
   if (block.isPageMark)
     notes.push(note("PAGE_MARK", block, text, `“${text}” looks like a page number or a running head.`));
   if (!number || ordinal === null) return notes;
@@ -186,6 +192,12 @@ function notesOn(block: Block, { ordinal, level }: Count, label: string | null):
       note("RENUMBERED", block, number.typed, `“${number.typed}” becomes “${label}”. Check the references to it.`),
     );
   return notes;
+}
+
+function hyphenNotes(block: Block): Note[] {
+  return block.dividedWords.map((word) =>
+    note("HYPHEN_REMOVED", block, word, `“${word}” at the end of a line was joined without its hyphen.`),
+  );
 }
 
 function note(kind: Note["kind"], { line }: Block, typed: string, message: string): Note {

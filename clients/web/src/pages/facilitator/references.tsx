@@ -75,6 +75,8 @@ const MAX_CORRECTIONS = 500;
 interface Choice {
   readonly phrase: string;
   readonly value: string;
+  /** Whether its reference has left the list. One that gets the same id later is another one. */
+  readonly isLost?: boolean;
 }
 
 /** Lets the chair correct the numbers that decisions have shifted. A broken reference waits for a choice. */
@@ -83,18 +85,15 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
   const changedBy = changesText(text.id);
   const { data, error, refetch } = useRoundTableQuery(TextReferencesDocument, { id: text.id }, { changedBy });
   const correct = useAction(FacilitatorCorrectReferencesDocument);
-  const [choices, setChoices] = useState<ReadonlyMap<string, Choice>>(new Map());
   const version = data?.recommendation?.currentVersion;
-  useEffect(() => {
-    const listed = new Set(version?.shiftedReferences.map(({ referenceId }) => referenceId));
-    setChoices((earlier) => new Map([...earlier].filter(([id]) => listed.has(id))));
-  }, [version]);
+  const { choices, choose, forget } = useChoices(version?.shiftedReferences);
   if (!version) return <Loading error={error} retry={refetch} />;
   if (version.shiftedReferences.length === 0) return null;
   const rows = version.shiftedReferences.map((reference) => {
     const options = optionsFor(text, reference);
     const made = choices.get(reference.referenceId);
-    const isValid = made?.phrase === reference.phrase && options.some(({ value }) => value === made.value);
+    const isValid =
+      made?.phrase === reference.phrase && !made.isLost && options.some(({ value }) => value === made.value);
     return { reference, options, choice: isValid ? made.value : "" };
   });
   const corrections = rows.flatMap(({ reference: { referenceId, corrected }, choice }): ReferenceCorrectionInput[] => {
@@ -109,8 +108,12 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
   const mayCorrect = mayPreside && !isVoting && (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION");
   // The options and the references come from two queries. After a change, one of them is answered first.
   const isSameVersion = version.number === text.currentVersion.number;
-  const choose = ({ referenceId, phrase }: Reference, value: string): void =>
-    setChoices((earlier) => new Map(earlier).set(referenceId, { phrase, value }));
+  const chosenIds = rows.flatMap(({ reference, choice }) => (choice ? reference.referenceId : []));
+  const dropped = isSameVersion && !correct.isBusy ? [...choices].filter(([id]) => !chosenIds.includes(id)) : [];
+  const send = async (): Promise<void> => {
+    const settled = [...input.corrections.map(({ referenceId }) => referenceId), ...dropped.map(([id]) => id)];
+    if ((await correct.run({ input }))?.kind === "done") forget(settled);
+  };
   return (
     <div className="notice is-warning references">
       <p>
@@ -129,12 +132,13 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
           </li>
         ))}
       </ul>
+      <Problem message={dropped.map(([, { phrase }]) => t("references.dropped", { phrase })).join(" ") || null} />
       {mayCorrect && (
         <button
           type="button"
           className="button is-small"
           disabled={correct.isBusy || !isSameVersion || corrections.length === 0}
-          onClick={() => void correct.run({ input })}
+          onClick={() => void send()}
         >
           {t("references.correct")}
         </button>
@@ -142,6 +146,21 @@ function OpenReferences({ text }: { readonly text: TextDetails }) {
       <Problem message={correct.problem} />
     </div>
   );
+}
+
+/** The choices by the id of their reference. One that no longer fits stays, so that the page can say so. */
+function useChoices(references: readonly Reference[] | undefined) {
+  const [choices, setChoices] = useState<ReadonlyMap<string, Choice>>(new Map());
+  useEffect(() => {
+    if (!references) return;
+    const listed = new Set(references.map(({ referenceId }) => referenceId));
+    setChoices((all) => new Map([...all].map(([id, one]) => [id, listed.has(id) ? one : { ...one, isLost: true }])));
+  }, [references]);
+  const forget = (ids: readonly string[]): void =>
+    setChoices((all) => new Map([...all].filter(([id]) => !ids.includes(id))));
+  const choose = ({ referenceId, phrase }: Reference, value: string): void =>
+    value === "" ? forget([referenceId]) : setChoices((all) => new Map(all).set(referenceId, { phrase, value }));
+  return { choices, choose, forget };
 }
 
 /** Other paragraphs are offered only for a broken reference. The server knows the right one for all others. */
