@@ -156,7 +156,7 @@ async function requireNoOpenRequest(
 }
 
 /** Counts the requests on all speakers' lists of the round table that have not ended. */
-async function requireRoomOnLists(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {
+export async function requireRoomOnLists(tx: EntityManager, roundTableId: string, delegationId: string): Promise<void> {
   const [open]: { all: number; own: number }[] = await tx.query(
     `SELECT count(*)::int AS all, (count(*) FILTER (WHERE delegation_id = $2))::int AS own
      FROM intervention WHERE round_table_id = $1 AND ended_at IS NULL`,

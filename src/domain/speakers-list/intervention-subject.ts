@@ -94,7 +94,8 @@ async function reply(tx: EntityManager, { access, item, kind }: FloorRequestDeta
   const [row]: { last: string | null; made: number }[] = await tx.query(
     `SELECT (SELECT delegation_id FROM intervention WHERE agenda_item_id = $1 AND started_at IS NOT NULL AND kind <> 'POINT_OF_ORDER'
              ORDER BY started_at DESC LIMIT 1) AS last,
-            (SELECT count(*)::int FROM intervention WHERE agenda_item_id = $1 AND delegation_id = $2
+            (SELECT count(DISTINCT coalesce(restored_number, number))::int FROM intervention
+             WHERE agenda_item_id = $1 AND delegation_id = $2
              AND kind = 'RIGHT_OF_REPLY' AND state NOT IN ('WITHDRAWN', 'SKIPPED')) AS made`,
     [item.id, delegationId],
   );

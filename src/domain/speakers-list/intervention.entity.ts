@@ -52,6 +52,10 @@ export class Intervention {
   @Column({ type: "integer" })
   number!: number;
 
+  /** If it restores an intervention that had ended: the `number` of the first request. All of them count as one turn. */
+  @Column({ type: "integer", nullable: true })
+  restoredNumber!: number | null;
+
   @Column({ type: "uuid" })
   delegationId!: string;
 

@@ -114,6 +114,6 @@ export class PointOfOrderRuledEvent extends InterventionEvent<{ isUpheld: boolea
 @roundTableEvent(
   "INTERVENTION_RESTORED",
   actorForEveryone,
-  "The chair reopened an agenda item. An intervention that had ended with the item has its earlier state again, or is PAUSED if the delegation was speaking.",
+  "The chair reopened an agenda item. An intervention that had ended with the item has its earlier state again, or is PAUSED if the delegation was speaking. `restoreIntervention` causes it too, possibly for a new intervention.",
 )
 export class InterventionRestoredEvent extends SpeakingTimeEvent {}

@@ -47,12 +47,14 @@ type QueuedIntervention = WaitingIntervention & { readonly itemId: string };
 export async function queuesOf(tx: EntityManager, itemIds: readonly string[]): Promise<Map<string, QueuePosition[]>> {
   const settings = await settingsOf(tx, itemIds);
   const waiting: QueuedIntervention[] = await tx.query(
-    `SELECT v.agenda_item_id AS "itemId", v.id, v.delegation_id AS "delegationId", v.kind, v.number, d.kind = 'OBSERVER' AS "isObserver"
+    `SELECT v.agenda_item_id AS "itemId", v.id, v.delegation_id AS "delegationId", v.kind,
+       coalesce(v.restored_number, v.number) AS number, d.kind = 'OBSERVER' AS "isObserver"
      FROM intervention v JOIN delegation d ON d.id = v.delegation_id WHERE v.agenda_item_id = ANY($1) AND v.state = 'QUEUED'`,
     [itemIds],
   );
   const spoken: { item_id: string; delegation_id: string; times: number }[] = await tx.query(
-    `SELECT agenda_item_id AS item_id, delegation_id, count(*)::int AS times FROM intervention
+    `SELECT agenda_item_id AS item_id, delegation_id, count(DISTINCT coalesce(restored_number, number))::int AS times
+     FROM intervention
      WHERE agenda_item_id = ANY($1) AND started_at IS NOT NULL AND kind IN ('STATEMENT', 'QUESTION') GROUP BY 1, 2`,
     [itemIds],
   );

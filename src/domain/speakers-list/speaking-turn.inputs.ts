@@ -44,6 +44,12 @@ export class SkipSpeakerInput {
   interventionId!: string;
 }
 
+@InputType({ description: "Input for restoring an intervention." })
+export class RestoreInterventionInput {
+  @Field(() => ID, { description: "The intervention. It must be CALLED, SKIPPED or DONE, and no point of order." })
+  interventionId!: string;
+}
+
 @InputType({ description: "Input for extending the time limit of an intervention." })
 export class ExtendTimeInput extends RetryableInput {
   @Field(() => ID, { description: "The intervention. It must have a time limit and must not have ended." })

@@ -10,6 +10,7 @@ import {
   EndSpeechInput,
   ExtendTimeInput,
   PauseSpeakerInput,
+  RestoreInterventionInput,
   ResumeSpeakerInput,
   RuleOnPointOfOrderInput,
   SkipSpeakerInput,
@@ -65,6 +66,13 @@ const SkipSpeaker = mutationResult(
   "The delegation was skipped.",
   { intervention: [Intervention, "The intervention, in its new state."] },
   [InvalidState],
+);
+
+const RestoreIntervention = mutationResult(
+  "restoreIntervention",
+  "The intervention waits on the list again, or is paused.",
+  { intervention: [Intervention, "The intervention. If it had ended, this is a new one that takes its place."] },
+  [InvalidState, RoundTableNotOpen, AgendaItemNotUnderDiscussion, FloorTaken],
 );
 
 const ExtendTime = mutationResult(
@@ -138,6 +146,17 @@ export class SpeakingTurnMutations {
   )
   async skipSpeaker(@input(SkipSpeakerInput) { interventionId }: SkipSpeakerInput, @currentViewer viewer: Viewer) {
     return SkipSpeaker.success({ intervention: await this.turns.skip(viewer, interventionId) });
+  }
+
+  @mutation(
+    RestoreIntervention,
+    "Undoes `callSpeaker`, `skipSpeaker` or `endSpeech`. A delegation that was called or skipped waits at its place on the list again. A speech that has ended is PAUSED with the time that it has used, if nobody else has the floor. Only the facilitator, a vice-chair or the secretariat may do this. Safe to repeat.",
+  )
+  async restoreIntervention(
+    @input(RestoreInterventionInput) { interventionId }: RestoreInterventionInput,
+    @currentViewer viewer: Viewer,
+  ) {
+    return RestoreIntervention.success({ intervention: await this.turns.restore(viewer, interventionId) });
   }
 
   @mutation(

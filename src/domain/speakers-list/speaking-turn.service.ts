@@ -32,6 +32,7 @@ import {
   requireUnderDiscussion,
   setInterventionState,
 } from "./floor.js";
+import { restoreIntervention } from "./restore-intervention.js";
 import { mayStartOrEnd } from "./speakers-list.policy.js";
 import { applyTransition, stageOf, type Transition, TRANSITIONS } from "./speakers-list.rules.js";
 import { MOST_SECONDS } from "./speakers-list.service.js";
@@ -99,6 +100,17 @@ export class SpeakingTurnService {
   /** Removes a waiting or called intervention from the list. An absent delegation keeps its place instead. */
   skip(viewer: Viewer, interventionId: string): Promise<Intervention> {
     return this.transition(viewer, interventionId, "skip", SpeakerSkippedEvent);
+  }
+
+  /** Takes back a call, a skip or the end of a speech. Repeating it changes nothing. */
+  async restore(viewer: Viewer, interventionId: string): Promise<Intervention> {
+    const id = requireId(interventionId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: intervention, roundTable, admission } = await lockRow(tx, viewer, Intervention, id, "write");
+      requireChair(admission, "Restoring an intervention");
+      requireOpen(roundTable);
+      return restoreIntervention(tx, intervention);
+    });
   }
 
   /** Adds seconds to the time limit of an intervention that has not ended. Throws `InvalidState` if it has no limit. */

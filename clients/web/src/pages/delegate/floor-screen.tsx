@@ -1,14 +1,14 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { DelegateEndSpeechDocument } from "../../api/generated/delegate.js";
 import { announceNow } from "../../parts/announcer.js";
 import { useAction } from "../../parts/action.js";
 import { nameOf } from "../../parts/names.js";
-import { Problem } from "../../parts/problem.js";
 import { useSecondsLeft, useSecondsSpoken } from "../../parts/speaking-time.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { vibrate } from "./notifications.js";
 import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
+import { Confirmation } from "../../parts/confirmation.js";
 
 /**
  * Tells the delegation that it has the floor. On a phone, it fills the screen. A point of order ends with the ruling of the
@@ -17,6 +17,7 @@ import { currentItem, type Viewer } from "../../features/delegation/viewer.js";
 export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
   const speaker = viewer.roundTable.speaker!;
   const end = useAction(DelegateEndSpeechDocument);
+  const [askedId, ask] = useState<string | null>(null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     announceNow(t("delegate.floor.yours"));
@@ -24,6 +25,7 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
     heading.current?.focus({ preventScroll: true });
   }, [speaker.id]);
   const next = nextSpeaker(viewer);
+  const mayEnd = speaker.state !== "CALLED" && speaker.kind !== "POINT_OF_ORDER";
   return (
     <section className="floor-screen" aria-labelledby="your-floor">
       <div>
@@ -34,15 +36,19 @@ export function FloorScreen({ viewer }: { readonly viewer: Viewer }) {
       </div>
       <div>
         {next && <p>{t("delegate.floor.after", { name: next })}</p>}
-        <Problem message={end.problem} />
-        {speaker.state !== "CALLED" && speaker.kind !== "POINT_OF_ORDER" && (
-          <button
-            type="button"
-            className="button is-wide is-tall"
-            disabled={end.isBusy}
-            onClick={() => void end.run({ input: { interventionId: speaker.id } })}
+        {mayEnd && askedId === speaker.id && (
+          <Confirmation
+            label={t("delegate.floor.finish")}
+            action={end}
+            onCancel={() => ask(null)}
+            onConfirm={() => void end.run({ input: { interventionId: speaker.id } })}
           >
-            {t("delegate.floor.finish")}
+            {t("delegate.floor.finishWords")}
+          </Confirmation>
+        )}
+        {mayEnd && askedId !== speaker.id && (
+          <button type="button" className="button is-wide is-tall" onClick={() => ask(speaker.id)}>
+            {t("delegate.floor.finish")} …
           </button>
         )}
       </div>

@@ -8,6 +8,7 @@ import { t } from "../../messages/messages.js";
 import { SpeakerLine } from "./line.js";
 import { currentBallots, type Item, type Viewer, currentText } from "../../features/delegation/viewer.js";
 import { Problem } from "../../parts/problem.js";
+import { Confirmation } from "../../parts/confirmation.js";
 
 const KINDS: readonly InterventionKind[] = [
   "STATEMENT",
@@ -84,6 +85,7 @@ interface ItemProps {
 
 function OwnRequests({ viewer, item }: ItemProps) {
   const withdraw = useAction(DelegateWithdrawRequestDocument);
+  const [askedId, ask] = useState<string | null>(null);
   const mine = item.speakersList.queue.filter(({ delegation }) => delegation.id === viewer.delegation.id);
   return (
     <>
@@ -91,17 +93,23 @@ function OwnRequests({ viewer, item }: ItemProps) {
         <div key={id} className={viewer.seat?.isPresent ? "notice is-good" : "notice is-warning"}>
           <p>{t("delegate.floor.mine", { kind: enumLabel("intervention", kind), position: position ?? 0 })}</p>
           {!viewer.seat?.isPresent && <p>{t("delegate.floor.absent")}</p>}
-          <button
-            type="button"
-            className="button"
-            disabled={withdraw.isBusy}
-            onClick={() => void withdraw.run({ input: { interventionId: id } })}
-          >
-            {t("delegate.floor.withdraw")}
-          </button>
+          {askedId === id ? (
+            <Confirmation
+              label={t("delegate.floor.withdraw")}
+              action={withdraw}
+              onCancel={() => ask(null)}
+              onConfirm={() => void withdraw.run({ input: { interventionId: id } })}
+            >
+              {t("delegate.floor.withdrawWords")}
+            </Confirmation>
+          ) : (
+            <button type="button" className="button" onClick={() => ask(id)}>
+              {t("delegate.floor.withdraw")} …
+            </button>
+          )}
         </div>
       ))}
-      <Problem message={withdraw.problem} />
+      {mine.every(({ id }) => id !== askedId) && <Problem message={withdraw.problem} />}
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   FacilitatorExtendTimeDocument,
   FacilitatorOpenSpeakersListDocument,
   FacilitatorPauseSpeakerDocument,
+  FacilitatorRestoreInterventionDocument,
   FacilitatorResumeSpeakerDocument,
   FacilitatorRuleOnPointOfOrderDocument,
   FacilitatorSkipSpeakerDocument,
@@ -20,6 +21,7 @@ import { ReasonDialog } from "../../parts/reason-dialog.js";
 import { minutes } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
+import { useReportChange } from "../../features/chair/undo.js";
 import { Problem } from "../../parts/problem.js";
 import { useSettled } from "../../parts/step-button.js";
 
@@ -44,6 +46,14 @@ export function Speakers({ roundTable }: { readonly roundTable: RoundTable }) {
   );
 }
 
+/** Returns a function that says what has happened to a turn, and offers to undo it. */
+function useOfferUndo() {
+  const restore = useAction(FacilitatorRestoreInterventionDocument);
+  const report = useReportChange();
+  return (key: "speakers.called" | "speakers.skipped" | "speakers.ended", turn: Pick<Speaker, "id" | "delegation">) =>
+    report(t(key, { name: nameOf(turn.delegation) }), () => restore.run({ input: { interventionId: turn.id } }));
+}
+
 function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
   const { mayPreside, seats } = useRoundTable();
   const isPresent = seats.get(speaker.delegation.id)?.isPresent;
@@ -65,6 +75,13 @@ function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
   const problem = [start, pause, resume, end, skip, extend].find((action) => action.problem !== null)?.problem;
   const addMinute = (): unknown =>
     extend.run({ input: { ...variables.input, seconds: 60, idempotencyKey: extend.key() } });
+  const offerUndo = useOfferUndo();
+  const press = async (name: string, action: (typeof actions)[number][1]): Promise<void> => {
+    if ((await action.run(variables))?.kind !== "done") return;
+    if (name === "end") offerUndo("speakers.ended", speaker);
+    // An absent delegation keeps its place, so there is nothing to undo.
+    if (name === "skip" && isPresent) offerUndo("speakers.skipped", speaker);
+  };
   const button = ([name, action, isPossible]: (typeof actions)[number]) =>
     mayPreside &&
     isPossible && (
@@ -73,7 +90,7 @@ function CurrentSpeaker({ speaker }: { readonly speaker: Speaker }) {
         type="button"
         className="button is-small"
         aria-disabled={!isSettled || action.isBusy}
-        onClick={() => isSettled && void action.run(variables)}
+        onClick={() => isSettled && void press(name, action)}
       >
         {t(`speakers.${name}`)}
       </button>
@@ -153,7 +170,13 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
   const { mayPreside, seats } = useRoundTable();
   const call = useAction(FacilitatorCallSpeakerDocument);
   const { isOpen, queue } = item.speakersList;
-  const variables = { input: { agendaItemId: item.id } };
+  const offerUndo = useOfferUndo();
+  const give = async (interventionId: string | null): Promise<void> => {
+    const outcome = await call.run({ input: { agendaItemId: item.id, interventionId } });
+    if (outcome?.kind !== "done") return;
+    const called = queue.find(({ id }) => id === outcome.success.intervention.id);
+    if (called) offerUndo("speakers.called", called);
+  };
   const present = queue.find(({ delegation }) => seats.get(delegation.id)?.isPresent !== false);
   // If all are absent, one that is in the meeting room can be called by its id.
   const next = present ?? queue[0];
@@ -173,7 +196,7 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
                 className="button is-small is-plain"
                 disabled={!isFloorFree || call.isBusy}
                 aria-label={t("speakers.callNamed", { name: nameOf(waiting.delegation) })}
-                onClick={() => void call.run({ input: { agendaItemId: item.id, interventionId: waiting.id } })}
+                onClick={() => void give(waiting.id)}
               >
                 {t("speakers.call")}
               </button>
@@ -187,9 +210,7 @@ function Queue({ item, isFloorFree }: { readonly item: Item; readonly isFloorFre
           type="button"
           className="button is-wide"
           disabled={!isFloorFree || call.isBusy}
-          onClick={() =>
-            void call.run(present ? variables : { input: { ...variables.input, interventionId: next.id } })
-          }
+          onClick={() => void give(present ? null : next.id)}
         >
           {t("speakers.callNamed", { name: nameOf(next.delegation) })}
         </button>
