@@ -39,6 +39,7 @@ describeInBrowser("invitations by e-mail", () => {
       await page.getByLabel("Language of the e-mails").selectOption("EN");
       await press("Save");
       await press("Send 2 invitations");
+      await press("Send them now");
       await rows.filter({ hasText: "Head of ZM" }).getByText("Accepted by the mail server").waitFor();
       await page.getByText(`550 <${refused}>: mailbox unavailable`).waitFor();
       await press("Not delivered 1");
@@ -102,6 +103,7 @@ describeInBrowser("invitations by e-mail", () => {
       smtp.refused.clear();
       smtp.refusal = () => "550 5.4.5 Daily user sending limit exceeded";
       await press("Try the undelivered again (1)");
+      await press("Send them now");
       await page.getByText(/^Sending is paused: the sending account has reached its limit.*Next attempt/).waitFor();
       smtp.refusal = () => null;
     });

@@ -75,7 +75,7 @@ describeInBrowser("a presentation", () => {
     await chair!.getByLabel("Question", { exact: true }).fill("Do you use it already?");
     await chair!.getByLabel("Choices, one per line").fill("Yes\nNot yet");
     await chair!.getByRole("button", { name: "Save the poll" }).click();
-    await chair!.getByRole("button", { name: "Open the poll" }).click();
+    for (const _ of ["ask", "confirm"]) await chair!.getByRole("button", { name: "Open the poll" }).click();
     await phone!.getByRole("button", { name: "Not yet" }).click();
     await phone!.getByText("Your answer is recorded.", { exact: false }).waitFor();
     await hall!.getByText("Poll: answer on your phone · 1 answer").waitFor();
@@ -99,7 +99,8 @@ describeInBrowser("a presentation", () => {
     await expectCount(chair!.getByText("that are needed"), 0);
     await chair!.getByRole("button", { name: "Close the poll" }).click();
     await phone!.getByText("The results are not shown yet.", { exact: false }).waitFor();
-    await chair!.getByRole("button", { name: "Show the results to everybody" }).click();
+    for (const _ of ["ask", "confirm"])
+      await chair!.getByRole("button", { name: "Show the results to everybody" }).click();
     await phone!.getByRole("row", { name: "Yes 5" }).waitFor();
     await phone!.getByRole("row", { name: "Not yet 1" }).waitFor();
     await hall!.getByText("6 answers").waitFor();
@@ -141,6 +142,30 @@ describeInBrowser("a presentation", () => {
     await poll.getByRole("button", { name: "Cancel" }).click();
     for (const _ of ["ask", "confirm"]) await poll.getByRole("button", { name: "Delete" }).click();
     await poll.waitFor({ state: "detached" });
+  });
+
+  it("asks before a question is withdrawn, and says what can no longer be sent", async () => {
+    await phone!.getByLabel("Your question").fill("Who pays?");
+    await phone!.getByRole("button", { name: "Ask the question" }).click();
+    const own = phone!.getByRole("listitem").filter({ hasText: "Who pays?" });
+    await own.getByRole("button", { name: "Withdraw …" }).click();
+    await own.getByText("This cannot be undone.").waitFor();
+    await own.getByRole("button", { name: "Withdraw" }).click();
+    await chair!.getByText("Who pays?").waitFor({ state: "hidden" });
+
+    const input = { presentationId, kind: "WORDS", question: "In one word?" };
+    const pollId = (await plenary.chair.mutate("preparePoll", input, "poll { id }")).poll.id;
+    await expectSuccess(plenary.chair.mutate("openPoll", { pollId }));
+    await phone!.getByLabel("Word 1").fill("Costly");
+    await phone!.getByLabel("Your question").fill("And when");
+    await expectSuccess(plenary.chair.mutate("closePoll", { pollId }));
+    await expectSuccess(plenary.chair.mutate("closeQuestions", { presentationId }));
+    for (const words of ["Costly", "And when"]) {
+      const unsent = phone!.getByRole("status").filter({ hasText: `This can no longer be sent:${words}` });
+      await unsent.getByRole("button", { name: "Close" }).click();
+      await unsent.waitFor({ state: "detached" });
+    }
+    await expectSuccess(plenary.chair.mutate("openQuestions", { presentationId }));
   });
 
   it("shows speakers the answers as they arrive, without loading the agenda again", async () => {

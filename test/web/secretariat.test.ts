@@ -98,6 +98,9 @@ describeInBrowser("the secretariat page", () => {
     const { page, context } = await environment.visit("demo-secretariat", `/conference/${conferenceId}/set-up`);
     await page.getByRole("button", { name: /^Africa / }).click();
     await page.getByRole("button", { name: "Hall screen …" }).click();
+    await page.getByRole("button", { name: "Make a new link and end the earlier ones …" }).click();
+    await page.getByText("Screens that use an earlier link are signed out at once.").waitFor();
+    await page.getByRole("button", { name: "Cancel" }).click();
     await page.getByRole("button", { name: "Make a link" }).click();
     const link = await page.locator(".secret-link").innerText();
     const hall = await (await context.browser()!.newContext()).newPage();
@@ -176,6 +179,9 @@ describeInBrowser("the secretariat page", () => {
       .getByRole("button", { name: /^Withdraw/ })
       .click();
     await eventually("the former head is gone", async () => (await dialog.locator(".members > li").count()) === 1);
+    await dialog.getByRole("button", { name: "Undo" }).click();
+    await dialog.getByText("Head of NCB, Malta is in the delegation again.").waitFor();
+    await eventually("the same person is back", async () => (await dialog.locator(".members > li").count()) === 2);
     await context.close();
   });
 });

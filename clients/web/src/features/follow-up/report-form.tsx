@@ -82,6 +82,7 @@ export function ReportForm({ name, action, onClose, reload }: ReportFormProps) {
           onChange={({ target }) => write(status, audience, target.value)}
         />
       </label>
+      <p className="small quiet">{t("followUp.sendWords")}</p>
       <Problem message={report.problem} />
       <p className="row-of-buttons">
         <button type="submit" className="button is-main" disabled={report.isBusy}>

@@ -272,6 +272,7 @@ function MergeDialog({ question, others, onClose }: DialogProps & { readonly oth
               </label>
             ))}
         </fieldset>
+        <p className="small quiet">{t("presentation.question.mergeWords")}</p>
         <Problem message={merge.problem} />
       </form>
     </Dialog>

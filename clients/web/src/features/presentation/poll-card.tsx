@@ -1,8 +1,11 @@
-import { type FormEvent, useId, useState } from "react";
+import { type FormEvent, useId } from "react";
 import { DelegateAnswerPollDocument } from "../../api/generated/presentations.js";
 import { useAction } from "../../parts/action.js";
 import { LimitedInput } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
+import { UnsentWords } from "../../parts/unsent-words.js";
+import { useDraft } from "../../parts/use-draft.js";
+import { list } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Change, ownAnswer } from "./presentation-changes.js";
 import { Results } from "./results.js";
@@ -25,9 +28,15 @@ interface PollCardProps {
 export function PollCard({ poll, answerCount, change }: PollCardProps) {
   const answer = useAction(DelegateAnswerPollDocument);
   const heading = useId();
+  const draft = useDraft(`poll answer ${poll.id}`);
+  const unsent = draft.text === "" ? null : (JSON.parse(draft.text) as Answer);
+  const entered = { answer: unsent ?? poll.myAnswer ?? {}, write: (next: Answer) => draft.write(JSON.stringify(next)) };
+  const unsentWords = list([...(unsent?.choices ?? []).map((one) => poll.options[one - 1]!), ...given(unsent?.words)]);
   const send = ({ choices = [], words = [] }: Answer): void =>
     void answer.run({ input: { pollId: poll.id, choices: [...choices], words: [...words] } }).then((outcome) => {
-      if (outcome?.kind === "done") change(ownAnswer(poll.id, outcome.success.poll.myAnswer));
+      if (outcome?.kind !== "done") return;
+      change(ownAnswer(poll.id, outcome.success.poll.myAnswer));
+      draft.remove();
     });
   const hasTooFew = poll.answerCount !== null && poll.answerCount < poll.requiredAnswerCount;
   const isAnswered = poll.myAnswer !== null;
@@ -42,7 +51,10 @@ export function PollCard({ poll, answerCount, change }: PollCardProps) {
       <h3 id={heading} dir="auto">
         {poll.question}
       </h3>
-      {poll.state === "OPEN" && <Form poll={poll} send={send} isBusy={answer.isBusy} />}
+      {poll.state === "OPEN" && <Form poll={poll} send={send} isBusy={answer.isBusy} {...entered} />}
+      {poll.state !== "OPEN" && !answer.isBusy && unsentWords !== "" && (
+        <UnsentWords text={unsentWords} onDiscard={draft.remove} />
+      )}
       <Problem message={answer.problem} />
       {poll.state === "OPEN" && (
         <p className="small quiet" role="status">
@@ -59,11 +71,17 @@ interface FormProps {
   readonly poll: AnsweredPoll;
   readonly send: (answer: Answer) => void;
   readonly isBusy: boolean;
+  /** What the user has entered, or else has sent. */
+  readonly answer: Answer;
+  readonly write: (answer: Answer) => void;
 }
 
-function Form({ poll, send, isBusy }: FormProps) {
-  if (poll.kind === "WORDS") return <Words poll={poll} send={send} isBusy={isBusy} />;
-  if (poll.allowsSeveral) return <SeveralChoices poll={poll} send={send} isBusy={isBusy} />;
+const given = (words: readonly string[] = []): string[] => words.flatMap((word) => word.trim() || []);
+
+function Form(props: FormProps) {
+  const { poll, send, isBusy } = props;
+  if (poll.kind === "WORDS") return <Words {...props} />;
+  if (poll.allowsSeveral) return <SeveralChoices {...props} />;
   const isScale = poll.kind === "SCALE";
   const labels = isScale ? ["1", "2", "3", "4", "5"] : poll.options;
   return (
@@ -91,8 +109,8 @@ function Form({ poll, send, isBusy }: FormProps) {
   );
 }
 
-function SeveralChoices({ poll, send, isBusy }: FormProps) {
-  const [chosen, setChosen] = useState<readonly number[]>(poll.myAnswer?.choices ?? []);
+function SeveralChoices({ poll, send, isBusy, answer, write }: FormProps) {
+  const chosen = answer.choices ?? [];
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     send({ choices: chosen });
@@ -105,7 +123,7 @@ function SeveralChoices({ poll, send, isBusy }: FormProps) {
             type="checkbox"
             checked={chosen.includes(index + 1)}
             onChange={({ target }) =>
-              setChosen(target.checked ? [...chosen, index + 1] : chosen.filter((one) => one !== index + 1))
+              write({ choices: target.checked ? [...chosen, index + 1] : chosen.filter((one) => one !== index + 1) })
             }
           />
           <bdi>{label}</bdi>
@@ -120,14 +138,11 @@ function SeveralChoices({ poll, send, isBusy }: FormProps) {
 
 const MAXIMUM_WORDS = 3;
 
-function Words({ poll, send, isBusy }: FormProps) {
-  const [words, setWords] = useState<readonly string[]>(() =>
-    [...(poll.myAnswer?.words ?? []), "", "", ""].slice(0, 3),
-  );
-  const given = words.map((word) => word.trim()).filter((word) => word !== "");
+function Words({ send, isBusy, answer, write }: FormProps) {
+  const words = [...(answer.words ?? []), "", "", ""].slice(0, MAXIMUM_WORDS);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    send({ words: given });
+    send({ words: given(words) });
   };
   return (
     <form className="stack" onSubmit={submit}>
@@ -139,10 +154,10 @@ function Words({ poll, send, isBusy }: FormProps) {
           aria-label={t("presentation.poll.word", { number: index + 1 })}
           placeholder={t("presentation.poll.word", { number: index + 1 })}
           value={words[index]}
-          onChange={({ target }) => setWords(words.with(index, target.value))}
+          onChange={({ target }) => write({ words: words.with(index, target.value) })}
         />
       ))}
-      <button type="submit" className="button" disabled={isBusy || given.length === 0}>
+      <button type="submit" className="button" disabled={isBusy || given(words).length === 0}>
         {t("presentation.poll.send")}
       </button>
     </form>

@@ -46,24 +46,32 @@ export function PollControls({ presentation }: PollControlsProps) {
   );
 }
 
+/** No step of a poll can be undone, so each asks first. */
+const QUESTIONS = {
+  open: "presentation.polls.openWords",
+  close: "presentation.polls.closeWords",
+  show: "presentation.polls.showWords",
+  delete: "presentation.polls.deleteWords",
+} as const;
+type Step = keyof typeof QUESTIONS;
+
+const STEPS: Record<Poll["state"], readonly Step[]> = {
+  PREPARED: ["open", "delete"],
+  OPEN: ["close"],
+  CLOSED: ["show"],
+  SHOWN: [],
+};
+
 function PollRow({ poll }: { readonly poll: Poll }) {
   const open = useAction(FacilitatorOpenPollDocument);
   const close = useAction(FacilitatorClosePollDocument);
   const show = useAction(FacilitatorShowPollResultsDocument);
   const remove = useAction(FacilitatorDeletePollDocument);
-  const next = {
-    PREPARED: [t("presentation.polls.open"), open],
-    OPEN: [t("presentation.polls.close"), close],
-    CLOSED: [t("presentation.polls.show"), show],
-    SHOWN: null,
-  } as const;
-  const step = next[poll.state];
-  /** The state in which the user was asked to confirm closing or deleting the poll. */
-  const [askedIn, setAskedIn] = useState<Poll["state"] | null>(null);
-  const isAsking = askedIn === poll.state;
-  const cancel = (): void => setAskedIn(null);
-  const input = { pollId: poll.id };
-  const isBusy = [open, close, show, remove].some((action) => action.isBusy);
+  const actions = { open, close, show, delete: remove };
+  const offered = STEPS[poll.state];
+  const [chosen, choose] = useState<Step | null>(null);
+  /** The question ends when somebody else moves the poll on. */
+  const asked = offered.find((step) => step === chosen);
   return (
     <li className="remark">
       <p dir="auto">
@@ -74,44 +82,29 @@ function PollRow({ poll }: { readonly poll: Poll }) {
         {poll.state !== "PREPARED" && <> · {t("presentation.poll.answers", { count: poll.answerCount ?? 0 })}</>}
       </p>
       {poll.state === "SHOWN" && <Results poll={poll} />}
-      {isAsking && poll.state === "OPEN" && (
+      {asked ? (
         <Confirmation
-          label={t("presentation.polls.close")}
-          action={close}
-          onCancel={cancel}
-          onConfirm={() => void close.run({ input })}
+          label={t(`presentation.polls.${asked}`)}
+          action={actions[asked]}
+          onCancel={() => choose(null)}
+          onConfirm={() => void actions[asked].run({ input: { pollId: poll.id } })}
         >
-          <strong role="alert">{warningOf(poll)}</strong> {t("presentation.polls.closeWords")}
+          {asked === "close" && <strong role="alert">{warningOf(poll)}</strong>} {t(QUESTIONS[asked])}
         </Confirmation>
+      ) : (
+        <div className="row-of-buttons">
+          {offered.map((step) => (
+            <button
+              key={step}
+              type="button"
+              className={step === "delete" ? "button is-plain" : "button"}
+              onClick={() => choose(step)}
+            >
+              {t(`presentation.polls.${step}`)}
+            </button>
+          ))}
+        </div>
       )}
-      {isAsking && poll.state === "PREPARED" && (
-        <Confirmation
-          label={t("presentation.polls.delete")}
-          action={remove}
-          onCancel={cancel}
-          onConfirm={() => void remove.run({ input })}
-        >
-          {t("presentation.polls.deleteWords")}
-        </Confirmation>
-      )}
-      <div className="row-of-buttons">
-        {step && !isAsking && (
-          <button
-            type="button"
-            className="button"
-            disabled={isBusy}
-            onClick={() => (poll.state === "OPEN" ? setAskedIn("OPEN") : void step[1].run({ input }))}
-          >
-            {step[0]}
-          </button>
-        )}
-        {poll.state === "PREPARED" && !isAsking && (
-          <button type="button" className="button is-plain" disabled={isBusy} onClick={() => setAskedIn("PREPARED")}>
-            {t("presentation.polls.delete")}
-          </button>
-        )}
-      </div>
-      <Problem message={open.problem ?? show.problem} />
     </li>
   );
 }

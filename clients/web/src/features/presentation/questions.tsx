@@ -8,11 +8,13 @@ import {
 import { enumLabel, useAction } from "../../parts/action.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Problem } from "../../parts/problem.js";
+import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { number } from "../../messages/formats.js";
 import { t } from "../../messages/messages.js";
 import { type Change, ownSupport } from "./presentation-changes.js";
 import type { Presentation, Question } from "./use-presentation.js";
+import { Confirmation } from "../../parts/confirmation.js";
 
 interface QuestionsProps {
   readonly presentation: Presentation;
@@ -20,13 +22,17 @@ interface QuestionsProps {
   readonly change: (change: Change) => void;
 }
 
+const questionDraft = (presentationId: string): string => `new question ${presentationId}`;
+
 /** The questions from the floor, with a form to ask one and the fate of the own questions. */
 export function Questions({ presentation, refetch, change }: QuestionsProps) {
   const { isTakingQuestions, openQuestions, settledQuestions, myQuestions } = presentation;
   const heading = useId();
   const mine = new Set(myQuestions.map(({ id }) => id));
   const others = [...openQuestions.nodes, ...settledQuestions.nodes].filter(({ id }) => !mine.has(id));
-  if (!isTakingQuestions && others.length === 0 && myQuestions.length === 0) return null;
+  const draft = useDraft(questionDraft(presentation.id));
+  const unsent = isTakingQuestions || draft.text === "" ? "" : (JSON.parse(draft.text) as NewQuestion).text.trim();
+  if (!isTakingQuestions && unsent === "" && others.length === 0 && myQuestions.length === 0) return null;
   return (
     <section className="panel stack" aria-labelledby={heading}>
       <h3 id={heading}>{t("presentation.questions")}</h3>
@@ -35,6 +41,7 @@ export function Questions({ presentation, refetch, change }: QuestionsProps) {
       ) : (
         <p className="quiet">{t("presentation.questions.closed")}</p>
       )}
+      {unsent !== "" && <UnsentWords text={unsent} onDiscard={draft.remove} />}
       {myQuestions.length > 0 && (
         <>
           <h4>{t("presentation.questions.own")}</h4>
@@ -74,7 +81,7 @@ interface NewQuestion {
 function AskForm({ presentationId, onAsked }: { readonly presentationId: string; readonly onAsked: () => void }) {
   /** What the form contains after a question was sent: no text, and the same choice about the name. */
   const [empty, setEmpty] = useState<NewQuestion>({ text: "", isNamed: true });
-  const draft = useDraft(`new question ${presentationId}`, JSON.stringify(empty));
+  const draft = useDraft(questionDraft(presentationId), JSON.stringify(empty));
   const { text, isNamed } = JSON.parse(draft.text) as NewQuestion;
   const change = (next: Partial<NewQuestion>): void => draft.write(JSON.stringify({ text, isNamed, ...next }));
   const field = useId();
@@ -116,6 +123,7 @@ function AskForm({ presentationId, onAsked }: { readonly presentationId: string;
 /** What became of an own question. */
 function OwnQuestion({ question, onChange }: { readonly question: Question; readonly onChange: () => void }) {
   const withdraw = useAction(DelegateWithdrawQuestionDocument);
+  const [isAsking, setAsking] = useState(false);
   const { id, text, state, isShown, supportCount, reason } = question;
   return (
     <li className="remark">
@@ -130,17 +138,22 @@ function OwnQuestion({ question, onChange }: { readonly question: Question; read
         )}
         {state === "OPEN" && <> · {t("presentation.question.support", { count: supportCount })}</>}
       </p>
-      {state === "OPEN" && (
-        <button
-          type="button"
-          className="button is-small is-plain"
-          disabled={withdraw.isBusy}
-          onClick={() => void withdraw.run({ input: { questionId: id } }).then(onChange)}
+      {state === "OPEN" && isAsking && (
+        <Confirmation
+          label={t("presentation.question.withdraw")}
+          action={withdraw}
+          onCancel={() => setAsking(false)}
+          onConfirm={() => void withdraw.run({ input: { questionId: id } }).then(onChange)}
         >
-          {t("presentation.question.withdraw")}
+          {t("presentation.question.withdrawWords")}
+        </Confirmation>
+      )}
+      {state === "OPEN" && !isAsking && (
+        <button type="button" className="button is-small is-plain" onClick={() => setAsking(true)}>
+          {t("presentation.question.withdraw")} …
         </button>
       )}
-      <Problem message={withdraw.problem} />
+      {state !== "OPEN" && <Problem message={withdraw.problem} />}
     </li>
   );
 }

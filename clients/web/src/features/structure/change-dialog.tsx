@@ -71,6 +71,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       <form id={id} ref={form} className="change-form" onInput={dropReminder} onSubmit={(event) => void submit(event)}>
         <RefusalContext value={refusal}>{!consequences && children}</RefusalContext>
         {showsEffects && <Effects effects={[...effects, ...(consequences ? effectsOf(consequences) : [])]} />}
+        {consequences && !isGrave && <p className="small quiet">{t("change.wayBack")}</p>}
         {startsAtOnce && !consequences && !refusal && <p role="status">{t("change.checking")}</p>}
         {refusal?.field === null && <Problem message={refusal.message} />}
       </form>

@@ -236,7 +236,9 @@ function badgeLines(person: Participant, names: Names, { language: tag, say }: T
 function ReplaceWarnings({ hasSingleSignOn }: { readonly hasSingleSignOn: boolean }) {
   return (
     <>
-      <p className="quiet">{t("badge.replacePrograms")}</p>
+      <p className="quiet">
+        {t("badge.replaceWords")} {t("badge.replacePrograms")}
+      </p>
       {hasSingleSignOn && <p className="notice is-warning">{t("badge.replaceLinks")}</p>}
     </>
   );

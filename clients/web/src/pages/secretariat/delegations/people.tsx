@@ -13,6 +13,7 @@ import { useDraft } from "../../../parts/use-draft.js";
 import { t } from "../../../messages/messages.js";
 import type { Delegation } from "../parts/types.js";
 import { Problem } from "../../../parts/problem.js";
+import { UndoWithdrawal, type Withdrawal } from "./undo-withdrawal.js";
 
 export const FUNCTIONS: readonly DelegateFunction[] = ["HEAD", "ALTERNATE", "DELEGATE", "ADVISER"];
 
@@ -28,12 +29,19 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
   const change = useAction(SecretariatChangeDelegateFunctionDocument);
   const handOver = useAction(SecretariatHandOverHeadDocument);
   const [endAccess, setEndAccess] = useState(false);
+  const [withdrawn, setWithdrawn] = useState<Withdrawal | null>(null);
   const members = delegation.delegates.filter((one) => one.withdrawnAt === null);
   const hasHead = members.some((one) => one.function === "HEAD");
   const problem = withdraw.problem ?? change.problem ?? handOver.problem;
   const place = async (delegateId: string, to: DelegateFunction): Promise<void> => {
     withdraw.reset();
     await change.run({ input: { delegateId, function: to } });
+    onChanged();
+  };
+  const takeOut = async (delegateId: string): Promise<void> => {
+    const member = members.find(({ id }) => id === delegateId)!;
+    if ((await withdraw.run({ input: { delegateId, endAccess } }))?.kind === "done")
+      setWithdrawn({ member, endAccess });
     onChanged();
   };
   return (
@@ -71,7 +79,7 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
                 type="button"
                 className="button is-small is-grave"
                 disabled={withdraw.isBusy}
-                onClick={() => void withdraw.run({ input: { delegateId: id, endAccess } }).then(onChanged)}
+                onClick={() => void takeOut(id)}
               >
                 {t("people.withdraw")}
                 <span className="unseen"> {displayName}</span>
@@ -85,6 +93,9 @@ export function People({ delegation, isSecretariat, onChanged }: PeopleProps) {
           <input type="checkbox" checked={endAccess} onChange={({ target }) => setEndAccess(target.checked)} />
           {t("people.endAccess")}
         </label>
+      )}
+      {withdrawn && (
+        <UndoWithdrawal key={withdrawn.member.id} {...withdrawn} delegationId={delegation.id} onChanged={onChanged} />
       )}
       <Problem message={problem} />
       {isSecretariat && <AddMember delegation={delegation} hasHead={hasHead} onChanged={onChanged} />}

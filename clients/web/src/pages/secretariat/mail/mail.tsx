@@ -12,7 +12,6 @@ import { useAction } from "../../../parts/action.js";
 import { useTimes } from "../../../parts/app-context.js";
 import { Confirmation } from "../../../parts/confirmation.js";
 import { LoadingContent } from "../../../parts/loading.js";
-import { Problem } from "../../../parts/problem.js";
 import { usePolledQuery } from "../../../parts/use-polled-query.js";
 import { isDemo } from "../../../parts/demo-visit.js";
 import { type Counts, Recipients, REFRESH_SECONDS } from "./recipients.js";
@@ -77,7 +76,7 @@ interface SendingProps {
 function Sending({ id: conferenceId, counts, dueReminderCount, reload }: SendingProps) {
   const invite = useAction(SecretariatSendInvitationsDocument);
   const remind = useAction(SecretariatSendRemindersDocument);
-  const [question, setQuestion] = useState<"remind" | "restore" | null>(null);
+  const [question, setQuestion] = useState<"remind" | "restore" | "NOT_INVITED" | "FAILED" | null>(null);
   const [news, setNews] = useState("");
   const finish = (message: string | null): void => {
     setNews(message ?? "");
@@ -111,9 +110,9 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
   return (
     <div className="mail-sending">
       <div className="desk-buttons">
-        {button("NOT_INVITED", () => void inviteAll("NOT_INVITED"))}
+        {button("NOT_INVITED", () => setQuestion("NOT_INVITED"))}
         {button("DELIVERED", () => setQuestion("remind"), dueReminderCount)}
-        {button("FAILED", () => void inviteAll("FAILED"))}
+        {button("FAILED", () => setQuestion("FAILED"))}
         {button("ACCESS_ENDED", () => setQuestion("restore"))}
       </div>
       {question === "remind" && (
@@ -121,7 +120,17 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
           {t("mail.remindWords")}
         </Confirmation>
       )}
-      {question === "restore" ? (
+      {(question === "NOT_INVITED" || question === "FAILED") && (
+        <Confirmation
+          label={t("mail.inviteNow")}
+          action={invite}
+          onCancel={cancel}
+          onConfirm={() => void inviteAll(question)}
+        >
+          {t("mail.inviteWords")}
+        </Confirmation>
+      )}
+      {question === "restore" && (
         <Confirmation
           label={t("mail.restore")}
           action={invite}
@@ -130,8 +139,6 @@ function Sending({ id: conferenceId, counts, dueReminderCount, reload }: Sending
         >
           {t("mail.restoreWords")}
         </Confirmation>
-      ) : (
-        <Problem message={invite.problem} />
       )}
       <p role="status">{news}</p>
       {counts.NO_ADDRESS > 0 && (

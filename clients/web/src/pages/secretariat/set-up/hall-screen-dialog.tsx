@@ -9,6 +9,7 @@ import { language, t } from "../../../messages/messages.js";
 import { signInLink } from "../../../parts/routes.js";
 import { Qr } from "../../../parts/qr-code.js";
 import { Problem } from "../../../parts/problem.js";
+import { Confirmation } from "../../../parts/confirmation.js";
 
 /** Creates a sign-in link for a hall screen. The link cannot be shown again later. */
 export function HallScreenDialog(props: {
@@ -21,9 +22,11 @@ export function HallScreenDialog(props: {
   const times = useTimes();
   const origin = usePublicOrigin();
   const [access, setAccess] = useState<{ readonly link: string; readonly expiresAt: string } | null>(null);
+  const [isAsking, setAsking] = useState(false);
   const createLink = async (replace: boolean): Promise<void> => {
     const outcome = await open.run({ input: { roundTableId, replace } });
     if (outcome?.kind !== "done") return;
+    setAsking(false);
     const { accessCode, expiresAt } = outcome.success;
     setAccess({ link: signInLink(accessCode, `/${language()}/hall/${roundTableId}`, origin), expiresAt });
   };
@@ -36,8 +39,8 @@ export function HallScreenDialog(props: {
           <button type="button" className="button" onClick={onClose}>
             {t("page.close")}
           </button>
-          <button type="button" className="button" disabled={open.isBusy} onClick={() => void createLink(true)}>
-            {t("screen.replace")}
+          <button type="button" className="button" onClick={() => setAsking(true)}>
+            {t("screen.replace")} …
           </button>
           {access ? (
             <a className="button is-main" href={access.link} target="_blank" rel="noopener noreferrer">
@@ -68,7 +71,18 @@ export function HallScreenDialog(props: {
           <p className="quiet">{t("screen.until", { at: times.moment(access.expiresAt) })}</p>
         </>
       )}
-      <Problem message={open.problem} />
+      {isAsking ? (
+        <Confirmation
+          label={t("screen.replaceNow")}
+          action={open}
+          onCancel={() => setAsking(false)}
+          onConfirm={() => void createLink(true)}
+        >
+          {t("screen.replaceWords")}
+        </Confirmation>
+      ) : (
+        <Problem message={open.problem} />
+      )}
     </Dialog>
   );
 }
