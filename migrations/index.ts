@@ -91,6 +91,8 @@ import { ExternalIds1764000300000 } from "./1764000300000-ExternalIds.js";
 import { Joining1764000300100 } from "./1764000300100-Joining.js";
 import { NoticeCorrections1764000310000 } from "./1764000310000-NoticeCorrections.js";
 import { CorrectTexts1764000310100 } from "./1764000310100-CorrectTexts.js";
+import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommendations.js";
+import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -187,4 +189,6 @@ export const MIGRATIONS = [
   Joining1764000300100,
   NoticeCorrections1764000310000,
   CorrectTexts1764000310100,
+  MoveRecommendations1764000312000,
+  RestoreInterventions1764000312100,
 ];

@@ -7,6 +7,7 @@ import type { Database } from "../platform/database/database.js";
 import type { Context, Principal } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
+import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
 import type { SignInService } from "./identity/sign-in.service.js";
@@ -32,6 +33,7 @@ export interface Hooks {
   readonly onSittingEnd: SittingEndHook;
   readonly onItemEnd: AgendaItemHook;
   readonly onItemReopen: AgendaItemHook;
+  readonly onTextMove: TextMoveHook;
   readonly onProgrammeChange: ConstructorParameters<typeof ProgrammeService>[1];
 }
 

@@ -72,6 +72,7 @@ export const REASONS = {
   BALLOT_OPEN: "A ballot is open. It must be closed or cancelled first.",
   DECISION_NOT_DECLARED: "The decision of a closed ballot must be declared first.",
   EARLIER_SPEAKERS_WAIT: "Other speakers come first.",
+  EXPLANATIONS_PENDING: "A delegation has asked to explain its vote on the text, and must be heard or skipped first.",
   FLOOR_TAKEN: "Another delegation has the floor.",
   LANGUAGE_GATE_CLOSED: "The text must first be conformed in all working languages.",
   NO_ELIGIBLE_DELEGATION:
@@ -154,6 +155,7 @@ export const REASONS = {
   TRANSLATION_CONFORMED: "A conformed translation cannot be replaced.",
 
   // Comments
+  COMMENT_EDITED: "The comment was edited since the viewer saw it.",
   COMMENT_WITHDRAWN: "The comment was withdrawn.",
   OWN_COMMENT: "A delegation cannot support its own comment.",
   OWN_COMMENTS_ONLY: "Only the author may edit a comment.",

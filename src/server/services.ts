@@ -34,6 +34,7 @@ const HOOKS: Hooks = {
   onSittingEnd: runAll((hooks) => hooks.onSittingEnd),
   onItemEnd: runAll((hooks) => hooks.onItemEnd),
   onItemReopen: runAll((hooks) => hooks.onItemReopen),
+  onTextMove: runAll((hooks) => hooks.onTextMove),
   onProgrammeChange: runAll((hooks) => hooks.onProgrammeChange),
 };
 

@@ -43,6 +43,7 @@ const AFTER_TRAIL = {
     changeRules changeSeats changeStaff createRegion createRoundTable removeRegion removeRoundTable removeStaff
     reopenConference reopenRoundTable withdrawDelegation
     admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
+    moveRecommendation restoreIntervention
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     correctAmendment correctText undoTextCorrection
@@ -189,12 +190,16 @@ async function buildScene() {
   const plain = { recommendationId: (await proposeText(head, agendaItemId)).id };
   const delegations = await delegationsOf(secretariat, conference);
   const { id: delegationId, delegates } = delegations.get("ng")!;
+  const otherItem = (await chair.run("Room", { roundTableId })).data.roundTable.agendaItems[1];
   const presentationId = await openPresentation(chair, agendaItemId);
   const breakoutId = await openBreakout(chair, agendaItemId);
   const ideaId = await postIdea(head, breakoutId, "An idea");
   const topicId = await createTopic(chair, breakoutId, "First", { ideaIds: [ideaId] });
   const intoTopicId = await createTopic(chair, breakoutId, "Second");
   await expectSuccess(chair.mutate("openSpeakersList", { agendaItemId }));
+  const request = { agendaItemId, kind: "QUESTION" };
+  const skipped = { interventionId: await create(other, "requestFloor", request, "intervention") };
+  await expectSuccess(chair.mutate("skipSpeaker", skipped));
   const commentId = await create(head, "postComment", { recommendationId, body: "A comment" }, "comment");
   const amendment = { recommendationId, expectedVersion: 1, kind: "ADD", text: "Adds." };
   const draft = { agendaItemId, title: "Draft", text: "Urges." };
@@ -278,10 +283,12 @@ async function buildScene() {
     fileTranslation: { locale: "FR", isConformed: true, recommendationId: await propose(table, "head-zm", draft) },
     forwardRecommendation: { recommendationId: table.recommendationId, agendaItemId: null },
     markParagraph: { paragraphId: paragraphIds[0] },
+    moveRecommendation: { ...plain, agendaItemId: otherItem.id },
     openRoundTable: unopened,
     proposeAmendment: { kind: "ADD" },
     proposeDraft: { recommendationId: await create(head, "draftRecommendation", draft, "recommendation") },
     proposePrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
+    restoreIntervention: skipped,
     reviseRecommendation: plain,
     ruleOnAmendment: { isInOrder: true },
     saveSummaryNote: { expectedVersion: 0 },

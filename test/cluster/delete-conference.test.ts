@@ -46,6 +46,9 @@ describe("admin delete-conference", () => {
     const secretariat = await conference.as("secretariat");
     await expectSuccess(secretariat.mutate("createApiToken", { conferenceId: conference.id, name: "Gerenuk" }));
     await expectSuccess(heads[0]!.mutate("postComment", { recommendationId, body: "@Kenya Gerenuk" }));
+    const [, otherItem] = (await chair.run("Room", { roundTableId: africa.id })).data.roundTable.agendaItems;
+    for (const id of [otherItem.id, agendaItemId])
+      await expectSuccess(chair.mutate("moveRecommendation", { recommendationId, agendaItemId: id }));
     await expectSuccess(heads[0]!.mutate("requestFloor", { agendaItemId, kind: "POINT_OF_ORDER" }));
     const textId = await ask(heads[0]!, await openPresentation(chair, agendaItemId), "Gerenuk?");
     await expectSuccess(secretariat.mutate("eraseText", { textId }));

@@ -30,6 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   OwnNotices: "One person opens the notices.",
   WritingDraft: "One person opens a draft.",
   ReadText: "One person types a text.",
+  ReadWordingNotes: "One person types an amendment.",
 };
 
 const isOtherPage = (file: string): boolean => /^pages\/(?!delegate\/|round-table-page)/.test(file);

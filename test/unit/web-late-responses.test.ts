@@ -36,7 +36,7 @@ const comment = (id: string) => ({
   paragraphId: null,
   quote: null,
   quoteLocale: null,
-  quoteStart: null,
+  currentQuoteStart: null,
   anchorState: null,
   supporterIds: [],
   mentions: [],

@@ -67,6 +67,8 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await expectCount(page.getByRole("button", { name: "1 new comment" }), 0);
     await expectCount(kenya.page.getByRole("button", { name: "Withdraw" }), 0);
     await page.getByRole("button", { name: "Withdraw" }).click();
+    await page.getByText("This cannot be undone.").waitFor();
+    await page.getByRole("button", { name: "Withdraw the comment" }).click();
     await page.getByText("This comment was withdrawn.").waitFor();
     await kenya.page.getByText("This comment was withdrawn.").waitFor();
     await kenya.context.close();
@@ -133,7 +135,7 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await page.getByText(/^You are number \d on the list/).waitFor();
     // While it waits, the delegation can only make other requests, such as a point of order.
     await expectValue(() => page.getByRole("button", { name: "Request the floor" }).isVisible(), false);
-    await page.getByRole("button", { name: "Withdraw the request" }).click();
+    for (const _ of ["ask", "confirm"]) await page.getByRole("button", { name: "Withdraw the request" }).click();
     await eventually(
       "the request is no longer on the list",
       async () => (await page.getByText(/^You are number/).count()) === 0,
@@ -159,7 +161,9 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await page.getByRole("button", { name: "Speakers", exact: true }).click();
     await expectCount(page.locator(".floor-clock"), 0);
     await page.getByRole("button", { name: "Now", exact: true }).click();
-    await page.getByRole("button", { name: "I have finished" }).click();
+    await page.getByRole("button", { name: "I have finished …" }).click();
+    await expectAccessible(page, "the question before the end of a speech");
+    await page.getByRole("button", { name: "I have finished", exact: true }).click();
     await page.getByRole("button", { name: "Speakers", exact: true }).click();
     await page.getByText("Nobody has the floor.").waitFor();
     await roundTable.chair.mutate("closeSpeakersList", { agendaItemId: roundTable.itemId });

@@ -245,6 +245,14 @@ describeInBrowser("the facilitator page", () => {
     await waiting.filter({ hasText: "Kenya" }).getByText("absent", { exact: true }).waitFor();
     await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
     await speaker.getByText("Liberia").waitFor();
+    // Each slip gives Liberia its place back.
+    const undo = (change: string) =>
+      page.getByRole("status").filter({ hasText: change }).getByRole("button", { name: "Undo" }).click();
+    await undo("Floor given to Liberia.");
+    await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
+    await speaker.getByRole("button", { name: "Absent: pass over" }).click();
+    await undo("Skipped: Liberia.");
+    await page.getByRole("button", { name: "Give the floor to Liberia" }).click();
     await speaker.getByRole("button", { name: "Absent: pass over" }).click();
     // Only Kenya is left, which is absent but may be in the meeting room.
     await eventually("Liberia is not on the list", async () => (await waiting.count()) === 1);

@@ -92,7 +92,8 @@ describeInBrowser("files and the summary record", () => {
     await expectWidth(50);
     await page.reload();
     expect(await masthead.getByLabel("Français").inputValue()).toBe("Commission des fleuves");
-    await masthead.getByRole("button", { name: "Remove the emblem" }).click();
+    await masthead.getByRole("button", { name: "Remove the emblem …" }).click();
+    await masthead.getByRole("button", { name: "Remove the emblem", exact: true }).click();
     await emblem.waitFor({ state: "detached" });
     expect(environment.errors).toEqual([]);
   });

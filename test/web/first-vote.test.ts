@@ -84,6 +84,7 @@ describeInBrowser("a commission of 12 members on an empty server", () => {
     await page.getByText("Done: added 12").waitFor();
     await follow("Invitations");
     await press("Send 12 invitations");
+    await press("Send them now");
   }
 
   /** Austria uses its phone. The others send what their phones would. */

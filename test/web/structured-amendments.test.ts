@@ -60,6 +60,8 @@ describeInBrowser("an amendment with several changes", () => {
       await click(phone, "Include it");
       await phone.getByRole("region", { name: "Change the title" }).getByLabel("Your wording").fill("One body");
       await click(phone, "Include it");
+      await phone.getByRole("region", { name: "Change paragraph 2" }).getByLabel("Your wording").fill("A pa-\nnel");
+      await phone.getByText("“pa-nel” was joined without its hyphen.").waitFor();
       const split = "Creates a panel;\n\nAsks it to meet every year;";
       await phone.getByRole("region", { name: "Change paragraph 2" }).getByLabel("Your wording").fill(split);
       await expectAccessible(phone);
@@ -128,6 +130,7 @@ describeInBrowser("an amendment with several changes", () => {
       await expectText(choice.locator("option:checked"), "Decide later");
       expect(await correct.isDisabled()).toBe(true); // The references are still those of the earlier version.
       release();
+      await chair.getByText(/your choice for “.*paragraph 1.*” no longer applies/).waitFor();
     });
 
     await step("the chair corrects the numbers", async () => {

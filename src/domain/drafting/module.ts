@@ -22,12 +22,18 @@ import { AgreedParagraph, ParagraphFocus } from "./paragraphs.entity.js";
 import * as paragraphsEvents from "./paragraphs.events.js";
 import { AgreedParagraphsResolver, ParagraphFocusResolver, RoundTableFocusResolver } from "./paragraphs.fields.js";
 import { ParagraphsMutations } from "./paragraphs.mutations.js";
-import { ParagraphsService } from "./paragraphs.service.js";
+import { endFocusAt, ParagraphsService } from "./paragraphs.service.js";
 
 /** An opposed amendment is never agreed. An agreement is a ballot like any other. A correction rewrites nothing. */
 export const draftingModule: DomainModule = {
   entities: [Agreement, AgreedParagraph, ParagraphFocus, DraftingGroup, EditorialCorrection],
   events: [paragraphsEvents, groupEvents, correctionEvents],
+  hooks: {
+    // Otherwise a moved text would return to all screens by itself when its new item is taken up.
+    onTextMove: async (tx, { id: recommendationId, roundTableId }) => {
+      if (await tx.existsBy(ParagraphFocus, { roundTableId, recommendationId })) await endFocusAt(tx, roundTableId);
+    },
+  },
   create: ({ transactions, hooks }) => ({
     resolvers: [
       new AgreementMutations(new AgreementService(transactions)),

@@ -13,6 +13,8 @@ import { MAX_FILTER_IDS, type RoundTableEventFilter, storedKindsOf } from "./eve
 /** The keys of payloads that say what an event is about. */
 interface Subjects {
   readonly agendaItemId?: string;
+  /** The item from which a recommendation was moved. */
+  readonly previousItemId?: string;
   readonly recommendationId?: string;
   /** The recommendations that were merged. */
   readonly sourceIds?: readonly string[];
@@ -27,8 +29,9 @@ const MAX_PARENTS = 10_000;
 
 const PARENTS = `
   SELECT id, recommendation_id AS parent FROM ballot WHERE id = ANY($1)
-  UNION ALL SELECT id, agenda_item_id FROM recommendation WHERE id = ANY($1)
   UNION ALL SELECT id, agenda_item_id FROM presentation WHERE id = ANY($1)`;
+
+const ITEMS_OF_TEXTS = "SELECT id, agenda_item_id AS parent FROM recommendation WHERE id = ANY($1)";
 
 /** `ids` is SQL that returns ids of recommendations. */
 const aboutRecommendations = (ids: string): string => `
@@ -39,25 +42,31 @@ const aboutRecommendations = (ids: string): string => `
 const CONDITION = `
   ($5::text[] IS NULL OR e.kind = ANY($5)) AND ($8::text[] IS NULL OR e.kind <> ALL($8))
   AND ($6::uuid[] IS NULL OR ${aboutRecommendations("SELECT unnest($6) AS id")})
-  AND ($7::uuid[] IS NULL OR e.body->>'agendaItemId' = ANY($7::text[])
+  AND ($7::uuid[] IS NULL OR e.body->>'agendaItemId' = ANY($7::text[]) OR e.body->>'previousItemId' = ANY($7::text[])
        OR e.body->>'presentationId' IN (SELECT id::text FROM presentation WHERE agenda_item_id = ANY($7))
        OR ${aboutRecommendations("SELECT id FROM recommendation WHERE agenda_item_id = ANY($7)")})`;
 
 /** Turns the argument `filterBy` of a subscription into a filter for the event log. */
 export class EventFilters {
-  /** The recommendation of a ballot, and the agenda item of a recommendation or presentation. These never change. */
+  /** The recommendation of a ballot, and the agenda item of a presentation. These never change. */
   private readonly parents: DataLoader<string, string | undefined>;
   private cachedParents = 0;
+  /** Not cached, because any server can move a text. */
+  private readonly itemsOfTexts: DataLoader<string, string | undefined>;
 
   constructor(database: Database) {
+    const read = async (sql: string, ids: readonly string[]): Promise<(string | undefined)[]> => {
+      const rows: { id: string; parent: string }[] = await database.read((tx) => tx.query(sql, [[...new Set(ids)]]));
+      const byId = new Map(rows.map(({ id, parent }) => [id, parent]));
+      return ids.map((id) => byId.get(id));
+    };
+    this.itemsOfTexts = new DataLoader((ids) => read(ITEMS_OF_TEXTS, ids), { cache: false });
     this.parents = new DataLoader(async (ids) => {
       if ((this.cachedParents += ids.length) > MAX_PARENTS) {
         this.parents.clearAll();
         this.cachedParents = 0;
       }
-      const rows: { id: string; parent: string }[] = await database.read((tx) => tx.query(PARENTS, [ids]));
-      const byId = new Map(rows.map(({ id, parent }) => [id, parent]));
-      return ids.map((id) => byId.get(id));
+      return read(PARENTS, ids);
     });
   }
 
@@ -70,7 +79,11 @@ export class EventFilters {
     if (!kinds && !exceptKinds && !recommendationIds && !agendaItemIds) return undefined;
     const values = [kinds, recommendationIds, agendaItemIds, exceptKinds].map((set) => set && [...set].sort());
     const hasSubject = async (event: LiveEvent, attributes: Attributes): Promise<boolean> => {
-      const subjects = await this.subjectsOf(event.payload, attributes["viewerRole"] as ViewerRole);
+      const subjects = await this.subjectsOf(
+        event.payload,
+        attributes["viewerRole"] as ViewerRole,
+        agendaItemIds !== null,
+      );
       return hasAny(recommendationIds, subjects.recommendations) && hasAny(agendaItemIds, subjects.agendaItems);
     };
     return {
@@ -86,14 +99,18 @@ export class EventFilters {
   }
 
   private async subjectsOf(
-    { agendaItemId, recommendationId, sourceIds = [], ballotId, presentationId, audience }: Subjects,
+    { agendaItemId, previousItemId, recommendationId, sourceIds = [], ballotId, presentationId, audience }: Subjects,
     viewerRole: ViewerRole,
+    needsItem: boolean,
   ): Promise<Record<"recommendations" | "agendaItems", readonly (string | undefined)[]>> {
     // The event does not show which text a hidden comment is about, so a filter must not either.
     if (audience && !mayReadComment(viewerRole, { audience })) return { recommendations: [], agendaItems: [] };
     const recommendation = recommendationId ?? (await this.parentOf(ballotId));
-    const agendaItem = agendaItemId ?? (await this.parentOf(presentationId ?? recommendation));
-    return { recommendations: [recommendation, ...sourceIds], agendaItems: [agendaItem] };
+    const agendaItem =
+      agendaItemId ??
+      (await this.parentOf(presentationId)) ??
+      (needsItem && recommendation ? await this.itemsOfTexts.load(recommendation) : undefined);
+    return { recommendations: [recommendation, ...sourceIds], agendaItems: [agendaItem, previousItemId] };
   }
 
   private async parentOf(id: string | undefined): Promise<string | undefined> {

@@ -44,7 +44,12 @@ export interface FeedState extends StoreState<MainQuery>, Partial<MainQuery> {
 }
 
 /** Events that change the round table but do not contain the new values. After them, the page loads it again. */
-const EVENTS_THAT_NEED_A_RELOAD = ["AgendaChangedEvent", "AgendaItemSuspendedEvent", "RoundTableOpeningUndoneEvent"];
+const EVENTS_THAT_NEED_A_RELOAD = [
+  "AgendaChangedEvent",
+  "AgendaItemSuspendedEvent",
+  "RecommendationMovedEvent",
+  "RoundTableOpeningUndoneEvent",
+];
 
 /**
  * All phones in a hall receive an event at the same moment. These are the times, in milliseconds, over which they

@@ -12,7 +12,7 @@ interface ConfirmationProps {
   readonly onConfirm: () => void;
 }
 
-/** Asks before something that cannot be undone. */
+/** Asks before something that cannot be undone. The second half of a double click does not confirm it. */
 export function Confirmation({ children, label, action, onCancel, onConfirm }: ConfirmationProps) {
   return (
     <div className="notice is-warning">
@@ -22,7 +22,12 @@ export function Confirmation({ children, label, action, onCancel, onConfirm }: C
         <button type="button" className="button is-small" onClick={onCancel}>
           {t("page.cancel")}
         </button>
-        <button type="button" className="button is-small is-grave" disabled={action.isBusy} onClick={onConfirm}>
+        <button
+          type="button"
+          className="button is-small is-grave"
+          disabled={action.isBusy}
+          onClick={({ detail }) => detail < 2 && onConfirm()}
+        >
           {label}
         </button>
       </p>

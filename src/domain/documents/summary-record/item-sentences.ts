@@ -29,6 +29,7 @@ import { breakoutSentences } from "./breakout-sentences.js";
 import { editorialSentences, withdrawalSentences } from "./correction-sentences.js";
 import { groupSentences, isAdoptedByGroup, proposalSentences } from "./drafting-sentences.js";
 import { itemStateSentence } from "./item-state-sentence.js";
+import { moveSentences } from "./move-sentences.js";
 import { pollSentences } from "./poll-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
 import { speechesOf } from "./summary-record.loaders.js";
@@ -52,6 +53,7 @@ export async function itemSentences(
   );
   const timed = await Promise.all([
     ...texts.map((one) => writer.text(one)),
+    moveSentences(context, wording, item),
     ...speeches.map((one) => writer.speech(one)),
     ...polls.filter(({ closedAt }) => closedAt).map((one) => writer.strawPoll(one)),
   ]);

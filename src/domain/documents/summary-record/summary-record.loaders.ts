@@ -20,6 +20,9 @@ export const chairChangesOf = rowsBy(ChairRecord, "roundTableId", {
 
 /** The interventions on each agenda item that took place. The chair can rule on a point of order without giving the floor. */
 export const speechesOf = rowsBy(Intervention, "agendaItemId", {
-  where: "(started_at IS NOT NULL OR is_upheld IS NOT NULL)",
+  // A speech that was restored after its end is still one speech.
+  where: `(started_at IS NOT NULL OR is_upheld IS NOT NULL) AND (restored_number IS NULL OR NOT EXISTS (
+    SELECT FROM intervention e WHERE e.agenda_item_id = intervention.agenda_item_id AND e.number < intervention.number
+      AND coalesce(e.restored_number, e.number) = intervention.restored_number AND e.started_at IS NOT NULL))`,
   orderBy: "number",
 });

@@ -4,6 +4,7 @@ import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { Text } from "../delegation/text-query.js";
+import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 
 const KINDS = ["REPLACE", "DELETE", "ADD"] as const;
 
@@ -61,6 +62,7 @@ export function AmendmentPart({ text, part, onWrite, onKind, onRemove }: Amendme
       {!isTitle && kind !== "DELETE" && (
         <LimitedTextarea {...field} rows={5} limit={300_000} onChange={({ target }) => write(target.value)} />
       )}
+      {!isTitle && kind !== "DELETE" && <HyphenNotes text={draft.text} before={before} />}
       {!isTitle && <p className="small quiet">{t(`delegate.propose.hint.${kind}`)}</p>}
       <div className="pair">
         {KINDS.filter((one) => one !== kind && !isTitle).map((one) => (

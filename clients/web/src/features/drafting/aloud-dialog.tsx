@@ -12,6 +12,7 @@ import { useReportChange } from "../chair/undo.js";
 import { useDesk } from "./chair-context.js";
 import { numberIn } from "./labels.js";
 import type { Passage } from "./outline.js";
+import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 
 const KINDS = ["REPLACE", "DELETE", "ADD", "TITLE"] as const;
 type Kind = (typeof KINDS)[number];
@@ -83,6 +84,7 @@ export function AloudDialog({ paragraphId, isOfChair, onClose }: AloudDialogProp
           onChange={({ target }) => (draft.write(target.value), changed())}
         />
       </label>
+      {(kind === "REPLACE" || kind === "ADD") && <HyphenNotes text={draft.text} before={present} />}
       {version.originalLocale !== locale() && (
         <p className="small">
           {t("drafting.aloud.language", { language: enumLabel("language", version.originalLocale) })}

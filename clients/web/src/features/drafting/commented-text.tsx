@@ -1,7 +1,7 @@
 import { type ComponentProps, useMemo } from "react";
 import { locale } from "../../messages/messages.js";
 import { Discussion, useDiscussion } from "../comments/discussion.js";
-import { findQuote } from "../comments/threads.js";
+import { quotedSpans } from "../comments/threads.js";
 import { Brackets } from "./brackets.js";
 import type { Text } from "./drafting-state.js";
 import { wordingOf } from "./outline.js";
@@ -22,9 +22,6 @@ export function TextDiscussion({ text, ...props }: DiscussionProps & { readonly 
 /** Like `Brackets`, with marks on the words that an open thread quotes. */
 export function QuotedBrackets(props: Omit<ComponentProps<typeof Brackets>, "quoted">) {
   const { id, own } = props.passage;
-  const quoted = (useDiscussion().threads.get(id) ?? []).flatMap(
-    ({ first: { quote, quoteStart, resolvedAt } }) =>
-      (quote !== null && !resolvedAt ? findQuote(wordingOf(own), quote, quoteStart ?? 0) : null) ?? [],
-  );
+  const quoted = quotedSpans(useDiscussion().threads.get(id), wordingOf(own));
   return <Brackets {...props} quoted={quoted} />;
 }

@@ -7,6 +7,7 @@ import { Problem } from "../../parts/problem.js";
 import { useQuery } from "../../parts/use-query.js";
 import { t } from "../../messages/messages.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
+import { useReportChange } from "../../features/chair/undo.js";
 
 /**
  * Records all delegations as present, for example after the chair has looked around. Those without members are left out:
@@ -26,9 +27,15 @@ export function AllPresentDialog({ onClose }: { readonly onClose: () => void }) 
     ),
   );
   const absent = roundTable.seats.filter(({ isPresent, delegation }) => !isPresent && members.has(delegation.id));
+  const report = useReportChange();
+  const mark = (isPresent: boolean) => {
+    const entries = absent.map(({ delegation }) => ({ delegationId: delegation.id, isPresent }));
+    return record.run({ input: { roundTableId: roundTable.id, entries } });
+  };
   const run = async (): Promise<void> => {
-    const entries = absent.map(({ delegation }) => ({ delegationId: delegation.id, isPresent: true }));
-    if ((await record.run({ input: { roundTableId: roundTable.id, entries } }))?.kind === "done") onClose();
+    if ((await mark(true))?.kind !== "done") return;
+    report(t("allHere.done"), () => mark(false));
+    onClose();
   };
   return (
     <Dialog

@@ -78,6 +78,7 @@ export function CloseVoteDialog({ opened, onClose }: CloseVoteDialogProps) {
           {ballot.closedAt && <> · {times.clock(ballot.closedAt)}</>}
         </p>
       )}
+      {!isOver && <p className="small quiet">{t(hasCountdown ? "close.afterCountdown" : "close.forGood")}</p>}
       <Problem message={isOver ? null : (close.problem ?? lock.problem)} />
     </Dialog>
   );

@@ -126,6 +126,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
           isNewAmendment={amendment?.state === "PROPOSED"}
           hasLanguageGate={rules?.hasLanguageGate ?? false}
         />
+        <p className="small quiet">{t("opening.wayBack")}</p>
         <Problem message={open.problem} />
       </form>
     </Dialog>

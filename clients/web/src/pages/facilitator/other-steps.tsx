@@ -29,6 +29,7 @@ import {
 import { JoiningDialog } from "./lazy-joining.js";
 import { useJoining } from "../../features/joining/use-joining.js";
 import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
+import { useMoveStep } from "./move-text.js";
 import { ReadInDialog } from "./read-ins.js";
 import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
@@ -67,6 +68,7 @@ export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherSt
     useGoingThrough(isFree ? text : null),
     ...(isFree && text ? stepsOnText(roundTable, text, openDialog) : []),
     ...writing,
+    useMoveStep(text),
     [
       isFree && item !== undefined && !item.breakout?.isOpen,
       t("other.askForIdeas"),

@@ -18,6 +18,7 @@ import { AskAboutParagraph } from "../../features/straw-poll/ask-about-paragraph
 import { BallotPanel } from "./ballot-panel.js";
 import { Change } from "./changes.js";
 import { References } from "./lazy-references.js";
+import { MoveText } from "./move-text.js";
 import { RemoveText } from "./remove-text.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { isOpen, numberOf, openAmendments, useText } from "../../features/chair/text-query.js";
@@ -98,6 +99,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
         <p>
           <CopyButton text={linkToText(roundTable.id, text.id)} label={t("page.copyLink")} />
         </p>
+        <MoveText text={text} />
         <RemoveText id={id} />
         <Versions text={text} />
       </div>

@@ -4,6 +4,7 @@ import { type Key, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useApp } from "../../parts/app-context.js";
 import { Problem } from "../../parts/problem.js";
+import { Confirmation } from "../../parts/confirmation.js";
 
 interface EmblemFieldProps {
   readonly conferenceId: string;
@@ -16,6 +17,7 @@ export function EmblemField({ conferenceId, dataUrl, reload }: EmblemFieldProps)
   const { session } = useApp();
   const remove = useAction(MastheadRemoveEmblemDocument);
   const [problem, setProblem] = useState<Key | null>(null);
+  const [isAsking, setAsking] = useState(false);
   const [isUploading, setUploading] = useState(false);
   const upload = async (field: HTMLInputElement): Promise<void> => {
     const body = field.files?.[0];
@@ -32,7 +34,7 @@ export function EmblemField({ conferenceId, dataUrl, reload }: EmblemFieldProps)
   };
   const removeEmblem = (): void => {
     setProblem(null);
-    void remove.run({ input: { conferenceId } });
+    void remove.run({ input: { conferenceId } }).then(() => setAsking(false));
   };
   return (
     <>
@@ -47,10 +49,20 @@ export function EmblemField({ conferenceId, dataUrl, reload }: EmblemFieldProps)
       {dataUrl && (
         <p className="row-of-buttons">
           <img src={dataUrl} alt={t("emblem.present")} />
-          <button type="button" className="button" disabled={remove.isBusy} onClick={removeEmblem}>
-            {t("emblem.remove")}
+          <button type="button" className="button" onClick={() => setAsking(true)}>
+            {t("emblem.remove")} …
           </button>
         </p>
+      )}
+      {dataUrl && isAsking && (
+        <Confirmation
+          label={t("emblem.remove")}
+          action={remove}
+          onCancel={() => setAsking(false)}
+          onConfirm={removeEmblem}
+        >
+          {t("emblem.removeWords")}
+        </Confirmation>
       )}
     </>
   );

@@ -1,5 +1,6 @@
 import type { FormEvent } from "react";
 import { TextsAmendmentsDocument, TextsFileAmendmentTranslationDocument } from "../../../api/generated/texts.js";
+import { HyphenNotes } from "../../../features/reading/lazy-hyphen-notes.js";
 import { ofText } from "../../../live/event-subjects.js";
 import type { Locale, TextsAmendmentsQuery } from "../../../api/generated/types.js";
 import { locale, t } from "../../../messages/messages.js";
@@ -108,6 +109,7 @@ function AmendmentItem({ amendment, to, filed, before }: AmendmentItemProps) {
           value={text}
           onChange={({ target }) => write({ text: target.value, seen })}
         />
+        <HyphenNotes text={withoutBlankLines(text)} before={before} />
         {other !== null && (
           <OtherTranslation
             text={other}
