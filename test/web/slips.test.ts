@@ -2,6 +2,7 @@ import { afterAll, beforeAll, it } from "@jest/globals";
 import { DraftingRoundTable } from "./drafting-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
 import { playDrafting } from "./slips/drafting.js";
+import { playTexts } from "./slips/texts.js";
 
 describeInBrowser("a sitting with slips", () => {
   let environment: TestEnvironment;
@@ -11,5 +12,6 @@ describeInBrowser("a sitting with slips", () => {
   it("mends each in at most three clicks, on the record", async () => {
     const sitting = { environment, room: await DraftingRoundTable.open(environment) };
     await playDrafting(sitting);
+    await playTexts(sitting);
   }, 600_000);
 });

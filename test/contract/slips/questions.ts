@@ -32,7 +32,10 @@ export const QUESTIONS: Readonly<Record<string, string>> = {
   CommentsWithdraw: "comments.withdrawWords",
 
   // Amendments and drafting
-  DelegateWithdrawAmendment: "delegate.amendments.sure",
+  DelegateAcceptAmendment: "delegate.amendments.sure",
+  WithdrawOpenAmendment: "corrections.withdraw.final",
+  FacilitatorRuleOnAmendment: "notAdmissible.explanation",
+  FacilitatorRuleOnContradiction: "deciding.final",
   DelegateDisownAmendment: "entered.disown.sure",
   FacilitatorReturnFromDraftingGroup: "group.returnExplanation",
 

@@ -2,6 +2,7 @@ import { t } from "../../messages/messages.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Difference, RevisedMeanwhile } from "../../parts/text/revised-meanwhile.js";
 import type { DraftField } from "../../parts/use-draft.js";
+import { HyphenNotes } from "../reading/lazy-hyphen-notes.js";
 
 interface CorrectedFieldProps {
   /** The number of the paragraph, if it has one. */
@@ -29,6 +30,7 @@ export function CorrectedField({ number, draft, lang, isTitle, onWrite }: Correc
           onChange={({ target }) => (draft.write(target.value), onWrite())}
         />
       </label>
+      {!isTitle && <HyphenNotes text={draft.text} before={draft.present} />}
       {draft.text !== draft.present && (
         <p className="passage" dir="auto" lang={lang}>
           <Difference before={draft.present} after={draft.text} isShort />
