@@ -72,7 +72,15 @@ abstract class IdeaEvent<More extends Payload = NoPayload> extends BreakoutEvent
 }
 
 @roundTableEvent("IDEA_POSTED", actorForStaff, "An idea was posted.")
-export class IdeaPostedEvent extends IdeaEvent {}
+export class IdeaPostedEvent extends IdeaEvent<{ replacedIdeaId?: string }> {
+  @Field(() => ID, {
+    nullable: true,
+    description: "If staff have changed the delegation of an idea: its earlier id. Otherwise null.",
+  })
+  get replacedIdeaId(): string | null {
+    return this.payload.replacedIdeaId ?? null;
+  }
+}
 
 @roundTableEvent("IDEA_EDITED", actorForStaff, "The wording or the kind of an idea was changed.")
 export class IdeaEditedEvent extends IdeaEvent {}

@@ -37,8 +37,11 @@ export const latestRankingOf = rowBy(Ranking, "breakoutId", {
   where: "number = (SELECT max(number) FROM ranking other WHERE other.breakout_id = ranking.breakout_id)",
 });
 export const answerBy = rowBy(RankingAnswer, ["rankingId", "delegationId"]);
+export const answersTo = rowsBy(RankingAnswer, "rankingId", { orderBy: "delegation_id" });
+export const rankingsOf = rowsBy(Ranking, "breakoutId", { orderBy: "number DESC" });
 
 export const reportById = rowBy(PriorityReport, "id");
+/** One of the reports of a ranking, which has several if it was reported again. */
 export const reportOfRanking = rowBy(PriorityReport, "rankingId");
 export const currentReportOf = rowBy(PriorityReport, "breakoutId", { where: "is_current" });
 export const reportedTopicById = rowBy(ReportedTopic, "id");
@@ -68,7 +71,10 @@ function countBy(name: string, from: string) {
 export const ideaCounts = countBy("idea_counts", "idea WHERE breakout_id = k.id AND withdrawn_at IS NULL");
 export const topicSizes = countBy("topic_sizes", "idea WHERE topic_id = k.id AND withdrawn_at IS NULL");
 export const supportCounts = countBy("idea_support_counts", "idea_support WHERE idea_id = k.id");
-export const answerCounts = countBy("ranking_answer_counts", "ranking_answer WHERE ranking_id = k.id");
+export const answerCounts = countBy(
+  "ranking_answer_counts",
+  "ranking_answer WHERE ranking_id = k.id AND topic_ids <> '{}'",
+);
 
 /** For each ranking, the number of member delegations that are present or have answered. */
 export const expectedCounts = countBy(

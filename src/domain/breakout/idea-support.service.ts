@@ -1,4 +1,5 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
+import type { Reader } from "../../platform/database/database.js";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { joinKey } from "../../platform/graphql/context.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
@@ -7,7 +8,7 @@ import { BatchQueue, type Outcome } from "../../platform/kernel/batch-queue.js";
 import { refuse, Refusal } from "../../platform/kernel/refusal.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { RATES } from "../quotas.rules.js";
-import { refuseViewer } from "../refusals.js";
+import { refuseState, refuseViewer } from "../refusals.js";
 import { acquireRoundTableLock } from "../round-table/access.js";
 import {
   type Admission,
@@ -19,9 +20,10 @@ import {
 import { limitRate } from "../round-table/limit-rate.js";
 import type { Breakout } from "./breakout.entity.js";
 import { IdeaSupportChangedEvent } from "./breakout.events.js";
-import { shownIdeaById } from "./breakout.loaders.js";
+import { shownIdeaById, wordingOf } from "./breakout.loaders.js";
 import { memberDelegationOf } from "./breakout.policy.js";
 import type { Idea } from "./idea.entity.js";
+import type { SupportIdeaInput } from "./idea.inputs.js";
 import { keysOf, lockBreakoutRow, requireOpenBreakout } from "./lock-breakout.js";
 
 interface Request {
@@ -29,6 +31,7 @@ interface Request {
   readonly roundTableId: string;
   readonly ideaId: string;
   readonly isSupported: boolean;
+  readonly expectedVersion: number | null;
 }
 
 type Change = { ideaId: string; delegationId: string; isSupported: boolean };
@@ -48,14 +51,16 @@ export class IdeaSupportService {
   }
 
   /** Safe to repeat. */
-  async support({ accountId }: Viewer, id: string, isSupported: boolean): Promise<Idea> {
-    const ideaId = requireId(id);
+  async support({ accountId }: Viewer, input: SupportIdeaInput): Promise<Idea> {
+    const { isSupported, expectedVersion = null } = input;
+    const ideaId = requireId(input.ideaId);
     // People who are not admitted must not make the round table wait.
     const [found] = await this.transactions.read((tx) =>
       queryPrepared<{ breakoutId: string; roundTableId: string }>(tx, "idea_if_admitted", FIND, [accountId, ideaId]),
     );
     if (!found) return refuse(new NotFound());
-    return this.queue.run(found.breakoutId, { accountId, roundTableId: found.roundTableId, ideaId, isSupported });
+    const { breakoutId, roundTableId } = found;
+    return this.queue.run(breakoutId, { accountId, roundTableId, ideaId, isSupported, expectedVersion });
   }
 }
 
@@ -94,21 +99,25 @@ async function recordSupport(
     requests.map(({ accountId }) => accountId),
   ]);
   const admissions = new Map(rows.map((row) => [row.account_id, toAdmission(row)]));
-  const ideas = await shownIdeaById(
-    { read: (work) => work(tx) },
-    requests.map(({ ideaId }) => ideaId),
-  );
+  const reader: Reader = { read: (work) => work(tx) };
+  const ideaIds = requests.map(({ ideaId }) => ideaId);
+  const ideas = await shownIdeaById(reader, ideaIds);
+  const wordings = requests.some(({ expectedVersion }) => expectedVersion !== null)
+    ? await wordingOf(reader, ideaIds)
+    : [];
 
   const wanted = new Map<string, Change>();
   const outcomes: Outcome<Idea>[] = [];
   // The rate counters are locked in one order, because the batch of another breakout may need the same ones.
   const delegationOf = ({ accountId }: Request): string => admissions.get(accountId)?.seat?.delegationId ?? "";
   const ordered = [...requests.entries()].sort(([, a], [, b]) => delegationOf(a).localeCompare(delegationOf(b)));
-  for (const [index, { accountId, ideaId, isSupported }] of ordered)
+  for (const [index, { accountId, ideaId, isSupported, expectedVersion }] of ordered)
     try {
       const [idea, admission] = [ideas[index], admissions.get(accountId)];
       if (!idea || !admission) throw new Refusal(new NotFound());
       const delegationId = requireSupporter(breakout, idea, admission);
+      if (isSupported && expectedVersion !== null && expectedVersion !== wordings[index]!.number)
+        refuseState("STALE_VERSION", "EDITED", "The idea was changed meanwhile. Read it again.", [idea]);
       // Support is limited by the number of ideas, unless it is taken back.
       if (!isSupported) await limitRate(tx, admission, "ideas", RATES.ideas);
       wanted.set(joinKey(ideaId, delegationId), { ideaId, delegationId, isSupported }); // the later request counts

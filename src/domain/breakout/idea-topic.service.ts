@@ -18,6 +18,7 @@ import { IdeaTopic } from "./idea-topic.entity.js";
 import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "./idea-topic.inputs.js";
 import { Idea } from "./idea.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
+import { removePriority } from "./ranking.service.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /**
@@ -115,6 +116,7 @@ export class IdeaTopicService {
       requireGrouping(access);
       if (topic.isRemoved) return access.breakout;
 
+      await removePriority(tx, access, topic.id);
       await tx.update(Idea, { topicId: topic.id }, { topicId: null });
       await tx.update(IdeaTopic, { id: topic.id }, { isRemoved: true });
       tx.publish(events.IdeaTopicDeletedEvent, topic.roundTableId, { ...keysOf(access.breakout), topicId: topic.id });

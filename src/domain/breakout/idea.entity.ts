@@ -61,6 +61,12 @@ export class Idea {
   @Column({ type: "uuid", nullable: true })
   topicId!: string | null;
 
+  /** An idea gets another delegation as a new row. Each such row names the first one, so that all can be erased together. */
+  @Index()
+  @ForeignKey(() => Idea)
+  @Column({ type: "uuid", nullable: true })
+  originalId!: string | null;
+
   @Field(() => Date, { description: "When the idea was posted." })
   @Column({ type: "timestamptz", default: () => "now()" })
   postedAt!: Date;

@@ -41,6 +41,12 @@ export class IdeaResolver {
   }
 
   @shareable
+  @FieldResolver(() => Int, { description: "The number of the wording: 1, and one more with each change." })
+  async version(@Root() idea: Idea, @Ctx() context: Context): Promise<number> {
+    return (await context.load(load.wordingOf, idea.id))!.number;
+  }
+
+  @shareable
   @FieldResolver(() => Date, { nullable: true, description: "When the idea was last changed; null if it never was." })
   async editedAt(@Root() idea: Idea, @Ctx() context: Context): Promise<Date | null> {
     const { number, writtenAt } = (await context.load(load.wordingOf, idea.id))!;

@@ -1,4 +1,4 @@
-import { Field, ID, InputType } from "type-graphql";
+import { Field, ID, InputType, Int } from "type-graphql";
 import { Locale } from "../../platform/graphql/locale.js";
 import { RetryableInput } from "../../platform/graphql/mutation.js";
 import { IdeaKind } from "./idea.entity.js";
@@ -47,6 +47,13 @@ export class EditIdeaInput {
 
   @Field(() => Locale, { description: "The language of the text." })
   locale!: Locale;
+
+  @Field(() => ID, {
+    nullable: true,
+    description:
+      "Only for staff: the delegation that really said it. The idea is then withdrawn and posted anew with another id. It keeps its topic and its support, except that of this delegation.",
+  })
+  delegationId?: string | null;
 }
 
 @InputType({ description: "Input for withdrawing an idea." })
@@ -62,4 +69,10 @@ export class SupportIdeaInput {
 
   @Field(() => Boolean, { description: "False takes the support back." })
   isSupported!: boolean;
+
+  @Field(() => Int, {
+    nullable: true,
+    description: "The `Idea.version` that the supporter saw. If the idea was changed since, support is refused.",
+  })
+  expectedVersion?: number | null;
 }

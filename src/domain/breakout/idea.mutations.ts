@@ -47,7 +47,7 @@ export class IdeaMutations {
 
   @mutation(
     EditIdea,
-    "Changes an idea, which keeps its topic and its support. Repeating it changes nothing. Its delegation may do this, and staff if they entered it and the delegation has not changed it.",
+    "Changes an idea, which keeps its topic and its support. Its supporters get a notice. Repeating it changes nothing. Its delegation may do this, and staff if they entered it and the delegation has not changed it.",
   )
   async editIdea(@input(EditIdeaInput) input: EditIdeaInput, @currentViewer viewer: Viewer) {
     return EditIdea.success({ idea: await this.ideas.edit(viewer, input) });
@@ -66,6 +66,6 @@ export class IdeaMutations {
     "Says for the viewer's delegation: we have this too. Each delegation counts once. Repeating it changes nothing. Every person of a member delegation with a seat may do this.",
   )
   async supportIdea(@input(SupportIdeaInput) input: SupportIdeaInput, @currentViewer viewer: Viewer) {
-    return SupportIdea.success({ idea: await this.supports.support(viewer, input.ideaId, input.isSupported) });
+    return SupportIdea.success({ idea: await this.supports.support(viewer, input) });
   }
 }

@@ -1,3 +1,4 @@
+import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { columnsOf, queryPrepared, toEntity } from "../../platform/database/prepared-statements.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
@@ -9,6 +10,8 @@ import { Delegate } from "../conference/delegations/delegate.entity.js";
 import { answerById, partById } from "../consultation/consultation.loaders.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { NoticeKind } from "../notices/notice.entity.js";
+import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { QUOTAS, RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer, requireRoom } from "../refusals.js";
 import { type Admission, mayPreside } from "../round-table/admission.policy.js";
@@ -16,10 +19,16 @@ import { requireNotOver } from "../round-table/access.js";
 import { limitRate } from "../round-table/limit-rate.js";
 import { IDEA_ROWS, IDEA_WORDING_ROWS } from "./breakout.audit.js";
 import type { Breakout } from "./breakout.entity.js";
-import { IdeaEditedEvent, IdeaPostedEvent, IdeaWithdrawnEvent } from "./breakout.events.js";
-import { shownIdeaById, wordingOf } from "./breakout.loaders.js";
+import {
+  IdeaEditedEvent,
+  IdeaMovedEvent,
+  IdeaPostedEvent,
+  IdeaSupportChangedEvent,
+  IdeaWithdrawnEvent,
+} from "./breakout.events.js";
+import { shownIdeaById, supportsOf, wordingOf } from "./breakout.loaders.js";
 import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js";
-import { Idea, type IdeaWording } from "./idea.entity.js";
+import { Idea, IdeaSupport, type IdeaWording } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
 import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 
@@ -69,22 +78,33 @@ export class IdeaService {
     });
   }
 
-  /** The idea keeps its topic and its support. Safe to repeat. */
+  /** The idea keeps its topic and its support, and its supporters are told. Safe to repeat. */
   edit(viewer: Viewer, input: EditIdeaInput): Promise<Idea> {
     const wording = requireWording(input);
+    const forId = input.delegationId == null ? null : requireId(input.delegationId);
     return this.transactions.run(viewer, async (tx) => {
-      const { row: idea, breakout, roundTable, admission } = await lockPart(tx, viewer, shownIdeaById, input.ideaId);
+      const { row: idea, ...access } = await lockPart(tx, viewer, ideaById, input.ideaId);
+      const { breakout, roundTable, admission } = access;
+      if (idea.withdrawnAt)
+        return (await findReplacement(tx, admission, idea, forId, wording)) ?? refuse(new NotFound());
       if (!(await mayEdit(tx, admission, idea)))
         refuseViewer("PROPOSER_ONLY", "Only its delegation may change an idea.");
-      const { kind, body, locale, number } = (await findIn(tx, wordingOf, idea.id))!;
-      if (kind === wording.kind && body === wording.body && locale === wording.locale) return idea;
+      const before = (await findIn(tx, wordingOf, idea.id))!;
+      const isReworded = !isSameWording(before, wording);
+      const newOwnerId = forId === idea.delegationId ? null : forId;
+      if (!isReworded && !newOwnerId) return idea;
+      if (newOwnerId) await requireNewOwner(tx, admission, idea, newOwnerId);
       requireOpenBreakout(breakout);
       requireNotOver(roundTable);
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
-      await writeWording(tx, idea.id, number + 1, wording, admission);
-      tx.publish(IdeaEditedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: idea.id });
-      return idea;
+      const number = before.number + (isReworded ? 1 : 0);
+      const edited = newOwnerId ? await replaceIdea(tx, breakout, idea, newOwnerId) : idea;
+      await writeWording(tx, edited.id, number, wording, admission);
+      if (!newOwnerId) tx.publish(IdeaEditedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: idea.id });
+      // A hidden name has changed for nobody. A notice of an earlier edit would go with the replaced idea.
+      if (number > 1 || !breakout.hidesNames) await notifySupporters(tx, admission, edited);
+      return edited;
     });
   }
 
@@ -107,16 +127,76 @@ export async function withdrawIdea(tx: Transaction, breakout: Breakout, ideaId: 
   tx.publish(IdeaWithdrawnEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId });
 }
 
+/** Returns the ids of an idea and of its rows for other delegations, which all have its words. */
+export async function idsOfIdea(tx: Transaction, { id, originalId }: Idea): Promise<string[]> {
+  const rows = await tx.findBy(Idea, [{ id: originalId ?? id }, { originalId: originalId ?? id }]);
+  return rows.map((row) => row.id);
+}
+
+/** The audit trail proves the delegation of a row, so another delegation needs a new one. The caller writes its wording. */
+async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, delegationId: string): Promise<Idea> {
+  const { roundTableId, breakoutId, topicId } = idea;
+  const [id, originalId] = [uuidv7(), idea.originalId ?? idea.id];
+  await takeRoom(tx, breakout, delegationId);
+  await withdrawIdea(tx, breakout, idea.id);
+  await tx.insert(Idea, { id, roundTableId, breakoutId, delegationId, isEnteredByStaff: true, topicId, originalId });
+  await tx.audit(IDEA_ROWS, { id });
+  const supports = (await findIn(tx, supportsOf, idea.id))!
+    .filter((support) => support.delegationId !== delegationId)
+    .map((support) => ({ ideaId: id, delegationId: support.delegationId }));
+  await tx.insert(IdeaSupport, supports);
+  const keys = keysOf(breakout);
+  tx.publish(IdeaPostedEvent, roundTableId, { ...keys, ideaId: id, replacedIdeaId: idea.id });
+  if (topicId) tx.publish(IdeaMovedEvent, roundTableId, { ...keys, ideaId: id, topicId });
+  const changes = supports.map((support) => ({ ...support, isSupported: true }));
+  if (changes.length > 0) tx.publish(IdeaSupportChangedEvent, roundTableId, { ...keys, changes });
+  return tx.findOneByOrFail(Idea, { id });
+}
+
+/** Finds the result of a change of the delegation that is sent again. Only for staff, or others could guess a hidden name. */
+async function findReplacement(
+  tx: Transaction,
+  admission: Admission,
+  { id, originalId }: Idea,
+  delegationId: string | null,
+  wording: Wording,
+): Promise<Idea | null> {
+  if (delegationId === null || !isStaff(admission)) return null;
+  const idea = await tx.findOneBy(Idea, { originalId: originalId ?? id, delegationId, withdrawnAt: IsNull() });
+  return idea && isSameWording((await findIn(tx, wordingOf, idea.id))!, wording) ? idea : null;
+}
+
+async function notifySupporters(tx: Transaction, { participationId }: Admission, idea: Idea): Promise<void> {
+  const { id: ideaId, roundTableId, breakoutId } = idea;
+  const supporterIds = (await findIn(tx, supportsOf, ideaId))!.map(({ delegationId }) => delegationId);
+  const kind = NoticeKind.IDEA_EDITED;
+  await notifyDelegations(tx, supporterIds, participationId, { kind, roundTableId, breakoutId, ideaId });
+}
+
+const isSameWording = (a: Wording, b: Wording): boolean =>
+  a.kind === b.kind && a.body === b.body && a.locale === b.locale;
+
 function requireWording({ kind, body, locale }: Wording): Wording {
   return { kind, body: requireText("body", body, MAX_BODY_LENGTH), locale };
 }
 
-/** Staff may correct what they have typed for a delegation, but not the delegation's own words. */
 async function mayEdit(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {
-  if (idea.delegationId === memberDelegationOf(admission)) return true;
+  return idea.delegationId === memberDelegationOf(admission) || mayCorrect(tx, admission, idea);
+}
+
+/** Staff may correct what they have typed for a delegation, but not the delegation's own words. */
+async function mayCorrect(tx: Transaction, admission: Admission, idea: Idea): Promise<boolean> {
   if (!idea.isEnteredByStaff || !isStaff(admission)) return false;
   const { authorId } = (await findIn(tx, wordingOf, idea.id))!;
+  if (authorId === admission.participationId) return true;
   return !(await tx.existsBy(Delegate, { participationId: authorId, delegationId: idea.delegationId }));
+}
+
+async function requireNewOwner(tx: Transaction, admission: Admission, idea: Idea, delegationId: string): Promise<void> {
+  requireStaff(admission, "Changing the delegation of an idea");
+  if (!(await mayCorrect(tx, admission, idea)))
+    refuseViewer("PROPOSER_ONLY", "These are the delegation's own words, so the idea stays its own.");
+  await requireAuthor(tx, admission, delegationId);
 }
 
 /** Returns the delegation if the viewer may post for it. */

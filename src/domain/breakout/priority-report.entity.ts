@@ -20,7 +20,6 @@ import { Ranking } from "./ranking.entity.js";
 @guard(inherited)
 @shareable
 @Entity("priority_report")
-@Unique(["rankingId"])
 @Index("priority_report_one_current", ["breakoutId"], { unique: true, where: "is_current" })
 @ForeignKey(() => Breakout, ["breakoutId", "roundTableId"], ["id", "roundTableId"])
 export class PriorityReport {
@@ -41,11 +40,12 @@ export class PriorityReport {
   @Column({ type: "uuid" })
   breakoutId!: string;
 
+  @Index()
   @ForeignKey(() => Ranking)
   @Column({ type: "uuid" })
   rankingId!: string;
 
-  /** False once the breakout has reported a later ranking. */
+  /** False once the breakout has reported again. */
   @Column({ type: "boolean" })
   isCurrent!: boolean;
 

@@ -1,16 +1,13 @@
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
-import type { Translations } from "../../platform/graphql/locale.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
-import { Region } from "../conference/region.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { QUOTAS } from "../quotas.rules.js";
 import { refuseState, requireRoom } from "../refusals.js";
 import { findAdmission, requireChair, requireNotOver } from "../round-table/access.js";
-import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { findPlenaryId, lockWithPlenary } from "../round-table/lock-with-plenary.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { REPORTED_TOPIC_ROWS } from "./breakout.audit.js";
@@ -18,17 +15,20 @@ import type { Breakout } from "./breakout.entity.js";
 import { PrioritiesReportedEvent } from "./breakout.events.js";
 import * as load from "./breakout.loaders.js";
 import { keysOf, lockBreakoutRow } from "./lock-breakout.js";
-import { PriorityReport, ReportedTopic } from "./priority-report.entity.js";
+import { ArrangedRow, PriorityReport, ReportedTopic } from "./priority-report.entity.js";
 import { PriorityTableChangedEvent } from "./priority-table.events.js";
 import type { Ranking } from "./ranking.entity.js";
+import type { ReportPrioritiesInput } from "./ranking.inputs.js";
+import { headingsOf, isOutdated, type Load } from "./report-contents.js";
+import { followingTitles } from "./row-titles.js";
 
 /** Reports the result of a ranking to the plenary, as a copy. */
 export class PriorityReportService {
   constructor(private readonly transactions: Transactions) {}
 
-  /** Replaces the report of an earlier ranking of the breakout. Safe to repeat, and possible after the round table's close. */
-  report(viewer: Viewer, id: string): Promise<PriorityReport> {
-    const rankingId = requireId(id);
+  /** Replaces the earlier report of the breakout. Safe to repeat, and possible after the round table's close. */
+  report(viewer: Viewer, input: ReportPrioritiesInput): Promise<PriorityReport> {
+    const rankingId = requireId(input.rankingId);
     return this.transactions.run(viewer, async (tx) => {
       const seen = await findIn(tx, load.rankingById, rankingId);
       if (!seen || !(await findAdmission(tx, viewer, seen.roundTableId))) return refuse(new NotFound());
@@ -36,8 +36,12 @@ export class PriorityReportService {
       const { roundTable, admission } = await lockWithPlenary(tx, viewer, seen.roundTableId, plenaryId);
       const breakout = await lockBreakoutRow(tx, seen.breakoutId);
       requireChair(admission, "Reporting to the plenary");
-      const existing = await findIn(tx, load.reportOfRanking, rankingId);
-      if (existing) return existing;
+      const read: Load = (rows, key) => findIn(tx, rows, key);
+      const existing = await tx.findOne(PriorityReport, {
+        where: { rankingId },
+        order: { isCurrent: "DESC", id: "DESC" },
+      });
+      if (existing && !(input.replacesOutdated && (await isOutdated(read, existing)))) return existing;
       if (!plenaryId || plenaryId === roundTable.id)
         return refuseState("NO_PLENARY", roundTable.kind, "This round table has no plenary to report to.", [
           roundTable,
@@ -60,7 +64,7 @@ export class PriorityReportService {
         isCurrent: true,
         priorityCount: ranking.priorityCount,
         answerCount,
-        ...(await headingsOf(tx, roundTable, breakout)),
+        ...(await headingsOf(read, breakout.id)),
       });
       await copyTopics(tx, ranking, reportId, earlier);
       tx.publish(PrioritiesReportedEvent, roundTable.id, { ...keysOf(breakout), rankingId, reportId, answerCount });
@@ -80,25 +84,6 @@ async function requireReportable(tx: Transaction, breakout: Breakout, rankingId:
   return ranking;
 }
 
-async function headingsOf(
-  tx: Transaction,
-  roundTable: RoundTable,
-  breakout: Breakout,
-): Promise<Pick<PriorityReport, "name" | "nameTranslations" | "question" | "questionTranslations">> {
-  const { regionId } = roundTable;
-  const names: Translations | undefined = regionId
-    ? (await tx.findOneByOrFail(Region, { id: regionId })).names
-    : undefined;
-  const question =
-    breakout.title === null ? await tx.findOneByOrFail(AgendaItem, { id: breakout.agendaItemId }) : breakout;
-  return {
-    name: names?.en ?? Object.values(names ?? {})[0] ?? roundTable.title,
-    nameTranslations: names ?? roundTable.titleTranslations,
-    question: question.title!,
-    questionTranslations: question.titleTranslations,
-  };
-}
-
 /** A topic that the earlier report had stays in the row into which the secretariat has put it. */
 async function copyTopics(
   tx: Transaction,
@@ -115,4 +100,19 @@ async function copyTopics(
   });
   await tx.insert(ReportedTopic, copies);
   await tx.audit(REPORTED_TOPIC_ROWS, { report_id: reportId });
+  for (const copy of copies) {
+    const before = placed.find(({ topicId }) => topicId === copy.topicId);
+    if (before?.rowId) await retitleRow(tx, before, copy);
+  }
+}
+
+/** The plenary reads the title of the row, so a mistake that was copied into it must go too. */
+async function retitleRow(tx: Transaction, before: ReportedTopic, after: ReportedTopic): Promise<void> {
+  const row = await tx.findOneByOrFail(ArrangedRow, { id: before.rowId! });
+  const others: Pick<ReportedTopic, "title" | "titleTranslations">[] = await tx.query(
+    `SELECT title, title_translations AS "titleTranslations" FROM reported_topic t JOIN priority_report r ON r.id = t.report_id
+     WHERE t.row_id = $1 AND t.id <> $2 AND r.is_current`,
+    [row.id, after.id],
+  );
+  await tx.update(ArrangedRow, { id: row.id }, followingTitles(row, before, after, others));
 }

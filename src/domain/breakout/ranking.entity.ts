@@ -75,7 +75,10 @@ export class RankingAnswer {
   @PrimaryColumn({ type: "uuid" })
   delegationId!: string;
 
-  /** As they were named. The topics may have been merged or deleted since. */
+  /**
+   * As they were named. The topics may have been merged or deleted since. Empty if all were deleted while the ranking was
+   * open: the delegation then counts as one that has not answered.
+   */
   @Column({ type: "uuid", array: true })
   topicIds!: string[];
 }

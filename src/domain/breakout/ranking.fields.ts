@@ -1,12 +1,14 @@
-import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { shareable } from "../../platform/graphql/sharing.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Breakout } from "./breakout.entity.js";
 import * as load from "./breakout.loaders.js";
 import { ownDelegationAt } from "./breakout.policy.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
-import { RankedTopic, Ranking } from "./ranking.entity.js";
-import { currentTopicIds } from "./ranking.rules.js";
+import { RankedTopic, Ranking, type RankingAnswer } from "./ranking.entity.js";
+import { currentTopicIds, hasLostTopic } from "./ranking.rules.js";
+import { isOutdated } from "./report-contents.js";
 
 @Resolver(() => Ranking)
 export class RankingResolver {
@@ -32,7 +34,31 @@ export class RankingResolver {
   }
 
   @shareable
-  @FieldResolver(() => Int, { description: "The number of delegations that have named priorities." })
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether the plenary has a report of this ranking in which a title, the question or the name of the region is no longer current. `reportPriorities` with `replacesOutdated` sends it again.",
+  })
+  async isReportOutdated(@Root() ranking: Ranking, @Ctx() context: Context): Promise<boolean> {
+    const report = ranking.result && (await context.load(load.currentReportOf, ranking.breakoutId));
+    return report?.rankingId === ranking.id && isOutdated((rows, key) => context.load(rows, key), report);
+  }
+
+  @shareable
+  @FieldResolver(() => [ID], {
+    nullable: true,
+    description: "The delegations that `answerCount` counts; null except for staff.",
+  })
+  async answeredDelegationIds(@Root() ranking: Ranking, @Ctx() context: Context): Promise<string[] | null> {
+    if ((await viewerRoleIn(context, ranking.roundTableId)) !== "STAFF") return null;
+    const answers = await context.load(load.answersTo, ranking.id);
+    return answers.flatMap(({ delegationId, topicIds }) => (topicIds.length > 0 ? [delegationId] : []));
+  }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    description:
+      "The number of delegations that have named priorities, without those whose topics were all deleted before the close.",
+  })
   answerCount(@Root() ranking: Ranking, @Ctx() context: Context): Promise<number> {
     return context.load(load.answerCounts, ranking.id);
   }
@@ -51,13 +77,48 @@ export class RankingResolver {
       "The topics that the viewer's delegation has named, after merges and without deleted ones; null if it has not answered.",
   })
   async ourPriorities(@Root() ranking: Ranking, @Ctx() context: Context): Promise<IdeaTopic[] | null> {
-    const ownId = await ownDelegationAt(context, ranking.roundTableId);
-    const answer = ownId === null ? null : await context.load(load.answerBy, joinKey(ranking.id, ownId));
-    if (!answer) return null;
-    const topics = await context.load(load.topicsWithRemoved, ranking.breakoutId);
-    const ids = currentTopicIds(topics, answer.topicIds);
-    return topics.filter(({ id }) => ids.includes(id));
+    return topicsIn(context, ranking, await ownAnswer(context, [ranking]));
   }
+
+  @FieldResolver(() => [IdeaTopic], {
+    nullable: true,
+    description:
+      "What the viewer's delegation last named in an earlier ranking of the breakout, after merges and without deleted topics. Offer it as a choice: it counts only if it is sent with `namePriorities`, and can have more topics than `priorityCount`. Null if there is none.",
+  })
+  async ourEarlierPriorities(@Root() ranking: Ranking, @Ctx() context: Context): Promise<IdeaTopic[] | null> {
+    return topicsIn(context, ranking, await earlierAnswer(context, ranking));
+  }
+
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether a deleted topic is missing from `ourPriorities`, or from `ourEarlierPriorities` if the delegation has not answered.",
+  })
+  async hasOurChoiceLostTopic(@Root() ranking: Ranking, @Ctx() context: Context): Promise<boolean> {
+    const answer = (await ownAnswer(context, [ranking])) ?? (await earlierAnswer(context, ranking));
+    if (!answer) return false;
+    return hasLostTopic(await context.load(load.topicsWithRemoved, ranking.breakoutId), answer.topicIds);
+  }
+}
+
+/** Returns the answer of the viewer's delegation to the first of these rankings of one breakout that has one. */
+async function ownAnswer(context: Context, rankings: readonly Ranking[]): Promise<RankingAnswer | null> {
+  const ownId = rankings[0] ? await ownDelegationAt(context, rankings[0].roundTableId) : null;
+  if (ownId === null) return null;
+  const answers = await Promise.all(rankings.map(({ id }) => context.load(load.answerBy, joinKey(id, ownId))));
+  return answers.find((answer) => answer !== null) ?? null;
+}
+
+async function earlierAnswer(context: Context, { number, breakoutId }: Ranking): Promise<RankingAnswer | null> {
+  if (number === 1) return null;
+  const earlier = (await context.load(load.rankingsOf, breakoutId)).filter((other) => other.number < number);
+  return ownAnswer(context, earlier);
+}
+
+async function topicsIn(context: Context, ranking: Ranking, answer: RankingAnswer | null): Promise<IdeaTopic[] | null> {
+  if (!answer) return null;
+  const topics = await context.load(load.topicsWithRemoved, ranking.breakoutId);
+  const ids = currentTopicIds(topics, answer.topicIds);
+  return topics.filter(({ id }) => ids.includes(id));
 }
 
 @Resolver(() => RankedTopic)

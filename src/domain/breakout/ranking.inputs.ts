@@ -32,4 +32,10 @@ export class CloseRankingInput {
 export class ReportPrioritiesInput {
   @Field(() => ID, { description: "The latest ranking of a breakout. It must be closed." })
   rankingId!: string;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description: "True sends a reported ranking again if `Ranking.isReportOutdated`. Its ranks and counts stay.",
+  })
+  replacesOutdated?: boolean | null;
 }

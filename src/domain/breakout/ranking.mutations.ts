@@ -73,6 +73,6 @@ export class RankingMutations {
     "Gives the plenary a copy of the question and of the ranked topics with their counts, without ideas or names. It replaces an earlier report of the breakout. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async reportPriorities(@input(ReportPrioritiesInput) input: ReportPrioritiesInput, @currentViewer viewer: Viewer) {
-    return ReportPriorities.success({ report: await this.reports.report(viewer, input.rankingId) });
+    return ReportPriorities.success({ report: await this.reports.report(viewer, input) });
   }
 }

@@ -17,6 +17,11 @@ export function rankTopics(topics: readonly Topic[], answers: readonly (readonly
   }));
 }
 
+/** Whether a topic of this answer was deleted, also after a merge. An empty answer has lost all its topics. */
+export function hasLostTopic(topics: readonly Topic[], ids: readonly string[]): boolean {
+  return ids.length === 0 || ids.some((id) => currentTopicIds(topics, [id]).length === 0);
+}
+
 /** Returns the topics that these ids stand for now, each once: a merged topic has become another, a deleted one nothing. */
 export function currentTopicIds(topics: readonly Topic[], ids: readonly string[]): string[] {
   const find = (id: string | undefined): Topic | undefined => topics.find((topic) => topic.id === id);

@@ -1,9 +1,12 @@
+import { In } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { requireDistinct, requireId, requireIdempotencyKey } from "../../platform/graphql/input.js";
 import { findIn } from "../../platform/graphql/row-loaders.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { claimIdempotencyKey } from "../identity/idempotency.js";
 import type { Viewer } from "../identity/viewer.policy.js";
+import { NoticeKind } from "../notices/notice.entity.js";
+import { notifyDelegations } from "../notices/notify-about-corrections.js";
 import { RATES } from "../quotas.rules.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { requireChair } from "../round-table/access.js";
@@ -13,7 +16,7 @@ import type { Breakout } from "./breakout.entity.js";
 import { RankingAnsweredEvent, RankingClosedEvent, RankingOpenedEvent } from "./breakout.events.js";
 import { expectedCounts, latestRankingOf, rankingById, topicsWithRemoved } from "./breakout.loaders.js";
 import { IdeaTopic } from "./idea-topic.entity.js";
-import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
@@ -57,7 +60,8 @@ export class RankingService {
         refuseViewer("DELEGATION_OFFICE", "Only the head or an alternate of a member delegation names its priorities.");
       const key = { rankingId: ranking.id, delegationId: admission.seat!.delegationId };
       const named = input.topicIds.map(requireId).sort();
-      if ((await tx.findOneBy(RankingAnswer, key))?.topicIds.join() === named.join()) return ranking;
+      if (named.length > 0 && (await tx.findOneBy(RankingAnswer, key))?.topicIds.join() === named.join())
+        return ranking;
       if (ranking.result) refuseState("RANKING_CLOSED", "CLOSED", "The ranking is closed.", [ranking]);
       requireOpenBreakout(breakout);
       await requirePriorities(tx, ranking, named);
@@ -96,6 +100,33 @@ export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Pro
     ...keysOf(breakout),
     rankingId: id,
     result: result.map(({ topicId, rank, count }) => ({ topicId, rank, count })),
+  });
+}
+
+/**
+ * Tells the delegations that have named a topic in the open ranking, and awaits again those that have named no other. Must be
+ * called before the topic is deleted.
+ */
+export async function removePriority(
+  tx: Transaction,
+  { breakout, admission }: BreakoutAccess,
+  topicId: string,
+): Promise<void> {
+  const ranking = await findIn(tx, latestRankingOf, breakout.id);
+  if (!ranking || ranking.result) return;
+  const topics = (await findIn(tx, topicsWithRemoved, breakout.id))!;
+  const [concerned, awaited]: [string[], string[]] = [[], []];
+  for (const { delegationId, topicIds } of await tx.findBy(RankingAnswer, { rankingId: ranking.id })) {
+    const named = currentTopicIds(topics, topicIds);
+    if (!named.includes(topicId)) continue;
+    concerned.push(delegationId);
+    if (named.length === 1) awaited.push(delegationId);
+  }
+  await tx.update(RankingAnswer, { rankingId: ranking.id, delegationId: In(awaited) }, { topicIds: [] });
+  await notifyDelegations(tx, concerned, admission.participationId, {
+    kind: NoticeKind.PRIORITY_REMOVED,
+    roundTableId: breakout.roundTableId,
+    breakoutId: breakout.id,
   });
 }
 
