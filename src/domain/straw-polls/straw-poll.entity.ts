@@ -49,6 +49,26 @@ export class StrawPoll {
   @Column({ type: "text", array: true, nullable: true })
   ownOptions!: string[] | null;
 
+  /** The question as it was corrected after the close; null if it was not. The two columns above keep what the room saw. */
+  @Column({ type: "text", nullable: true })
+  correctedQuestion!: string | null;
+
+  /** Counts only with `correctedQuestion`. Null for the standard options. */
+  @Column({ type: "text", array: true, nullable: true })
+  correctedOptions!: string[] | null;
+
+  /** The straw poll that was corrected while it was open, and so was discarded for this one. */
+  @Index()
+  @ForeignKey(() => StrawPoll)
+  @Column({ type: "uuid", nullable: true })
+  replacesId!: string | null;
+
+  @Field(() => Boolean, {
+    description: "Whether the chair has discarded or replaced it. It is then closed, and in no list and no record.",
+  })
+  @Column({ type: "boolean", default: false })
+  isDiscarded!: boolean;
+
   /** The language of the chair's own words. */
   @Column({ type: "text" })
   locale!: Locale;

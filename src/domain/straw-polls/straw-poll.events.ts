@@ -65,3 +65,12 @@ export class StrawPollAnswerWithdrawnEvent extends StrawPollEvent<{ delegationId
 
 @roundTableEvent("STRAW_POLL_CLOSED", actorForEveryone, "A straw poll takes no more answers.")
 export class StrawPollClosedEvent extends StrawPollEvent {}
+
+/** For the audit trail, `options` has the chair's own options as JSON. */
+@roundTableEvent("STRAW_POLL_CORRECTED", actorForEveryone, "The spelling of a closed straw poll was corrected.", {
+  freeText: ["question", "options"],
+})
+export class StrawPollCorrectedEvent extends StrawPollEvent<{ question: string; options: string | null }> {}
+
+@roundTableEvent("STRAW_POLL_DISCARDED", actorForEveryone, "A straw poll and its answers no longer count.")
+export class StrawPollDiscardedEvent extends StrawPollEvent {}

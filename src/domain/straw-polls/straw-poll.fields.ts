@@ -32,6 +32,18 @@ class StrawPollChoice {
   option!: number;
 }
 
+@ObjectType({ description: "The words of a straw poll before their correction." })
+@guard(inherited)
+@smallRows
+@shareable
+class AskedWords {
+  @Field(() => String, { description: "The question." })
+  question!: string;
+
+  @Field(() => [String], { nullable: true, description: "The options; null for the standard ones." })
+  options!: string[] | null;
+}
+
 @Resolver(() => RoundTable)
 export class RoundTableStrawPollResolver {
   @shareable
@@ -48,7 +60,8 @@ export class RoundTableStrawPollResolver {
 export class AgendaItemStrawPollsResolver {
   @shareable
   @FieldResolver(() => [StrawPoll], {
-    description: "The straw polls on this item and its texts, oldest first. A round table has at most 200.",
+    description:
+      "The straw polls on this item and its texts, oldest first, without discarded ones. A round table has at most 200.",
   })
   strawPolls(@Root() { id }: AgendaItem, @Ctx() context: Context): Promise<StrawPoll[]> {
     return context.load(load.strawPollsOf, id);
@@ -99,6 +112,31 @@ export class StrawPollResolver {
   })
   questionLocale(@Root() poll: StrawPoll): Locale | null {
     return poll.ownQuestion === null ? null : poll.locale;
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description: "Whether the chair has typed the options. Otherwise they are Yes, No and Undecided.",
+  })
+  hasOwnOptions(@Root() poll: StrawPoll): boolean {
+    return poll.ownOptions !== null;
+  }
+
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description: "Whether it replaces a straw poll that the chair has corrected, whose answers do not count.",
+  })
+  isAskedAgain(@Root() poll: StrawPoll): boolean {
+    return poll.replacesId !== null;
+  }
+
+  @shareable
+  @FieldResolver(() => AskedWords, {
+    nullable: true,
+    description: "What the delegations answered, if its spelling was corrected after the close; otherwise null.",
+  })
+  asAsked(@Root() { correctedQuestion, ownQuestion, ownOptions }: StrawPoll): AskedWords | null {
+    return correctedQuestion === null ? null : { question: ownQuestion!, options: ownOptions };
   }
 
   @shareable

@@ -59,3 +59,30 @@ export class CloseStrawPollInput {
   @Field(() => ID, { description: "The straw poll." })
   strawPollId!: string;
 }
+
+@InputType({ description: "Input for correcting a straw poll." })
+export class CorrectStrawPollInput {
+  @Field(() => ID, { description: "The straw poll." })
+  strawPollId!: string;
+
+  @Field(() => String, { description: "The question, up to 300 characters." })
+  question!: string;
+
+  @Field(() => [String], {
+    nullable: true,
+    description: "2 to 6 options of up to 100 characters; null for Yes, No and Undecided. If omitted, they stay.",
+  })
+  options?: string[] | null;
+
+  @Field(() => Locale, {
+    nullable: true,
+    description: "The language of the words of an open straw poll. If omitted, it stays.",
+  })
+  locale?: Locale | null;
+}
+
+@InputType({ description: "Input for discarding a straw poll." })
+export class DiscardStrawPollInput {
+  @Field(() => ID, { description: "The straw poll, open or closed." })
+  strawPollId!: string;
+}

@@ -15,7 +15,7 @@ import { optionsOf } from "./straw-poll.rules.js";
 
 export const strawPollById = rowBy(StrawPoll, "id");
 export const openStrawPollOf = rowBy(StrawPoll, "roundTableId", { where: "closed_at IS NULL" });
-export const strawPollsOf = rowsBy(StrawPoll, "agendaItemId", { orderBy: "id" });
+export const strawPollsOf = rowsBy(StrawPoll, "agendaItemId", { where: "NOT is_discarded", orderBy: "id" });
 export const answerBy = rowBy(StrawPollAnswer, ["strawPollId", "delegationId"]);
 export const answersOf = rowsBy(StrawPollAnswer, "strawPollId", {
   join: "JOIN delegation ON delegation.id = straw_poll_answer.delegation_id",

@@ -4,7 +4,13 @@ import { input, mutation, mutationResult } from "../../platform/graphql/mutation
 import { currentViewer, type Viewer } from "../identity/viewer.policy.js";
 import { RoundTableNotOpen } from "../round-table/round-table.errors.js";
 import { StrawPoll } from "./straw-poll.entity.js";
-import { AnswerStrawPollInput, CloseStrawPollInput, OpenStrawPollInput } from "./straw-poll.inputs.js";
+import {
+  AnswerStrawPollInput,
+  CloseStrawPollInput,
+  CorrectStrawPollInput,
+  DiscardStrawPollInput,
+  OpenStrawPollInput,
+} from "./straw-poll.inputs.js";
 import type { StrawPollService } from "./straw-poll.service.js";
 
 const OpenStrawPoll = mutationResult(
@@ -24,6 +30,20 @@ const AnswerStrawPoll = mutationResult(
 const CloseStrawPoll = mutationResult(
   "closeStrawPoll",
   "The straw poll takes no more answers.",
+  { strawPoll: [StrawPoll, "The straw poll."] },
+  [],
+);
+
+const CorrectStrawPoll = mutationResult(
+  "correctStrawPoll",
+  "The straw poll has these words.",
+  { strawPoll: [StrawPoll, "The straw poll; a new one if it was open."] },
+  [InvalidInput, InvalidState],
+);
+
+const DiscardStrawPoll = mutationResult(
+  "discardStrawPoll",
+  "The straw poll no longer counts.",
   { strawPoll: [StrawPoll, "The straw poll."] },
   [],
 );
@@ -55,5 +75,21 @@ export class StrawPollMutations {
   )
   async closeStrawPoll(@input(CloseStrawPollInput) input: CloseStrawPollInput, @currentViewer viewer: Viewer) {
     return CloseStrawPoll.success({ strawPoll: await this.polls.close(viewer, input.strawPollId) });
+  }
+
+  @mutation(
+    CorrectStrawPoll,
+    "Corrects the words of a straw poll. An open one is discarded and asked anew, so everybody answers again. A closed one keeps its answers, so only its spelling can change, and `asAsked` keeps what the room saw. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async correctStrawPoll(@input(CorrectStrawPollInput) input: CorrectStrawPollInput, @currentViewer viewer: Viewer) {
+    return CorrectStrawPoll.success({ strawPoll: await this.polls.correct(viewer, input) });
+  }
+
+  @mutation(
+    DiscardStrawPoll,
+    "Closes a straw poll, and takes it out of `AgendaItem.strawPolls` and the summary record for good. Repeating it changes nothing. Only the facilitator, a vice-chair or the secretariat may do this.",
+  )
+  async discardStrawPoll(@input(DiscardStrawPollInput) input: DiscardStrawPollInput, @currentViewer viewer: Viewer) {
+    return DiscardStrawPoll.success({ strawPoll: await this.polls.discard(viewer, input.strawPollId) });
   }
 }

@@ -2,13 +2,22 @@ import type { Locale } from "../../platform/graphql/locale.js";
 import type { StrawPoll } from "./straw-poll.entity.js";
 
 /** Returns the question. The standard ones exist in all languages; the chair's own words stay as they are. */
-export function questionOf({ ownQuestion, paragraphId }: StrawPoll, locale: Locale): string {
-  return ownQuestion ?? STANDARD[locale][paragraphId === null ? "item" : "paragraph"];
+export function questionOf(poll: StrawPoll, locale: Locale): string {
+  return wordsOf(poll).ownQuestion ?? STANDARD[locale][poll.paragraphId === null ? "item" : "paragraph"];
 }
 
 /** The same for the options. */
-export function optionsOf({ ownOptions }: StrawPoll, locale: Locale): readonly string[] {
-  return ownOptions ?? STANDARD[locale].options;
+export function optionsOf(poll: StrawPoll, locale: Locale): readonly string[] {
+  return wordsOf(poll).ownOptions ?? STANDARD[locale].options;
+}
+
+export type Words = Pick<StrawPoll, "ownQuestion" | "ownOptions">;
+
+/** Returns the chair's own words, after any correction. */
+export function wordsOf({ ownQuestion, ownOptions, correctedQuestion, correctedOptions }: StrawPoll): Words {
+  return correctedQuestion === null
+    ? { ownQuestion, ownOptions }
+    : { ownQuestion: correctedQuestion, ownOptions: correctedOptions };
 }
 
 const STANDARD = {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../event-log/transactions.js";
 import { queryPrepared } from "../../platform/database/prepared-statements.js";
@@ -18,16 +19,19 @@ import { lockRoundTable, lockRow, requireChair, requireItemNotOver, requireOpen 
 import { maySpeakForDelegation } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { limitRate } from "../round-table/limit-rate.js";
+import { isRespelling } from "./spelling.rules.js";
 import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
 import {
   StrawPollAnsweredEvent,
   StrawPollAnswerWithdrawnEvent,
   StrawPollClosedEvent,
+  StrawPollCorrectedEvent,
+  StrawPollDiscardedEvent,
   StrawPollOpenedEvent,
 } from "./straw-poll.events.js";
 import { strawPollById } from "./straw-poll.loaders.js";
-import type { OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
-import { optionsOf } from "./straw-poll.rules.js";
+import type { CorrectStrawPollInput, OpenStrawPollInput, StrawPollParagraphInput } from "./straw-poll.inputs.js";
+import { optionsOf, type Words, wordsOf } from "./straw-poll.rules.js";
 
 const MAX_QUESTION_LENGTH = 300;
 const MAX_OPTIONS = 6;
@@ -55,19 +59,7 @@ export class StrawPollService {
       const subject = input.paragraph
         ? await findParagraph(tx, item, input.paragraph)
         : { versionId: null, paragraphId: null };
-      const count = await tx.countBy(StrawPoll, { roundTableId });
-      requireRoom("QUOTA_REACHED", count, QUOTAS.strawPolls, "A round table can have {quota} straw polls.");
-
-      await closeStrawPollOf(tx, { roundTableId });
-      await tx.insert(StrawPoll, { id, roundTableId, agendaItemId, ...subject, ...words });
-      tx.publish(StrawPollOpenedEvent, roundTableId, {
-        strawPollId: id,
-        agendaItemId,
-        ...subject,
-        question: words.ownQuestion,
-        options: words.ownOptions && JSON.stringify(words.ownOptions),
-      });
-      return tx.findOneByOrFail(StrawPoll, { id });
+      return ask(tx, { id, roundTableId, agendaItemId, ...subject, ...words, replacesId: null });
     });
   }
 
@@ -105,6 +97,81 @@ export class StrawPollService {
       return tx.findOneByOrFail(StrawPoll, { id });
     });
   }
+
+  /** An open straw poll gets a new id, so an answer that is on its way cannot count for the new words. Safe to repeat. */
+  correct(viewer: Viewer, input: CorrectStrawPollInput): Promise<StrawPoll> {
+    const id = requireId(input.strawPollId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: poll, admission } = await lockRow(tx, viewer, StrawPoll, id, "write");
+      requireChair(admission, "Correcting a straw poll");
+      const options = input.options === undefined ? wordsOf(poll).ownOptions : input.options;
+      const { locale, ...words } = requireWords({ ...input, options, locale: input.locale ?? poll.locale });
+      const current = poll.isDiscarded ? await tx.findOneBy(StrawPoll, { replacesId: id, isDiscarded: false }) : poll;
+      if (current && isDeepStrictEqual(wordsOf(current), words)) return current;
+      if (poll.isDiscarded) refuseState("STALE_VERSION", "DISCARDED", "The straw poll was discarded or replaced.");
+      if (poll.closedAt) return respell(tx, poll, words);
+
+      await discardStrawPoll(tx, poll);
+      const { roundTableId, agendaItemId, versionId, paragraphId } = poll;
+      const subject = { roundTableId, agendaItemId, versionId, paragraphId };
+      return ask(tx, { id: uuidv7(), ...subject, ...words, locale, replacesId: id });
+    });
+  }
+
+  /** Safe to repeat. */
+  discard(viewer: Viewer, strawPollId: string): Promise<StrawPoll> {
+    const id = requireId(strawPollId);
+    return this.transactions.run(viewer, async (tx) => {
+      const { row: poll, admission } = await lockRow(tx, viewer, StrawPoll, id, "write");
+      requireChair(admission, "Discarding a straw poll");
+      if (!poll.isDiscarded) await discardStrawPoll(tx, poll);
+      return tx.findOneByOrFail(StrawPoll, { id });
+    });
+  }
+}
+
+type NewStrawPoll = Omit<StrawPoll, "correctedQuestion" | "correctedOptions" | "isDiscarded" | "openedAt" | "closedAt">;
+
+async function ask(tx: Transaction, poll: NewStrawPoll): Promise<StrawPoll> {
+  const { id, roundTableId, agendaItemId, versionId, paragraphId } = poll;
+  const count = await tx.countBy(StrawPoll, { roundTableId });
+  requireRoom("QUOTA_REACHED", count, QUOTAS.strawPolls, "A round table can have {quota} straw polls.");
+  await closeStrawPollOf(tx, { roundTableId });
+  await tx.insert(StrawPoll, poll);
+  tx.publish(StrawPollOpenedEvent, roundTableId, {
+    strawPollId: id,
+    agendaItemId,
+    versionId,
+    paragraphId,
+    question: poll.ownQuestion,
+    options: poll.ownOptions && JSON.stringify(poll.ownOptions),
+  });
+  return tx.findOneByOrFail(StrawPoll, { id });
+}
+
+async function discardStrawPoll(tx: Transaction, { id, roundTableId, agendaItemId }: StrawPoll): Promise<void> {
+  await closeStrawPollOf(tx, { id });
+  await tx.update(StrawPoll, { id }, { isDiscarded: true });
+  tx.publish(StrawPollDiscardedEvent, roundTableId, { strawPollId: id, agendaItemId });
+}
+
+/** Compares with what the room saw, so that many small corrections cannot add up to another question. */
+async function respell(tx: Transaction, poll: StrawPoll, words: Words): Promise<StrawPoll> {
+  const { id, roundTableId, agendaItemId } = poll;
+  const textsOf = ({ ownQuestion, ownOptions }: Words): string[] => [ownQuestion ?? "", ...(ownOptions ?? [])];
+  const [asked, corrected] = [textsOf(poll), textsOf(words)];
+  if (asked.length !== corrected.length || !asked.every((text, index) => isRespelling(text, corrected[index]!)))
+    refuseState(
+      "SPELLING_ONLY",
+      "CLOSED",
+      "Only the spelling of a closed straw poll can change. Discard it and ask again.",
+    );
+  const [question, options] = [words.ownQuestion!, words.ownOptions];
+  const isAsAsked = isDeepStrictEqual(asked, corrected);
+  await tx.update(StrawPoll, { id }, { correctedQuestion: isAsAsked ? null : question, correctedOptions: options });
+  const payload = { strawPollId: id, agendaItemId, question, options: options && JSON.stringify(options) };
+  tx.publish(StrawPollCorrectedEvent, roundTableId, payload);
+  return tx.findOneByOrFail(StrawPoll, { id });
 }
 
 const ANSWER = `
@@ -135,7 +202,7 @@ function requireWords({
   question,
   options,
   locale,
-}: OpenStrawPollInput): Pick<StrawPoll, "ownQuestion" | "ownOptions" | "locale"> {
+}: Pick<OpenStrawPollInput, "question" | "options" | "locale">): Words & { locale: Locale } {
   if (options && (options.length < 2 || options.length > MAX_OPTIONS))
     refuseInput("VALUE_OUT_OF_RANGE", "options", `A straw poll has 2 to ${MAX_OPTIONS} options.`);
   if (options && question == null) refuseInput("VALUE_MISSING", "question", "Your own options need your own question.");
