@@ -1,4 +1,12 @@
-import { type Breakout, type Change, isSameChoice, withLoadedAnswer, withOwnAnswer } from "./breakout-state.js";
+import {
+  type Breakout,
+  type Change,
+  isSameChoice,
+  type OurChoice,
+  withLoadedAnswer,
+  withLoadedEarlier,
+  withOwnAnswer,
+} from "./breakout-state.js";
 
 /** Sends priorities with `mutate`, which returns whether the server has confirmed them. */
 export type SendAnswer = (
@@ -11,10 +19,7 @@ interface Source {
   readonly breakout: () => Breakout | undefined;
   readonly change: (change: Change) => void;
   /** Returns the latest ranking with the answer of the delegation, or null if the query has failed. */
-  readonly load: () => Promise<{
-    readonly id: string;
-    readonly ourPriorities: readonly { readonly id: string }[] | null;
-  } | null>;
+  readonly load: () => Promise<(OurChoice & { readonly id: string }) | null>;
 }
 
 /**
@@ -58,6 +63,11 @@ export class AnswerTracker {
     void this.refresh();
   }
 
+  /** Must be called when the chair asks again. This device may not know the last answer of the delegation. */
+  noteNewRanking(): void {
+    void this.refresh();
+  }
+
   /** Must be called when the tab becomes visible. With hidden names, no event tells of a colleague's answer. */
   readonly noteReturn = (): void => {
     const breakout = this.source.breakout();
@@ -80,6 +90,7 @@ export class AnswerTracker {
     const { replacedIn, sent } = this;
     this.replacedIn = null;
     this.isStale = !ranking;
+    if (ranking) this.source.change(withLoadedEarlier(ranking));
     if (ranking?.ourPriorities) {
       const topicIds = ranking.ourPriorities.map(({ id }) => id);
       this.source.change(withLoadedAnswer(ranking.id, topicIds, sent?.rankingId === ranking.id ? sent.topicIds : null));

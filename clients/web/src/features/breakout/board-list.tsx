@@ -4,6 +4,7 @@ import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { useBoard } from "./board-context.js";
 import type { Idea, Topic } from "./breakout-state.js";
+import { EditDialog } from "./idea-dialogs.js";
 import { IdeaText } from "./idea-parts.js";
 import { MoveMenu } from "./move-menu.js";
 import { useGrouping } from "./use-grouping.js";
@@ -30,7 +31,7 @@ interface BoardListProps {
 
 /** The ideas of one topic, or of none. Tab reaches the list, the arrows move in it, and Enter opens the menu of an idea. */
 export function BoardList({ topic, label, title, menu, empty }: BoardListProps) {
-  const { groups, authorOf, mayGroup } = useBoard();
+  const { breakout, groups, authorOf, mayGroup } = useBoard();
   const all = groups.get(topic?.id ?? null) ?? [];
   const least = topic ? SHOWN_IN_TOPIC : PORTION;
   const [limit, setLimit] = useState(least);
@@ -55,6 +56,7 @@ export function BoardList({ topic, label, title, menu, empty }: BoardListProps) 
             idea={idea}
             author={authorOf(idea)}
             isInTopic={topic !== null}
+            mayCorrect={breakout.isOpen && idea.isEnteredByStaff === true}
             isTabStop={idea.id === tabStop}
             mayMove={mayGroup}
           />
@@ -172,10 +174,11 @@ interface CardProps {
   readonly isInTopic: boolean;
   readonly isTabStop: boolean;
   readonly mayMove: boolean;
+  readonly mayCorrect: boolean;
 }
 
 /** The list handles its clicks and keys, so it is drawn again only when the idea changes. */
-const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove }: CardProps) {
+const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove, mayCorrect }: CardProps) {
   const supports = t("breakout.haveThisToo", { count: idea.supportCount });
   return (
     <li className="idea" tabIndex={isTabStop ? 0 : -1} draggable={mayMove}>
@@ -187,9 +190,11 @@ const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove }:
           </span>
         ) : undefined}
       </IdeaText>
+      {mayCorrect && isInTopic && <CorrectButton idea={idea} />}
       {!isInTopic && (
         <div className="idea-foot">
           <span>{idea.supportCount > 0 && supports}</span>
+          {mayCorrect && <CorrectButton idea={idea} />}
           {mayMove && (
             <button type="button" className="button is-plain is-small" tabIndex={-1} aria-haspopup="dialog">
               {t("board.moveTo")} <Icon name="down" />
@@ -200,3 +205,18 @@ const Card = memo(function Card({ idea, author, isInTopic, isTabStop, mayMove }:
     </li>
   );
 });
+
+/** The keyboard reaches the same dialog through the menu of the idea. */
+function CorrectButton({ idea }: { readonly idea: Idea }) {
+  const openDialog = useDialogs();
+  const open = (event: React.MouseEvent): void => {
+    event.stopPropagation();
+    event.currentTarget.closest("li")?.focus();
+    openDialog((close) => <EditDialog idea={idea} onClose={close} />);
+  };
+  return (
+    <button type="button" className="button is-plain is-small idea-correct" tabIndex={-1} onClick={open}>
+      {t("board.editIdea")} …
+    </button>
+  );
+}

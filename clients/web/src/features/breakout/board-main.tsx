@@ -1,4 +1,5 @@
-import { BoardChangeBreakoutDocument } from "../../api/generated/breakout-board.js";
+import { BoardChangeBreakoutDocument, BoardReportPrioritiesDocument } from "../../api/generated/breakout-board.js";
+import { list } from "../../messages/formats.js";
 import { locale, t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
@@ -6,6 +7,7 @@ import { Icon } from "../../parts/icon.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
 import { BoardList, KEYS_HINT } from "./board-list.js";
 import { expectedAnswers, type Ranking } from "./breakout-state.js";
@@ -143,7 +145,11 @@ function RankingState({ ranking }: { readonly ranking: Ranking }) {
       ) : (
         <RankingResult ranking={ranking} />
       )}
-      {ranking.isReported && <p className="small quiet">{t("breakout.result.reported")}</p>}
+      {ranking.isOpen && <Missing rankingId={ranking.id} />}
+      {ranking.isReported && !ranking.isReportOutdated && (
+        <p className="small quiet">{t("breakout.result.reported")}</p>
+      )}
+      {ranking.isReportOutdated && <ReportAgain rankingId={ranking.id} />}
       {!ranking.isOpen && item.recommendations.length > 0 && (
         <p className="row-of-buttons">
           {item.recommendations.map(({ id, title }) => (
@@ -154,5 +160,38 @@ function RankingState({ ranking }: { readonly ranking: Ranking }) {
         </p>
       )}
     </section>
+  );
+}
+
+function Missing({ rankingId }: { readonly rankingId: string }) {
+  const { answered } = useBoard().breakout;
+  const { seats } = useRoundTable().roundTable;
+  const ids = new Set(answered?.rankingId === rankingId ? answered.ids : []);
+  const names = seats.flatMap(({ isPresent, delegation }) =>
+    isPresent && delegation.kind === "MEMBER" && !ids.has(delegation.id) ? [nameOf(delegation)] : [],
+  );
+  return names.length > 0 && <p className="small ranking-missing">{t("board.rank.missing", { names: list(names) })}</p>;
+}
+
+function ReportAgain({ rankingId }: { readonly rankingId: string }) {
+  const { mayPreside } = useRoundTable();
+  const report = useAction(BoardReportPrioritiesDocument);
+  const say = useReportChange();
+  const send = async (): Promise<void> => {
+    const outcome = await report.run({ input: { rankingId, replacesOutdated: true } });
+    if (outcome?.kind === "done") say(t("board.report.corrected"), null);
+  };
+  return (
+    <>
+      <p className="notice is-warning board-notice">
+        {t("board.report.outdated")}
+        {mayPreside && (
+          <button type="button" className="button is-small" aria-disabled={report.isBusy} onClick={() => void send()}>
+            {t("board.report.again")}
+          </button>
+        )}
+      </p>
+      <Problem message={report.problem} />
+    </>
   );
 }

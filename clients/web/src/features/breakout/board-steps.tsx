@@ -3,7 +3,6 @@ import {
   BoardCloseBreakoutDocument,
   BoardCloseRankingDocument,
   BoardOpenBreakoutDocument,
-  BoardReportPrioritiesDocument,
 } from "../../api/generated/breakout-board.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -19,7 +18,7 @@ import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
 import { firstPriorities, useDraftFromPriority } from "./first-priority.js";
 import type { Closable } from "../../parts/form-dialog.js";
-import { CloseRankingDialog, EndDialog, OpenRankingDialog, QuestionDialog } from "./step-dialogs.js";
+import { CloseRankingDialog, EndDialog, OpenRankingDialog, QuestionDialog, ReportDialog } from "./step-dialogs.js";
 import { useGrouping } from "./use-grouping.js";
 import { useSend } from "../../parts/use-send.js";
 
@@ -75,9 +74,7 @@ function useStep(step: BreakoutStep) {
   const { seats } = useRoundTable().roundTable;
   const { createTopic } = useGrouping();
   const openDialog = useDialogs();
-  const say = useReportChange();
   const closeRanking = useAction(BoardCloseRankingDocument);
-  const report = useAction(BoardReportPrioritiesDocument);
   const end = useEnd();
   const draft = useDraftFromPriority(step === "draftFromPriority");
   const rankingId = ranking?.id ?? "";
@@ -89,16 +86,14 @@ function useStep(step: BreakoutStep) {
       ranking!.answerCount > 0 && ranking!.answerCount >= expectedAnswers(ranking!, seats)
         ? closeRanking.run({ input: { rankingId } })
         : openDialog((close) => <CloseRankingDialog rankingId={rankingId} onClose={close} />),
-    reportPriorities: async () => {
-      if ((await report.run({ input: { rankingId } }))?.kind === "done") say(t("breakout.result.reported"), null);
-    },
+    reportPriorities: () => openDialog((close) => <ReportDialog rankingId={rankingId} onClose={close} />),
     draftFromPriority: draft.run,
     endBreakout: end,
   };
   return {
     run: steps[step],
-    isBusy: closeRanking.isBusy || report.isBusy || draft.isBusy,
-    problem: closeRanking.problem ?? report.problem ?? draft.problem,
+    isBusy: closeRanking.isBusy || draft.isBusy,
+    problem: closeRanking.problem ?? draft.problem,
   };
 }
 

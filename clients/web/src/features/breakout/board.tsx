@@ -1,5 +1,5 @@
 import "./board.css";
-import { useMemo, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { Dialogs } from "../../parts/dialog.js";
@@ -25,6 +25,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
   const times = useTimes();
   const live = useBreakout(item, roundTable.myAdmission.delegation?.id ?? null);
   useMarkIdeasRead(item.id, live.breakout?.ideas);
+  useCurrentReport(live);
   const board = useBoardState(item, live);
   const [part, show] = useState<Part>("topics");
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
@@ -59,6 +60,16 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
       </Dialogs>
     </BoardContext>
   );
+}
+
+/** A new title of the item or the region outdates a report, too. That has no event of the breakout, but reloads the page's data. */
+function useCurrentReport({ breakout, reload }: LiveBreakout): void {
+  const { loadCount } = useFeedState();
+  const seen = useRef(loadCount);
+  useEffect(() => {
+    if (seen.current !== loadCount && breakout?.ranking?.isReported) reload();
+    seen.current = loadCount;
+  });
 }
 
 function useBoardState(item: Item, { breakout, change, sendAnswer }: LiveBreakout): BoardState | null {

@@ -6,6 +6,7 @@ import type {
   IdeaPageFragment,
   IdeaTopicFieldsFragment,
   Locale,
+  OurChoiceFragment,
   RankingFieldsFragment,
 } from "../../api/generated/types.js";
 
@@ -14,6 +15,7 @@ export type LoadedBreakout = Extract<BreakoutQuery["node"], { topics: unknown }>
 export type LoadedIdea = IdeaPageFragment["edges"][number]["node"];
 export type Topic = IdeaTopicFieldsFragment;
 export type Ranking = RankingFieldsFragment;
+export type OurChoice = OurChoiceFragment;
 
 export interface Idea extends IdeaFieldsFragment {
   /** When its event arrived, in monotonic milliseconds. Undefined if it was there before. */
@@ -21,12 +23,15 @@ export interface Idea extends IdeaFieldsFragment {
 }
 
 /** The priorities of the viewer's delegation. */
-export interface Answer {
+export interface Answer extends Choice {
   readonly rankingId: string;
-  /** Null if a colleague gave the answer and it is not loaded, because events do not contain it. */
-  readonly topicIds: readonly string[] | null;
   /** Whether it has come from another device since the breakout was loaded. */
   readonly isColleagues?: boolean;
+}
+
+export interface Choice {
+  /** Null if a colleague gave the answer and it is not loaded, because events do not contain it. */
+  readonly topicIds: readonly string[] | null;
   /** Whether it named a topic that was then deleted. */
   readonly hasLostTopic?: boolean;
 }
@@ -49,6 +54,10 @@ export interface Breakout {
   /** The same for the ideas that it supports. */
   readonly supported: ReadonlySet<string>;
   readonly answer: Answer | null;
+  /** What the delegation last named before the latest ranking. It does not count until it is sent again. */
+  readonly earlier: Choice | null;
+  /** The delegations that count in the latest ranking. Complete only for staff. */
+  readonly answered: { readonly rankingId: string; readonly ids: readonly string[] } | null;
 }
 
 export type Change = (breakout: Breakout) => Breakout;
@@ -71,7 +80,9 @@ export function breakoutOf(loaded: LoadedBreakout, ideas: readonly LoadedIdea[])
     ranking,
     ours: new Set(loaded.ourIdeaIds),
     supported: new Set(loaded.supportedIdeaIds),
-    answer: ranking && topicIds ? { rankingId: ranking.id, topicIds } : null,
+    answer: ranking && topicIds ? { rankingId: ranking.id, topicIds, ...lossIn(ranking) } : null,
+    earlier: ranking && earlierIn(ranking),
+    answered: ranking && { rankingId: ranking.id, ids: ranking.answeredDelegationIds ?? [] },
   };
 }
 
@@ -101,6 +112,10 @@ export function withEvents(breakout: Breakout, events: readonly BreakoutEvent[],
     if ("breakout" in event && "isOpen" in event.breakout) copy.isOpen = event.breakout.isOpen;
     if ("breakout" in event && "hidesNames" in event.breakout) Object.assign(copy, settingsOf(event.breakout));
     if ("breakout" in event && "ranking" in event.breakout) copy.ranking = event.breakout.ranking;
+    if (event.__typename === "IdeaTopicDeletedEvent" && event.breakout.ranking) {
+      const { id: rankingId, answeredDelegationIds } = event.breakout.ranking;
+      copy.answered = { rankingId, ids: answeredDelegationIds ?? [] };
+    }
   }
   return copy;
 }
@@ -129,6 +144,13 @@ export const withLoadedAnswer =
       ids !== null && isSameChoice(currentIds(breakout, ids), currentIds(breakout, topicIds));
     if (breakout.answer?.rankingId === rankingId && isLoaded(breakout.answer.topicIds)) return breakout;
     return { ...breakout, answer: currentAnswer(breakout, { rankingId, topicIds, isColleagues: !isLoaded(sentIds) }) };
+  };
+
+export const withLoadedEarlier =
+  (loaded: OurChoice): Change =>
+  (breakout) => {
+    const earlier = earlierIn(loaded);
+    return { ...breakout, earlier: earlier && currentAnswer(breakout, earlier) };
   };
 
 /** Returns the topics that these have been merged into, each once. The others stay, also if they were deleted. */
@@ -170,11 +192,16 @@ const settingsOf = ({ isOpen, hidesNames, AR, EN, ES, FR }: BreakoutSettingsFrag
   question: { AR, EN, ES, FR },
 });
 
+const lossIn = ({ hasOurChoiceLostTopic }: OurChoice) => hasOurChoiceLostTopic && { hasLostTopic: true };
+
+const earlierIn = (loaded: OurChoice): Choice | null =>
+  loaded.ourEarlierPriorities ? { topicIds: loaded.ourEarlierPriorities.map(({ id }) => id), ...lossIn(loaded) } : null;
+
 const currentIds = (breakout: Breakout, topicIds: readonly string[]): string[] =>
   followMerges(breakout, topicIds).filter((id) => !breakout.removed.has(id));
 
 /** Returns the answer as the server counts it: after merges, and without deleted topics. */
-function currentAnswer(breakout: Breakout, answer: Answer): Answer {
+function currentAnswer<One extends Choice>(breakout: Breakout, answer: One): One {
   if (!answer.topicIds) return answer;
   const hasLostTopic = followMerges(breakout, answer.topicIds).some((id) => breakout.removed.has(id));
   return { ...answer, topicIds: currentIds(breakout, answer.topicIds), ...(hasLostTopic && { hasLostTopic }) };
@@ -218,6 +245,7 @@ function removeTopic(copy: Copy, id: string, intoId: string | null): void {
   for (const idea of copy.ideas.values()) if (idea.topic?.id === id) move(copy, idea.id, intoId);
   copy.removed = new Map(copy.removed).set(id, intoId);
   copy.answer &&= currentAnswer(copy, copy.answer);
+  copy.earlier &&= currentAnswer(copy, copy.earlier);
 }
 
 function move({ ideas }: Copy, ideaId: string, topicId: string | null): void {
@@ -226,8 +254,12 @@ function move({ ideas }: Copy, ideaId: string, topicId: string | null): void {
 }
 
 function applyRanking(copy: Copy, event: EventWith<"ranking">, reader: Reader): void {
-  copy.ranking = event.ranking;
-  const isOurs = event.__typename === "RankingAnsweredEvent" && event.answeredBy?.id === reader.delegationId;
-  if (isOurs && copy.answer?.rankingId !== event.ranking.id)
-    copy.answer = { rankingId: event.ranking.id, topicIds: null };
+  const { id: rankingId } = (copy.ranking = event.ranking);
+  if (event.__typename === "RankingOpenedEvent" && copy.answer && copy.answer.rankingId !== rankingId)
+    [copy.earlier, copy.answer] = [copy.answer, null];
+  if (event.__typename !== "RankingAnsweredEvent" || !event.answeredBy) return;
+  const { id } = event.answeredBy;
+  const ids = copy.answered?.rankingId === rankingId ? copy.answered.ids : [];
+  if (!ids.includes(id)) copy.answered = { rankingId, ids: [...ids, id] };
+  if (id === reader.delegationId && copy.answer?.rankingId !== rankingId) copy.answer = { rankingId, topicIds: null };
 }

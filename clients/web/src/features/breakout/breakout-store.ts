@@ -39,6 +39,10 @@ export class BreakoutStore extends Store<Breakout, BreakoutEventsSubscription> {
         const events = messages.map(({ roundTableEvents }) => roundTableEvents);
         return withEvents(breakout, events, { delegationId, now: performance.now() });
       },
+      // With hidden names, no event says whose the new idea is, and who supports it.
+      needsLoad: ({ roundTableEvents: event }, breakout) =>
+        Boolean(delegationId && breakout?.hidesNames && "replacedIdeaId" in event && event.replacedIdeaId),
+      spread: 2_000,
       interval: 100,
     });
     this.answer = new AnswerTracker({
@@ -54,6 +58,8 @@ export class BreakoutStore extends Store<Breakout, BreakoutEventsSubscription> {
     this.onEvent(({ roundTableEvents: event }) => {
       if (event.__typename === "RankingAnsweredEvent" && event.answeredBy?.id === delegationId)
         this.answer.noteEvent(event.ranking.id);
+      if (event.__typename === "RankingOpenedEvent" && delegationId && this.getState().data?.ranking)
+        this.answer.noteNewRanking();
     });
   }
 }

@@ -17,7 +17,7 @@ import { Participation } from "./participation.js";
 /** Enters an idea for a delegation that has said it aloud. */
 export function AloudDialog({ onClose }: Closable) {
   const { breakout, placed } = useBoard();
-  const { seats, speaker } = useRoundTable().roundTable;
+  const { speaker } = useRoundTable().roundTable;
   const id = useId();
   const post = useAction(BreakoutPostIdeaDocument);
   const draft = useIdeaDraft(`idea said in ${breakout.id}`);
@@ -49,17 +49,7 @@ export function AloudDialog({ onClose }: Closable) {
   return (
     <Dialog title={t("board.aloud.title")} onClose={onClose} actions={actions}>
       <form id={id} className="idea-form" onSubmit={draft.submit(send)}>
-        <label htmlFor={`${id}-by`}>{t("board.aloud.delegation")}</label>
-        <select id={`${id}-by`} required value={delegationId} onChange={({ target }) => delegation.write(target.value)}>
-          <option value="">{t("form.choose")}</option>
-          {seats
-            .filter((seat) => seat.delegation.kind === "MEMBER")
-            .map((seat) => (
-              <option key={seat.id} value={seat.delegation.id}>
-                {nameOf(seat.delegation)}
-              </option>
-            ))}
-        </select>
+        <DelegationField value={delegationId} onChoose={delegation.write} />
         <div className="idea-form" onInput={() => chosenId || delegation.write(delegationId)}>
           <IdeaFields draft={draft} legend={t("board.aloud.idea")} shownAs={t("breakout.form.writtenIn")} />
         </div>
@@ -70,10 +60,47 @@ export function AloudDialog({ onClose }: Closable) {
 }
 
 export function EditDialog({ idea, onClose }: Closable & { readonly idea: Idea }) {
+  const { authorOf, placed } = useBoard();
+  const present = { id: idea.delegation!.id, name: authorOf(idea) };
+  const [chosenId, choose] = useState(present.id);
   return (
     <Dialog title={t("board.editIdea")} onClose={onClose} actions={null}>
-      <EditIdea idea={idea} onClose={onClose} />
+      <EditIdea
+        idea={idea}
+        delegationId={chosenId === present.id ? null : chosenId}
+        onSaved={(id) => id !== idea.id && placed.add(id)}
+        onClose={onClose}
+      >
+        <DelegationField value={chosenId} present={present} onChoose={choose} />
+      </EditIdea>
     </Dialog>
+  );
+}
+
+interface DelegationFieldProps {
+  readonly value: string;
+  /** The delegation that the idea has. It is offered even if its seat has ended. */
+  readonly present?: { readonly id: string; readonly name: string | undefined };
+  readonly onChoose: (id: string) => void;
+}
+
+function DelegationField({ value, present, onChoose }: DelegationFieldProps) {
+  const id = useId();
+  const { seats } = useRoundTable().roundTable;
+  const members = seats.map(({ delegation }) => delegation).filter(({ kind }) => kind === "MEMBER");
+  const first = present ?? { id: "", name: t("form.choose") };
+  return (
+    <>
+      <label htmlFor={id}>{t("board.aloud.delegation")}</label>
+      <select id={id} required value={value} onChange={({ target }) => onChoose(target.value)}>
+        {!members.some((member) => member.id === first.id) && <option value={first.id}>{first.name}</option>}
+        {members.map((member) => (
+          <option key={member.id} value={member.id}>
+            {nameOf(member)}
+          </option>
+        ))}
+      </select>
+    </>
   );
 }
 

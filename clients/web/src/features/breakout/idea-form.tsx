@@ -6,6 +6,7 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import type { Idea } from "./breakout-state.js";
+import { ideaDraft } from "./draft-names.js";
 import { Kind, writtenIn } from "./idea-parts.js";
 
 const MAX_LENGTH = 500;
@@ -124,14 +125,26 @@ export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps
   );
 }
 
+interface EditIdeaProps {
+  readonly idea: Idea;
+  /** Only for staff: the delegation that said it, which they choose in `children`. */
+  readonly delegationId?: string | null;
+  readonly children?: ReactNode;
+  /** Gets the id of the saved idea, which is new if its delegation has changed. */
+  readonly onSaved?: (id: string) => void;
+  readonly onClose: () => void;
+}
+
 /** Changes an idea. */
-export function EditIdea({ idea, onClose }: { readonly idea: Idea; readonly onClose: () => void }) {
-  const draft = useIdeaDraft(`idea ${idea.id}`, idea);
+export function EditIdea({ idea, delegationId = null, children, onSaved, onClose }: EditIdeaProps) {
+  const draft = useIdeaDraft(ideaDraft(idea.id), idea);
   const edit = useAction(BreakoutEditIdeaDocument);
   const save = async (): Promise<boolean> => {
-    const isSaved = (await edit.run({ input: { ideaId: idea.id, ...draft.input } }))?.kind === "done";
-    if (isSaved) onClose();
-    return isSaved;
+    const outcome = await edit.run({ input: { ideaId: idea.id, delegationId, ...draft.input } });
+    if (outcome?.kind !== "done") return false;
+    onSaved?.(outcome.success.idea.id);
+    onClose();
+    return true;
   };
   const cancel = (): void => {
     draft.remove();
@@ -139,7 +152,9 @@ export function EditIdea({ idea, onClose }: { readonly idea: Idea; readonly onCl
   };
   return (
     <form className="idea-form" onSubmit={draft.submit(save)}>
+      {children}
       <IdeaFields draft={draft} legend={t("breakout.editTitle")} shownAs={t("breakout.form.writtenIn")} />
+      {idea.supportCount > 0 && <p className="small quiet">{t("breakout.supportStays")}</p>}
       <Problem message={edit.problem} />
       <p className="row-of-buttons">
         <button type="button" className="button" onClick={cancel}>

@@ -11,6 +11,7 @@ import { Confirmation } from "../../parts/confirmation.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { type Change, type Idea, withOwnIdea, withOwnSupport } from "./breakout-state.js";
+import { ideaDraft } from "./draft-names.js";
 import { EditIdea, IdeaFields, useIdeaDraft } from "./idea-form.js";
 import { BreakoutIcon, IdeaText } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
@@ -19,9 +20,6 @@ import { useSteadyList } from "./use-steady-list.js";
 
 /** How many ideas are drawn at first, and how many more on request. */
 const PORTION = 30;
-
-/** The name of the draft of a new idea. */
-export const ideaDraft = (breakoutId: string): string => `idea ${breakoutId}`;
 
 const STRIP_HEIGHT = 56;
 
@@ -80,12 +78,16 @@ interface IdeaRowProps {
   readonly isSupported: boolean;
   readonly mayPost: boolean;
   readonly change: (change: Change) => void;
+  /** With it, the button of a supported idea says what it does, instead of being shown as pressed. */
+  readonly takeBackLabel?: string;
 }
 
-const IdeaRow = memo(function IdeaRow({ idea, author, isOurs, isSupported, mayPost, change }: IdeaRowProps) {
+export const IdeaRow = memo(function IdeaRow(props: IdeaRowProps) {
+  const { idea, author, isOurs, isSupported, mayPost, change, takeBackLabel } = props;
   const support = useAction(BreakoutSupportIdeaDocument);
   const toggle = async (): Promise<void> => {
-    const outcome = await support.run({ input: { ideaId: idea.id, isSupported: !isSupported } });
+    const input = { ideaId: idea.id, isSupported: !isSupported, expectedVersion: idea.version };
+    const outcome = await support.run({ input });
     if (outcome?.kind === "done") change(withOwnSupport(idea.id, !isSupported));
     if (outcome?.kind !== "refused" || outcome.reason !== "OWN_IDEA") return;
     // With hidden names, this is how a device learns that a colleague wrote the idea.
@@ -113,9 +115,14 @@ const IdeaRow = memo(function IdeaRow({ idea, author, isOurs, isSupported, mayPo
       <div className="idea-foot">
         <span>{count}</span>
         {mayPost && (
-          <button type="button" className="button" aria-pressed={isSupported} onClick={() => void toggle()}>
-            {isSupported ? <Icon name="check" /> : <BreakoutIcon name="plus" />}
-            {t("breakout.support")}
+          <button
+            type="button"
+            className="button"
+            aria-pressed={takeBackLabel ? undefined : isSupported}
+            onClick={() => void toggle()}
+          >
+            {isSupported ? !takeBackLabel && <Icon name="check" /> : <BreakoutIcon name="plus" />}
+            {(isSupported && takeBackLabel) || t("breakout.support")}
           </button>
         )}
       </div>

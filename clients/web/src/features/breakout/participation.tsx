@@ -3,11 +3,14 @@ import { locale, t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { expectedAnswers, type Ranking, type Topic } from "./breakout-state.js";
-import { ideaDraft, IdeaList, NewIdea } from "./idea-list.js";
+import { ideaDraft } from "./draft-names.js";
+import { IdeaList, NewIdea } from "./idea-list.js";
 import { Stressed } from "./idea-parts.js";
+import { LinkedIdea } from "./linked-idea.js";
 import type { Participant } from "./participant.js";
 import { Priorities } from "./priorities.js";
 import { RankingResult } from "./ranking-result.js";
+import { UnsentIdeas, UnsentTicks } from "./unsent.js";
 
 interface ParticipationProps {
   readonly participant: Participant;
@@ -36,6 +39,8 @@ export function Participation({ participant, actionFor }: ParticipationProps) {
     : breakout.ideas.size > 0 && t("breakout.newestFirst", { count: breakout.ideas.size });
   return (
     <section className="participation" aria-labelledby={heading} ref={section}>
+      <LinkedIdea participant={participant} />
+      <UnsentIdeas participant={participant} />
       <p className="participation-above">
         <span>{t("breakout.item", { number: item.position })}</span>
         <span>{figures && <Stressed text={figures} />}</span>
@@ -53,6 +58,7 @@ export function Participation({ participant, actionFor }: ParticipationProps) {
           <p className="quiet">
             <bdi>{question}</bdi>
           </p>
+          <UnsentTicks breakout={breakout} rankingId={ranking.id} />
           <RankingResult ranking={ranking} actionFor={actionFor} />
           {ranking.isReported && <p className="small quiet">{t("breakout.result.reported")}</p>}
         </>

@@ -1,24 +1,15 @@
-import { type FormEvent, useEffect, useMemo, useState } from "react";
+import { type FormEvent, useMemo, useState } from "react";
 import { BreakoutNamePrioritiesDocument } from "../../api/generated/breakout.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
-import { useDraft } from "../../parts/use-draft.js";
-import {
-  type Answer,
-  type Breakout,
-  followMerges,
-  type Idea,
-  ideasByTopic,
-  isSameChoice,
-  type Ranking,
-  type Topic,
-} from "./breakout-state.js";
+import { type Idea, ideasByTopic, type Ranking, type Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
 import { IdeaText, Stressed, TopicTitle } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
 import { useAuthors } from "./use-authors.js";
+import { useTicks } from "./use-ticks.js";
 
 /** How many ideas of a topic are drawn at first, and how many more on request. */
 const PORTION = 10;
@@ -35,7 +26,7 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
   const { breakout, seats, name, mayRank } = participant;
   const groups = useMemo(() => ideasByTopic(breakout), [breakout]);
   const authorOf = useAuthors(seats, breakout.ideas);
-  const { chosen, status, problem, toggle, submit, isSent, isBusy } = useChoice(participant, ranking);
+  const { chosen, status, problem, toggle, submit, isSent, isBusy, label } = useChoice(participant, ranking);
   return (
     <form className="priorities" onSubmit={submit}>
       <fieldset>
@@ -62,7 +53,7 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
         {mayRank && (
           <button type="submit" className={isSent ? "button is-wide" : "button is-main is-wide"} aria-disabled={isBusy}>
             {isSent && <Icon name="check" />}
-            {isSent ? t("breakout.rank.recorded") : t("breakout.rank.send", { count: chosen.length })}
+            {label}
           </button>
         )}
       </div>
@@ -73,59 +64,40 @@ export function Priorities({ participant, ranking, children }: PrioritiesProps) 
 function useChoice({ breakout, sendAnswer }: Participant, { id: rankingId, priorityCount: max }: Ranking) {
   const send = useAction(BreakoutNamePrioritiesDocument);
   const [refusal, setRefusal] = useState<string | null>(null);
-  const answer = breakout.answer?.rankingId === rankingId ? breakout.answer : null;
-  const { draft, chosen, isSent, loss } = useTicks(breakout, rankingId, answer);
+  const { answer, draft, chosen, isSent, isEarlier, loss } = useTicks(breakout, rankingId);
+  // An earlier ranking may have allowed more.
+  const tooMany = chosen.length > max ? t("breakout.rank.fewer", { max }) : null;
   const toggle = (id: string): boolean => {
     const next = chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id];
-    setRefusal(next.length > max ? t("breakout.rank.tooMany", { max }) : null);
-    if (next.length <= max) draft.write(next.join(" "));
-    return next.length <= max && next.includes(id);
+    const isRefused = next.length > max && next.includes(id);
+    setRefusal(isRefused ? t("breakout.rank.tooMany", { max }) : null);
+    if (!isRefused) draft.write(next.join(" "));
+    return !isRefused && next.includes(id);
   };
   const submit = async (): Promise<void> => {
     setRefusal(chosen.length === 0 ? t("breakout.rank.none") : null);
     const mutate = async (): Promise<boolean> =>
       (await send.run({ input: { rankingId, topicIds: chosen } }))?.kind === "done";
-    if (chosen.length > 0 && (await sendAnswer(rankingId, chosen, mutate))) draft.remove();
+    if (chosen.length > 0 && !tooMany && (await sendAnswer(rankingId, chosen, mutate))) draft.remove();
   };
-  const isColleagues = (answer?.topicIds === null || answer?.isColleagues) && !send.isBusy;
+  const isColleagues =
+    (answer?.topicIds === null || (answer?.isColleagues && answer.topicIds.length > 0)) && !send.isBusy;
   const own = breakout.hidesNames ? "breakout.rank.sentHidden" : "breakout.rank.sent";
   const sent = isColleagues ? "breakout.rank.colleagueSent" : own;
   const unsent = isColleagues ? "breakout.rank.colleague" : "breakout.rank.notSent";
+  const button = isEarlier ? "breakout.rank.confirm" : "breakout.rank.send";
   return {
     chosen,
     isSent,
     isBusy: send.isBusy,
-    status: t(isSent ? sent : unsent, { count: chosen.length, max }),
-    problem: refusal ?? send.problem ?? (loss && t(loss)),
+    label: t(isSent ? "breakout.rank.recorded" : button, { count: chosen.length }),
+    status: t(isSent ? sent : isEarlier ? "breakout.rank.earlier" : unsent, { count: chosen.length, max }),
+    problem: refusal ?? send.problem ?? tooMany ?? (loss && t(loss)),
     toggle,
     submit: (event: FormEvent): void => {
       event.preventDefault();
       void submit();
     },
-  };
-}
-
-/** The ticked topics: those of the draft, or else those of the answer. A tick follows its topic through merges. */
-function useTicks(breakout: Breakout, rankingId: string, answer: Answer | null) {
-  const sent = answer?.topicIds ?? [];
-  const draft = useDraft(`priorities ${rankingId}`, sent.join(" "));
-  const ticked = followMerges(breakout, draft.text.split(" ").filter(Boolean));
-  const chosen = ticked.filter((id) => breakout.topics.some((topic) => topic.id === id));
-  useEffect(() => {
-    if (draft.key === "") return;
-    // A draft that says the same as the answer would hide a later answer of a colleague.
-    if (isSameChoice(ticked, sent)) draft.remove();
-    // Only events tell of merges, so after a reload the draft could not follow them.
-    else if (ticked.join(" ") !== draft.text) draft.write(ticked.join(" "));
-  });
-  const lost = draft.key === "" ? [] : ticked.filter((id) => !chosen.includes(id));
-  const isDeleted = draft.key === "" ? answer?.hasLostTopic : lost.some((id) => breakout.removed.has(id));
-  const gone = lost.length > 0 ? ("breakout.rank.topicGone" as const) : null;
-  return {
-    draft,
-    chosen,
-    isSent: chosen.length > 0 && isSameChoice(chosen, sent),
-    loss: isDeleted ? ("breakout.rank.topicDeleted" as const) : gone,
   };
 }
 

@@ -4,10 +4,12 @@ import {
   BoardCloseBreakoutDocument,
   BoardCloseRankingDocument,
   BoardOpenRankingDocument,
+  BoardReportPrioritiesDocument,
 } from "../../api/generated/breakout-board.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { useReportChange } from "../chair/undo.js";
 import { useBoard } from "./board-context.js";
 import { expectedAnswers } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
@@ -21,8 +23,9 @@ export function OpenRankingDialog({ onClose }: Closable) {
   const { breakout, groups } = useBoard();
   const open = useAction(BoardOpenRankingDocument);
   const { length } = breakout.topics;
-  // If everybody can name every topic, the ranking says nothing.
-  const [count, setCount] = useState(String(Math.max(1, Math.min(USUAL_PRIORITIES, length - 1))));
+  // If everybody can name every topic, the ranking says nothing. With the last number, the earlier choices fit.
+  const usual = Math.min(breakout.ranking?.priorityCount ?? Math.min(USUAL_PRIORITIES, length - 1), length);
+  const [count, setCount] = useState(String(Math.max(1, usual)));
   const ungrouped = groups.get(null)!.length;
   const send = () =>
     open.run({ input: { breakoutId: breakout.id, priorityCount: Number(count), idempotencyKey: open.key() } });
@@ -42,6 +45,7 @@ export function OpenRankingDialog({ onClose }: Closable) {
       </label>
       {ungrouped > 0 && <p className="notice is-warning">{t("board.rank.ungrouped", { count: ungrouped })}</p>}
       {breakout.ranking && <p>{t("board.rank.replaces")}</p>}
+      <p className="small quiet">{t("board.rank.noWayBack")}</p>
     </FormDialog>
   );
 }
@@ -63,6 +67,22 @@ export function CloseRankingDialog({ rankingId, onClose }: Closable & { readonly
         <Stressed text={t("breakout.answered", { count: ranking.answerCount, of: expectedAnswers(ranking, seats) })} />
       </p>
       <p>{t("board.rank.closeWords")}</p>
+    </FormDialog>
+  );
+}
+
+export function ReportDialog({ rankingId, onClose }: Closable & { readonly rankingId: string }) {
+  const report = useAction(BoardReportPrioritiesDocument);
+  const say = useReportChange();
+  const send = async () => {
+    const outcome = await report.run({ input: { rankingId } });
+    if (outcome?.kind === "done") say(t("breakout.result.reported"), null);
+    return outcome;
+  };
+  const title = t("board.step.reportPriorities");
+  return (
+    <FormDialog title={title} label={t("board.report.send")} action={report} onSend={send} onClose={onClose}>
+      <p>{t("board.report.words")}</p>
     </FormDialog>
   );
 }

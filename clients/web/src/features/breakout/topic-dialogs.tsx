@@ -10,6 +10,7 @@ import { useAction } from "../../parts/action.js";
 import { Select } from "../../parts/select.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useRoundTable } from "../chair/round-table-context.js";
+import { useReportChange } from "../chair/undo.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { useBoard } from "./board-context.js";
 import type { Topic } from "./breakout-state.js";
@@ -66,6 +67,7 @@ export function SplitDialog({ topic, onClose }: TopicDialogProps) {
   const { breakout, groups } = useBoard();
   const { roundTable } = useRoundTable();
   const create = useAction(BoardCreateIdeaTopicDocument);
+  const say = useReportChange();
   const title = useDraft(`split ${topic.id}`);
   /** The list does not change while the user chooses from it. */
   const [ideas] = useState(groups.get(topic.id) ?? []);
@@ -77,7 +79,10 @@ export function SplitDialog({ topic, onClose }: TopicDialogProps) {
     const locale = writingLanguage(roundTable);
     const input = { breakoutId: breakout.id, title: title.text.trim(), locale, ideaIds: [...ideaIds] };
     const outcome = await create.run({ input: { ...input, fromTopicId: topic.id, idempotencyKey: create.key() } });
-    if (outcome?.kind === "done") title.remove();
+    if (outcome?.kind !== "done") return outcome;
+    title.remove();
+    const count = ideaIds.length - outcome.success.topic.ideaCount;
+    if (count > 0) say(t("board.split.left", { count }), null);
     return outcome;
   };
   const heading = t("board.split.title", { topic: titleOf(topic) });

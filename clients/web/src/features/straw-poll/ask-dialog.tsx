@@ -35,12 +35,11 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
   useEffect(() => button.current?.focus(), []);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
-    const lines = options.text.split("\n").flatMap((line) => line.trim() || []);
     const input = {
       agendaItemId,
       idempotencyKey: open.key(),
       paragraph: paragraph?.input ?? null,
-      ...(isOwn && { question: question.text, options: lines.length > 0 ? lines : null, locale: locale() }),
+      ...(isOwn && { question: question.text, options: optionsIn(options), locale: locale() }),
     };
     if ((await open.run({ input }))?.kind !== "done") return;
     if (isOwn) for (const draft of [question, options]) draft.remove();
@@ -83,7 +82,13 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
   );
 }
 
-function OwnWords({ question, options }: { readonly question: DraftField; readonly options: DraftField }) {
+/** Null stands for the standard options. */
+export function optionsIn({ text }: DraftField): string[] | null {
+  const lines = text.split("\n").flatMap((line) => line.trim() || []);
+  return lines.length > 0 ? lines : null;
+}
+
+export function OwnWords({ question, options }: { readonly question: DraftField; readonly options: DraftField }) {
   return (
     <>
       <label>

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from "react";
+import { lazy, useEffect, useId, useRef, useState } from "react";
 import { FacilitatorCloseStrawPollDocument } from "../../api/generated/straw-polls.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
@@ -8,10 +8,12 @@ import { Problem } from "../../parts/problem.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Answers } from "./answers.js";
-import AskDialog from "./ask-dialog.js";
-import { EarlierDialog } from "./earlier-dialog.js";
-import { Question } from "./parts.js";
+import { CloseDialog, CorrectionButtons } from "./correction-buttons.js";
+import { askedAmong, Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
+
+const AskDialog = lazy(() => import("./ask-dialog.js"));
+const EarlierDialog = lazy(() => import("./earlier-dialog.js"));
 
 /** The straw polls on the facilitator page: the buttons to ask and to look up, and the poll that is open. */
 export default function Chair() {
@@ -55,6 +57,7 @@ function Panel({ id, hide }: { readonly id: string; readonly hide: () => void })
   const { roundTable, mayPreside } = useRoundTable();
   const { poll, error, store } = useStrawPoll(id);
   const close = useAction(FacilitatorCloseStrawPollDocument);
+  const openDialog = useDialogs();
   const heading = useId();
   const panel = useRef<HTMLElement>(null);
   const isLoaded = poll !== undefined;
@@ -64,25 +67,32 @@ function Panel({ id, hide }: { readonly id: string; readonly hide: () => void })
       panel.current?.scrollIntoView({ block: "nearest" });
   }, [isLoaded, mayPreside]);
   if (!poll) return <Loading error={error} retry={store.reload} />;
+  const closeOrAsk = (): void => {
+    if (poll.answers.size >= askedAmong(roundTable.seats, poll).length) void close.run({ input: { strawPollId: id } });
+    else openDialog((onClose) => <CloseDialog poll={poll} onClose={onClose} />);
+  };
   return (
     <section className="straw-poll straw-panel" aria-labelledby={heading} ref={panel}>
       <Question poll={poll} headingId={heading} />
       {/* Above the names, whose growing lists would move it. */}
       {(mayPreside || !poll.isOpen) && (
-        <button
-          type="button"
-          className="button is-small"
-          aria-disabled={close.isBusy}
-          onClick={({ detail }) => {
-            if (poll.isOpen) void close.run({ input: { strawPollId: id } });
-            else if (detail < 2) hide(); // not the second half of a double click
-          }}
-        >
-          {t(poll.isOpen ? "strawPoll.close" : "strawPoll.hide")}
-        </button>
+        <p className="straw-steps">
+          <button
+            type="button"
+            className="button is-small"
+            aria-disabled={close.isBusy}
+            onClick={({ detail }) => {
+              if (poll.isOpen) closeOrAsk();
+              else if (detail < 2) hide(); // not the second half of a double click
+            }}
+          >
+            {t(poll.isOpen ? "strawPoll.close" : "strawPoll.hide")}
+          </button>
+          <CorrectionButtons poll={poll} />
+        </p>
       )}
       <Problem message={close.problem} />
-      <Answers poll={poll} seats={roundTable.seats} />
+      {!poll.isDiscarded && <Answers poll={poll} seats={roundTable.seats} />}
     </section>
   );
 }

@@ -7,11 +7,12 @@ import { Loading } from "../../parts/loading.js";
 import { useQuery } from "../../parts/use-query.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Answers } from "./answers.js";
+import { CorrectionButtons } from "./correction-buttons.js";
 import { Question } from "./parts.js";
 import { useStrawPoll } from "./use-straw-poll.js";
 
 /** The closed straw polls of an agenda item, the newest first. The answers are loaded for the chosen one only. */
-export function EarlierDialog({
+export default function EarlierDialog({
   agendaItemId,
   onClose,
 }: {
@@ -67,7 +68,10 @@ function Earlier({ id }: { readonly id: string }) {
   return (
     <div className="straw-poll">
       <Question poll={poll} headingId={heading} />
-      <Answers poll={poll} seats={seats} />
+      <p className="straw-steps">
+        <CorrectionButtons poll={poll} />
+      </p>
+      {!poll.isDiscarded && <Answers poll={poll} seats={seats} />}
     </div>
   );
 }

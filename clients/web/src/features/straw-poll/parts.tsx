@@ -35,7 +35,20 @@ export function Question({ poll, headingId }: { readonly poll: StrawPoll; readon
         {poll.question}
       </h2>
       <Wording number={poll.paragraphNumber} text={poll.wording} />
+      <Correction poll={poll} />
     </>
+  );
+}
+
+/** Says what has become of the answers after a correction. */
+function Correction({ poll: { isDiscarded, isAskedAgain, isOpen, asAsked } }: { readonly poll: StrawPoll }) {
+  if (isDiscarded) return <p className="notice is-warning">{t("strawPoll.discarded")}</p>;
+  if (isAskedAgain && isOpen) return <p className="notice">{t("strawPoll.askedAgain")}</p>;
+  if (!asAsked) return null;
+  return (
+    <p className="small quiet">
+      {t("strawPoll.asAsked")} <bdi>{[asAsked.question, ...(asAsked.options ?? [])].join(" · ")}</bdi>
+    </p>
   );
 }
 

@@ -21,23 +21,34 @@ interface PhoneProps {
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
 export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
   const { poll, error, store } = useStrawPoll(id);
-  const asked = poll?.isOpen ? poll.question : null;
+  const asked = poll?.isOpen ? `${poll.isAskedAgain ? t("strawPoll.askedAgain") : ""} ${poll.question}`.trim() : null;
   useEffect(() => {
     if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
   }, [asked]);
+  if (!show && poll?.isDiscarded) return <Discarded poll={poll} />;
   if (!show)
     return poll ? (
       <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} />
     ) : (
       <Loading error={error} retry={store.reload} />
     );
-  if (!poll?.isOpen) return null;
-  const isDue = maySpeak && !poll.answers.has(viewer.delegation.id);
+  const hasAnswered = poll?.answers.has(viewer.delegation.id);
+  if (!poll?.isOpen && !(hasAnswered && (poll?.isDiscarded || poll?.asAsked))) return null;
+  const isDue = maySpeak && !hasAnswered;
   return (
     <button type="button" className="straw-call" onClick={show}>
-      <span className="small">{t("strawPoll.kind")}</span>
+      <span className="small">{t(poll.isOpen ? "strawPoll.kind" : "strawPoll.changed")}</span>
       <strong>{t(isDue ? "strawPoll.answer" : "strawPoll.look")}</strong>
     </button>
+  );
+}
+
+function Discarded({ poll }: { readonly poll: StrawPoll }) {
+  const heading = useId();
+  return (
+    <section className="straw-poll" aria-labelledby={heading}>
+      <Question poll={poll} headingId={heading} />
+    </section>
   );
 }
 

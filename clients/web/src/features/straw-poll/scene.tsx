@@ -18,7 +18,7 @@ interface HallProps {
 /** A straw poll on the hall screen. */
 export default function Hall({ id, seats, declaredAt, children }: HallProps) {
   const { poll } = useStrawPoll(id);
-  if (!poll || (declaredAt && declaredAt > poll.openedAt)) return children;
+  if (!poll || poll.isDiscarded || (declaredAt && declaredAt > poll.openedAt)) return children;
   const { question, wording, options, paragraphNumber: number } = poll;
   const counts = countsOf(poll);
   const total = poll.isOpen ? askedAmong(seats, poll).length : poll.answers.size;
@@ -57,7 +57,10 @@ export default function Hall({ id, seats, declaredAt, children }: HallProps) {
             </li>
           ))}
         </ul>
-        <p className="straw-turnout quiet">{turnoutOf(poll, seats)}</p>
+        <p className="straw-turnout quiet">
+          {poll.isAskedAgain && poll.isOpen && `${t("strawPoll.askedAgain")} `}
+          {turnoutOf(poll, seats)}
+        </p>
       </div>
     </div>
   );

@@ -28,7 +28,11 @@ export class StrawPollStore extends Store<StrawPoll, RoundTableEvent> {
       apply: (poll, events) => events.reduce(withEvent, poll),
       interval: UPDATE_INTERVAL,
     });
-    this.onEvent((event) => event.__typename === "StrawPollAnswerWithdrawnEvent" && this.invalidate());
+    this.onEvent((event) => {
+      const needsLoad =
+        event.__typename === "StrawPollAnswerWithdrawnEvent" || event.__typename === "StrawPollCorrectedEvent";
+      if (needsLoad && event.strawPollId === variables.id) this.invalidate();
+    });
   }
 
   /**
@@ -45,6 +49,7 @@ export class StrawPollStore extends Store<StrawPoll, RoundTableEvent> {
 function withEvent(poll: StrawPoll, event: RoundTableEvent): StrawPoll {
   if (!("strawPollId" in event) || event.strawPollId !== poll.id) return poll;
   if (event.__typename === "StrawPollAnsweredEvent") return withAnswer(poll, event.delegation.id, event.option);
+  if (event.__typename === "StrawPollDiscardedEvent") return { ...poll, isDiscarded: true };
   return event.__typename === "StrawPollClosedEvent" ? { ...poll, isOpen: false } : poll;
 }
 

@@ -1,0 +1,66 @@
+import { t } from "../../messages/messages.js";
+import { useDraft, useIsWriting } from "../../parts/use-draft.js";
+import type { Breakout } from "./breakout-state.js";
+import { ideaDraft, ticksDraft } from "./draft-names.js";
+import { useIdeaDraft } from "./idea-form.js";
+import type { Participant } from "./participant.js";
+import { useTicks } from "./use-ticks.js";
+
+/** What the user had typed or ticked when a breakout ended and left the screen. */
+export default function Unsent({ breakoutId }: { readonly breakoutId: string }) {
+  const ticks = useDraft(ticksDraft(breakoutId));
+  return (
+    <>
+      <UnsentIdea name={ideaDraft(breakoutId)} why={t("breakout.unsent.ended")} />
+      {ticks.text !== "" && (
+        <div className="notice is-warning unsent" role="status">
+          <p>{t("breakout.rank.notCounted")}</p>
+          <button type="button" className="button is-small" onClick={ticks.remove}>
+            {t("breakout.unsent.discardTicks")}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Says so if a ranking was closed over ticks that were not sent. */
+export function UnsentTicks({ breakout, rankingId }: { readonly breakout: Breakout; readonly rankingId: string }) {
+  const { chosen, isSent } = useTicks(breakout, rankingId);
+  if (isSent || chosen.length === 0) return null;
+  return (
+    <p className="notice is-warning" role="status">
+      {t("breakout.rank.notCounted")}
+    </p>
+  );
+}
+
+/** Shows typed words whose form has gone: a new idea after the end of the breakout, or the change of a withdrawn one. */
+export function UnsentIdeas({ participant: { breakout, mayPost } }: { readonly participant: Participant }) {
+  const isWriting = useIsWriting();
+  const goneIds = [...breakout.ours].filter((id) => !breakout.ideas.has(id) && isWriting(ideaDraft(id)));
+  return (
+    <>
+      {!mayPost && <UnsentIdea name={ideaDraft(breakout.id)} why={t("breakout.unsent.ended")} />}
+      {goneIds.map((id) => (
+        <UnsentIdea key={id} name={ideaDraft(id)} why={t("breakout.unsent.withdrawn")} />
+      ))}
+    </>
+  );
+}
+
+function UnsentIdea({ name, why }: { readonly name: string; readonly why: string }) {
+  const { input, remove } = useIdeaDraft(name);
+  if (input.body === "") return null;
+  return (
+    <div className="notice is-warning unsent" role="status">
+      <p>{why}</p>
+      <p className="idea-words" dir="auto">
+        {input.body}
+      </p>
+      <button type="button" className="button is-small" onClick={remove}>
+        {t("breakout.unsent.discard")}
+      </button>
+    </div>
+  );
+}
