@@ -55,7 +55,7 @@ function UnsentIdea({ name, why }: { readonly name: string; readonly why: string
   return (
     <div className="notice is-warning unsent" role="status">
       <p>{why}</p>
-      <p className="idea-words" dir="auto">
+      <p className="unsent-words" dir="auto">
         {input.body}
       </p>
       <button type="button" className="button is-small" onClick={remove}>
