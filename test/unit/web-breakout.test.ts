@@ -220,6 +220,25 @@ describe("the ranking", () => {
     expect(after(withOwnAnswer("r", ["A"])(loaded), answered("zm")).answer?.topicIds).toEqual(["A"]);
   });
 
+  it("offers the last answer in the next ranking, and lets it follow merged and deleted topics", () => {
+    const opened = (id: string): any => event("RankingOpened", { ranking: ranking(id) });
+    const again = after(withOwnAnswer("r", ["A", "B"])(loaded), opened("second"), opened("third"));
+    expect([again.answer, again.earlier?.topicIds]).toEqual([null, ["A", "B"]]);
+    const change = { topic: topic("A"), breakout: { ranking: null } };
+    expect(after(again, event("IdeaTopicMerged", { ...change, into: { id: "B" } })).earlier?.topicIds).toEqual(["B"]);
+    expect(after(again, event("IdeaTopicDeleted", change)).earlier).toMatchObject({
+      topicIds: ["B"],
+      hasLostTopic: true,
+    });
+  });
+
+  it("knows who has answered, until a deleted topic takes an answer away", () => {
+    const both = after(loaded, answered("ke"), answered("zm"), answered("ke"));
+    expect(both.answered).toEqual({ rankingId: "r", ids: ["ke", "zm"] });
+    const breakout = { ranking: ranking("r", { answeredDelegationIds: ["zm"] }) };
+    expect(after(both, event("IdeaTopicDeleted", { topic: topic("A"), breakout })).answered?.ids).toEqual(["zm"]);
+  });
+
   it("closes with the breakout", () => {
     const breakout = { isOpen: false, ranking: ranking("r", { isOpen: false }) };
     expect(after(loaded, event("BreakoutClosed", { breakout }))).toMatchObject({

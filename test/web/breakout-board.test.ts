@@ -84,6 +84,7 @@ describeInBrowser("the board of a breakout", () => {
     await button(page.getByRole("dialog"), "Close the ranking").click();
     await expectText(page.locator(".ranked"), /1\s+Training\s+1 of 1\s+2\s+Borders\s+0 of 1/);
     await button(step(page), "Report to the plenary").click();
+    await button(page, "Send the report").click();
     await expectText(step(page), "Draft from the first priority");
     expect(await table.read("hidesNames report { answerCount }")).toEqual({
       hidesNames: true,

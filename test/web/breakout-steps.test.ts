@@ -24,6 +24,7 @@ describeInBrowser("the steps of the chair during a breakout", () => {
     const { page } = await table.visit("demo-facilitator-africa", { width: 1440, height: 900 });
     const step = page.locator(".track [data-now]");
     await step.getByRole("button", { name: "Report to the plenary" }).click();
+    await page.getByRole("button", { name: "Send the report" }).click();
     await expectText(step, "End the breakout");
     await page.getByRole("main").getByRole("button", { name: "Connect the posts" }).click();
     await expectText(step, "Back to the board");

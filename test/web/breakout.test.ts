@@ -128,6 +128,7 @@ describeInBrowser("a whole breakout", () => {
 
     await step("the chair reports, and the secretariat makes a row", async () => {
       await nextStep(chair, "Report to the plenary");
+      await button(chair, "Send the report").click();
       await button(desk, "Put into a row … Borders").click();
       await button(desk, "Put into this row").click();
       await button(desk.getByRole("region", { name: "Borders", exact: true }), "Rename or translate …").click();

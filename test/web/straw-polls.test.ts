@@ -89,7 +89,8 @@ describeInBrowser("a straw poll", () => {
     await phone.page.getByRole("button", { name: "No 1", pressed: true }).waitFor();
 
     await button(chair.page, "Close the straw poll").click();
-    for (const page of pages) await page.getByText("Closed. Delegations that answered: 29").waitFor();
+    await button(chair.page, "Close it now").click();
+    for (const page of pages) await page.locator("main").getByText("Closed. Delegations that answered: 29").waitFor();
     await expectCount(phone.page.locator(".straw-poll button"), 0);
     expect([chair.queries, phone.queries]).toEqual([[], []]);
 

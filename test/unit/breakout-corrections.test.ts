@@ -1,0 +1,53 @@
+import { describe, expect, it } from "@jest/globals";
+import { followingTitles } from "../../src/domain/breakout/row-titles.js";
+import { isRespelling } from "../../src/domain/straw-polls/spelling.rules.js";
+
+describe("the correction of a closed straw poll", () => {
+  it.each([
+    ["Is the dedline fine", "Is the deadline fine?"],
+    ["teh dead line", "teh deadline"],
+    ["Teh comittie", "The committee"],
+    ["Le delai", "Le délai"],
+    ["الى المهله", "إلى المهلة"],
+  ])("may turn %s into %s", (before, after) => expect(isRespelling(before, after)).toBe(true));
+
+  it.each([
+    ["Who can agree?", "Who can not agree?"],
+    ["Who supports it?", "Who opposes it?"],
+    ["Within 3 months?", "Within 6 months?"],
+    ["Up to 1.5 million?", "Up to 15 million?"],
+    ["Yes", "No"],
+    ["👍", "👎"],
+  ])("may not turn %s into %s", (before, after) => expect(isRespelling(before, after)).toBe(false));
+});
+
+describe("a row of the plenary's table", () => {
+  const titles = (title: string, titleTranslations = {}) => ({ title, titleTranslations });
+  const row = (title: string, translations = {}, themeId: string | null = null): any => ({
+    ...titles(title, translations),
+    locale: "EN",
+    themeId,
+  });
+  const [before, after] = [
+    titles("Labs", { es: "Labos" }),
+    titles("Laboratories", { es: "Laboratorios", fr: "Laboratoires" }),
+  ];
+
+  it("follows the topic after which it was named, in each language", () => {
+    expect(followingTitles(row("Labs", { es: "Labos" }), before, after, [titles("Testing")])).toEqual(after);
+  });
+
+  it("keeps what the secretariat has written", () => {
+    expect(followingTitles(row("Labs", { es: "Ensayos" }), before, after, [])).toEqual(
+      titles("Laboratories", { es: "Ensayos", fr: "Laboratoires" }),
+    );
+    expect(followingTitles(row("Testing", { es: "Labos" }), before, after, [])).toEqual(
+      titles("Testing", { es: "Laboratorios" }),
+    );
+  });
+
+  it("keeps the title of a theme, and one that another region has too", () => {
+    expect(followingTitles(row("Labs", {}, "theme"), before, after, [])).toEqual(titles("Labs"));
+    expect(followingTitles(row("Labs"), before, after, [titles("Labs")])).toEqual(titles("Labs"));
+  });
+});
