@@ -91,6 +91,9 @@ import { ExternalIds1764000300000 } from "./1764000300000-ExternalIds.js";
 import { Joining1764000300100 } from "./1764000300100-Joining.js";
 import { NoticeCorrections1764000310000 } from "./1764000310000-NoticeCorrections.js";
 import { CorrectTexts1764000310100 } from "./1764000310100-CorrectTexts.js";
+import { ReportAgain1764000311000 } from "./1764000311000-ReportAgain.js";
+import { ReplaceIdeas1764000311100 } from "./1764000311100-ReplaceIdeas.js";
+import { CorrectStrawPolls1764000311200 } from "./1764000311200-CorrectStrawPolls.js";
 import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommendations.js";
 import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
 
@@ -189,6 +192,9 @@ export const MIGRATIONS = [
   Joining1764000300100,
   NoticeCorrections1764000310000,
   CorrectTexts1764000310100,
+  ReportAgain1764000311000,
+  ReplaceIdeas1764000311100,
+  CorrectStrawPolls1764000311200,
   MoveRecommendations1764000312000,
   RestoreInterventions1764000312100,
 ];

@@ -94,7 +94,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "src/domain/search/": "search",
   "src/domain/single-sign-on/": "single-sign-on",
   "src/domain/speakers-list/": "speakers-list-model",
-  "src/domain/straw-polls/": "straw-polls",
+  "src/domain/straw-polls/": "straw-polls breakout-corrections",
   "src/domain/structure/": "random-structure closed-conference released-databases private-round-table",
   "src/domain/webhooks/": "webhook",
 
@@ -133,7 +133,7 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/priority-table/": "priority-table",
   "clients/web/src/features/programme/": "programme time-zones structure-live",
   "clients/web/src/features/reading/": "pasting texts",
-  "clients/web/src/features/straw-poll/": "straw-polls",
+  "clients/web/src/features/straw-poll/": "straw-polls breakout-corrections",
   "clients/web/src/features/structure/": "web/structure.test structure-page",
   "clients/web/src/features/unread/": "comments web/notices",
   "clients/web/src/features/writing/": "writing pasting",

@@ -183,6 +183,7 @@ export const REASONS = {
 
   // Presentations
   POLL_STATE: "The poll is in a state that does not allow this.",
+  SPELLING_ONLY: "A closed straw poll keeps its answers, so only its spelling can be corrected.",
   QUESTION_STATE: "The question is in a state that does not allow this.",
   QUESTIONS_CLOSED: "The list of questions is closed.",
   TOO_FEW_ANSWERS: "Too few people answered the poll, so its results could reveal single answers.",

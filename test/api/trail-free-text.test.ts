@@ -188,7 +188,9 @@ describe("free text and the audit trail", () => {
     const title = { title: TEXT, locale: "EN" };
     const wording = { kind: "REQUEST", body: TEXT, locale: "EN" };
     const breakoutId = await send(chair, "openBreakout", { agendaItemId, question: TEXT }, "breakout");
-    await send(chair, "openStrawPoll", { agendaItemId, question: TEXT, options: [TEXT, TEXT] });
+    const words = { question: TEXT, options: [TEXT, TEXT] };
+    const strawPollId = await send(chair, "openStrawPoll", { agendaItemId, ...words }, "strawPoll");
+    await send(chair, "correctStrawPoll", { strawPollId, ...words });
     await send(chair, "changeBreakout", { breakoutId, question: TEXT });
     const ideaId = await send(zambia!, "postIdea", { breakoutId, ...wording }, "idea");
     await send(zambia!, "editIdea", { ideaId, ...wording });

@@ -47,6 +47,7 @@ const AFTER_TRAIL = {
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     correctAmendment correctText undoTextCorrection
+    correctStrawPoll discardStrawPoll
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
     draftRecommendation editComment editIdea extendConsultation fileAmendmentTranslation fileTranslation
     focusParagraph formDraftingGroup forwardRecommendation handOverChair makeAnnouncement markParagraph
@@ -279,6 +280,7 @@ async function buildScene() {
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },
     decideCredentials: { decision: "PROVISIONAL" },
+    editIdea: { delegationId: null },
     fileAmendmentTranslation: { locale: "FR" },
     fileTranslation: { locale: "FR", isConformed: true, recommendationId: await propose(table, "head-zm", draft) },
     forwardRecommendation: { recommendationId: table.recommendationId, agendaItemId: null },

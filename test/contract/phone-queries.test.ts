@@ -22,6 +22,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   FrameViewer: "It asks only for the viewer's own data. Phones share the statements.",
   FrameConference: "It asks for the viewer's own role. Phones share the statements.",
   DelegateOwnVote: "It asks for the viewer's own vote. Phones share the statements.",
+  BreakoutOurPriorities: "It asks only for the own delegation's choice. Phones share the statements.",
   UnreadOfRoundTable: "It asks for the viewer's own read marks. Phones share the statements.",
   Presentation: "Only the few polls are repeated, for the viewer's answers. The questions are shared.",
   TextDraftingGroups: "Only the links to a text's few groups are repeated, which depend on the admission there.",

@@ -202,6 +202,7 @@ describeInBrowser("the drafting screens", () => {
     await button(phone.locator(".straw-poll"), /^No/).click();
     await expectValue(() => chair.locator(".straw-bar > .number").allInnerTexts(), ["0", "1", "0"]);
     await button(chair, "Close the straw poll").click();
+    await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
   });
 

@@ -94,6 +94,7 @@ describeInBrowser("drafting on the screen", () => {
 
     await step("the text comes on all screens", async () => {
       await takeStep(chair, "Report to the plenary");
+      await button(chair, "Send the report").click();
       await takeStep(chair, "Draft from the first priority");
       await chair.getByRole("textbox", { name: "Text", exact: true }).fill(PARAGRAPHS.join("\n\n"));
       await takeStep(chair, "Show the text to the room");

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, it } from "@jest/globals";
 import { DraftingRoundTable } from "./drafting-round-table.js";
 import { describeInBrowser, openEnvironment, type TestEnvironment } from "./environment.js";
+import { playBreakout } from "./slips/breakout.js";
 import { playDrafting } from "./slips/drafting.js";
 import { playTexts } from "./slips/texts.js";
 
@@ -11,6 +12,7 @@ describeInBrowser("a sitting with slips", () => {
 
   it("mends each in at most three clicks, on the record", async () => {
     const sitting = { environment, room: await DraftingRoundTable.open(environment) };
+    await playBreakout(sitting);
     await playDrafting(sitting);
     await playTexts(sitting);
   }, 600_000);

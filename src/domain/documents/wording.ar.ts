@@ -144,6 +144,7 @@ export const ar: typeof en = {
   "record.reported": "أُبلغت الجلسة العامة بالأولويات في {at}.",
   "record.priority": "عدد الوفود التي اختارت «{title}» أولويةً: {total}.",
   "record.strawPoll": "في استطلاع غير ملزم، سألت الرئاسة: «{question}»",
+  "record.strawPollCorrected": "صُحّح الإملاء بعد الإدلاء بالإجابات.",
   "record.onParagraph": "({symbol}، الفقرة {number})",
   "record.onPreamble": "({symbol}، الديباجة)",
   "record.onText": "({symbol})",

@@ -145,6 +145,7 @@ export const en = {
   "record.reported": "The priorities were reported to the plenary on {at}.",
   "record.priority": "Delegations that named “{title}” as a priority: {total}.",
   "record.strawPoll": "In a straw poll, which is not binding, the chair asked: “{question}”",
+  "record.strawPollCorrected": "The spelling was corrected after the answers were given.",
   "record.onParagraph": "({symbol}, paragraph {number})",
   "record.onPreamble": "({symbol}, preamble)",
   "record.onText": "({symbol})",

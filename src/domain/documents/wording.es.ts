@@ -148,6 +148,7 @@ export const es: typeof en = {
   "record.reported": "Las prioridades se comunicaron al pleno el {at}.",
   "record.priority": "Delegaciones que nombraron «{title}» como prioridad: {total}.",
   "record.strawPoll": "En un sondeo, que no es vinculante, la presidencia preguntó: «{question}»",
+  "record.strawPollCorrected": "La ortografía se corrigió después de las respuestas.",
   "record.onParagraph": "({symbol}, párrafo {number})",
   "record.onPreamble": "({symbol}, preámbulo)",
   "record.onText": "({symbol})",

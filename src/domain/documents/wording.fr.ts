@@ -147,6 +147,7 @@ export const fr: typeof en = {
   "record.reported": "Les priorités ont été transmises à la plénière le {at}.",
   "record.priority": "Délégations ayant cité « {title} » comme priorité : {total}.",
   "record.strawPoll": "Lors d’un vote indicatif, non contraignant, la présidence a demandé : « {question} »",
+  "record.strawPollCorrected": "L’orthographe a été corrigée après les réponses.",
   "record.onParagraph": "({symbol}, paragraphe {number})",
   "record.onPreamble": "({symbol}, préambule)",
   "record.onText": "({symbol})",

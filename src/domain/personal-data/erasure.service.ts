@@ -3,7 +3,7 @@ import { NotFound } from "../../platform/graphql/domain-errors.js";
 import { requireId } from "../../platform/graphql/input.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { Idea } from "../breakout/idea.entity.js";
-import { withdrawIdea } from "../breakout/idea.service.js";
+import { idsOfIdea, withdrawIdea } from "../breakout/idea.service.js";
 import { lockBreakout } from "../breakout/lock-breakout.js";
 import type { Participation } from "../conference/participation.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
@@ -62,10 +62,14 @@ const eraseQuestion: Eraser = async (tx, viewer, actor, id) => {
 };
 
 const eraseIdea: Eraser = async (tx, viewer, actor, id) => {
-  const { breakout } = await lockBreakout(tx, viewer, (await tx.findOneByOrFail(Idea, { id })).breakoutId);
-  if (!(await tx.findOneByOrFail(Idea, { id })).withdrawnAt) await withdrawIdea(tx, breakout, id);
-  await tx.query("UPDATE idea_wording SET body = $2 WHERE idea_id = $1", [id, ERASED]);
-  return recordStep(tx, actor, IDEA_ERASED, id);
+  const idea = await tx.findOneByOrFail(Idea, { id });
+  const { breakout } = await lockBreakout(tx, viewer, idea.breakoutId);
+  for (const rowId of await idsOfIdea(tx, idea)) {
+    if (!(await tx.findOneByOrFail(Idea, { id: rowId })).withdrawnAt) await withdrawIdea(tx, breakout, rowId);
+    await tx.query("UPDATE idea_wording SET body = $2 WHERE idea_id = $1", [rowId, ERASED]);
+    await recordStep(tx, actor, IDEA_ERASED, rowId);
+  }
+  return tx.findOneByOrFail(PersonalDataRecord, { subjectId: id });
 };
 
 const ERASERS = {

@@ -47,6 +47,8 @@ export const QUESTIONS: Readonly<Record<string, string>> = {
   // Breakouts, priorities and straw polls
   BoardMergeIdeaTopics: "board.merge.words",
   BoardDeleteIdeaTopic: "board.delete.words",
+  FacilitatorDiscardStrawPoll: "strawPoll.discardWords",
+  PriorityDeleteRow: "priorities.desk.deleteWords",
   BreakoutWithdrawIdea: "breakout.withdrawWords",
 
   // Presentations

@@ -96,11 +96,11 @@ export const WAYS_BACK: Readonly<Record<string, string>> = {
   BreakoutSupportIdea: "BreakoutSupportIdea",
   BreakoutNamePriorities: "BreakoutNamePriorities",
   PriorityCreateRow: "PriorityDeleteRow",
-  PriorityDeleteRow: "PriorityCreateRow",
   PriorityRenameRow: "PriorityRenameRow",
   PriorityPlaceTopic: "PriorityPlaceTopic",
   FacilitatorShowPriorityTable: "FacilitatorShowPriorityTable",
-  FacilitatorOpenStrawPoll: "FacilitatorCloseStrawPoll",
+  FacilitatorOpenStrawPoll: "FacilitatorDiscardStrawPoll",
+  FacilitatorCorrectStrawPoll: "FacilitatorCorrectStrawPoll",
   FacilitatorCloseStrawPoll: "FacilitatorOpenStrawPoll",
   DelegateAnswerStrawPoll: "DelegateAnswerStrawPoll",
 

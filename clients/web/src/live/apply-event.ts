@@ -44,7 +44,7 @@ export function applyEvent(cache: Cache, event: RoundTableEvent & Dropped, round
   if ("presidingOfficer" in event) cache.link(roundTable, "presidingOfficer", event.presidingOfficer);
   if ("recommendation" in event && ADDS_TEXT.test(event.__typename))
     append(cache, event.recommendation.agendaItem, "recommendations", `Recommendation:${event.recommendation.id}`);
-  if ("strawPollId" in event && !("option" in event)) {
+  if (event.__typename === "StrawPollOpenedEvent" || event.__typename === "StrawPollClosedEvent") {
     const poll = { __typename: "StrawPoll", id: event.strawPollId };
     const openStrawPoll = event.__typename === "StrawPollOpenedEvent" ? poll : null;
     cache.writeFragment(STRAW_POLL, { ...roundTable, openStrawPoll });

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 
 /** How long the result of a straw poll stays on the screens after its close, in milliseconds. */
-const RESULT_DURATION = 20_000;
+export const RESULT_DURATION = 20_000;
 
 /** Returns the id of the straw poll to show: the open one, or the one that has just closed. */
 export function useStrawPollId(roundTable: {

@@ -118,6 +118,7 @@ class SentenceWriter {
     const unnumbered = kind === ParagraphKind.PREAMBULAR ? "record.onPreamble" : "record.onText";
     const parts = [
       wording.text("record.strawPoll", { question: questionOf(source, wording.locale) }),
+      ...(source.correctedQuestion === null ? [] : [wording.text("record.strawPollCorrected")]),
       ...(subject
         ? [
             wording.text(number ? "record.onParagraph" : unnumbered, {

@@ -19,7 +19,7 @@ export function NoticeContent({ notice, conferenceId, onFollow }: NoticeContentP
   const place = text ?? breakout;
   const quoted = comment ?? idea;
   const href = place
-    ? `/table/${notice.roundTable!.id}/text/${place.id}${comment ? `#comment-${comment.id}` : ""}`
+    ? `/table/${notice.roundTable!.id}/text/${place.id}${comment ? `#comment-${comment.id}` : idea ? `#idea-${idea.id}` : ""}`
     : `/conference/${conferenceId}/programme`;
   return (
     <div className="notice-content">

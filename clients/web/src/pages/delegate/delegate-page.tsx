@@ -5,7 +5,6 @@ import { Icon, type IconName } from "../../parts/icon.js";
 import { commentDraft } from "../../features/comments/comment-draft.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { useHeld } from "../../parts/use-held.js";
-import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useNotices } from "../../features/notices/lazy-notices.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { Agenda } from "./agenda.js";
@@ -15,6 +14,7 @@ import { Colleagues } from "./colleagues.js";
 import { FloorPanel } from "./floor.js";
 import { FloorScreen } from "./floor-screen.js";
 import { StrawPoll } from "./lazy-straw-poll.js";
+import { useShownStrawPollId } from "./use-shown-straw-poll-id.js";
 import { NowPanel } from "./now.js";
 import { OpenBallotBar } from "./open-ballot-bar.js";
 import {
@@ -77,7 +77,7 @@ export function DelegatePage({
   const isRemoved = useIsRemoved(roundTable, textId);
   const read = (id: string): void => go("text", id);
   const Notices = useNotices();
-  const strawPollId = useStrawPollId(roundTable);
+  const strawPollId = useShownStrawPollId(roundTable);
   useEffect(preloadText, []);
   /** The text that the user has just written. */
   const [sentText, setSentText] = useState<string | null>(null);

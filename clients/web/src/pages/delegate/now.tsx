@@ -10,7 +10,7 @@ import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { BallotCard } from "./ballot-card.js";
 import { RequestStatement } from "./floor.js";
-import { Breakout } from "./lazy-breakout.js";
+import { Breakout, UnsentOfBreakouts } from "./lazy-breakout.js";
 import { Line, SpeakerLine } from "./line.js";
 import { CheckIn } from "./presence.js";
 import type { Tab } from "./types.js";
@@ -86,6 +86,7 @@ export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
         <Discussion viewer={viewer} read={read} />
       )}
       {asking && <Breakout viewer={viewer} item={asking} read={read} />}
+      <UnsentOfBreakouts roundTable={roundTable} />
       {item?.presentation && !asking && !drafted && (
         <ErrorBoundary>
           <Suspense fallback={<p>{t("page.loading")}</p>}>
