@@ -64,7 +64,14 @@ export class FileTranslationInput {
 
   @Field(() => Boolean, {
     description:
-      "Whether the translation has been compared with the original. If true, it is final and counts as one of the translations that are required before voting.",
+      "Whether the translation has been compared with the original. If true, it counts as one of the translations that are required before voting, and only `replacesConformed` can change it.",
   })
   isConformed!: boolean;
+
+  @Field(() => Boolean, {
+    nullable: true,
+    description:
+      "If true, a conformed translation is replaced in a new version of the text, which is otherwise the same. The new translation must be checked again, so `isConformed` must be false. Refused while a ballot on the text is open or not declared. Safe to repeat.",
+  })
+  replacesConformed?: boolean | null;
 }

@@ -9,6 +9,8 @@ import { Conference } from "../conference/conference.entity.js";
 import type { Viewer } from "../identity/viewer.policy.js";
 import { refuseInput, refuseState, refuseViewer } from "../refusals.js";
 import { lockRow, requireNotOver, type RoundTableAccess } from "../round-table/access.js";
+import { requireAmendable } from "./amendments/amendment-checks.js";
+import { replaceWords } from "./amendments/replace-words.js";
 import { adaptAmendmentsToTranslation } from "./amendments/settle-amendments.js";
 import { joinText } from "./paragraphs.rules.js";
 import { TEXT_ROWS, PARAGRAPHS_CONTENT, TEXT_CONTENT } from "./recommendation.audit.js";
@@ -27,17 +29,32 @@ import {
 } from "./translation-input.js";
 import type { FileTranslationInput } from "./translation.inputs.js";
 
+/** Replacing a conformed translation adds a version that has the hash of the one before it. All versions are kept. */
+const MAX_EQUAL_VERSIONS = 100;
+
+/** A translation that was sent, beside the one that the current version has. */
+interface Filing {
+  readonly recommendation: Recommendation;
+  readonly version: RecommendationVersion;
+  readonly locale: Locale;
+  readonly conformity: Conformity | null;
+  readonly filed: readonly FiledParagraph[];
+  readonly submitted: SubmittedText;
+  readonly title: string | null;
+  readonly by: string;
+}
+
 /** Lets the secretariat file translations. Voting can start only when all required translations are conformed. */
 export class TranslationService {
   constructor(private readonly transactions: Transactions) {}
 
   /**
-   * Files a translation of the current version. It replaces a draft translation, but never a conformed one. Sending the
-   * same conformed translation again changes nothing, except that it can add a title that is missing.
+   * Files a translation of the current version. It replaces a draft translation, and a conformed one only if the input says so.
+   * Sending the same conformed translation again changes nothing, except that it can add a title that is missing.
    */
   async file(viewer: Viewer, input: FileTranslationInput): Promise<Recommendation> {
     const id = requireId(input.recommendationId);
-    const { locale, isConformed } = input;
+    const { locale, isConformed, replacesConformed } = input;
     return this.transactions.run(viewer, async (tx) => {
       const { row: recommendation, ...access } = await lockRow(tx, viewer, Recommendation, id);
       requireNotOver(access.roundTable);
@@ -45,42 +62,82 @@ export class TranslationService {
         refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can file translations.");
       const typed = requireTypedText(input);
       const title = input.title == null ? null : requireText("title", input.title, MAX_TITLE_LENGTH);
-      await requireTranslatable(tx, access, recommendation, input);
-      const version = await tx.findOneByOrFail(RecommendationVersion, {
-        recommendationId: id,
-        number: recommendation.currentVersion,
-      });
+      if (replacesConformed && isConformed)
+        refuseInput("VALUES_CONFLICT", "isConformed", "The new translation must be checked again. File it as a draft.");
+      const where = { recommendationId: id, number: recommendation.currentVersion };
+      const version = await tx.findOneByOrFail(RecommendationVersion, where);
+      const by = access.admission.participationId;
+      const mayBeRetry =
+        replacesConformed && version.number === input.expectedVersion + 1 && version.createdById === by;
+      if (!mayBeRetry) await requireTranslatable(tx, access, recommendation, input);
       const filed = await readFiledParagraphs(tx, version.id, locale);
-      const submitted = readSubmittedText(typed, filed);
-      requireSeen(recommendation, filed, submitted, input);
       const conformity = await readConformity(tx, version.id, locale);
-      const publish = (): void => {
-        const payload = { recommendationId: id, version: version.number, locale, conformed: isConformed };
-        tx.publish(TranslationFiledEvent, access.roundTable.id, payload);
-      };
-      if (conformity === Conformity.CONFORMED && isConformed && isSameText(filed, submitted)) {
-        const filedTitle = recommendation.titleTranslations[languageTag(locale)];
-        if (title === null || title === filedTitle) return recommendation;
-        if (filedTitle === undefined) {
-          await saveTitle(tx, recommendation, locale, title);
-          publish();
-          return recommendation;
-        }
-      }
-      requireDraft(conformity);
-      const paragraphs = completeParagraphs(filed, submitted);
-      if (joinText(paragraphs.map(({ text }) => text)).length > MAX_STORED_TEXT_LENGTH)
-        refuseTooLong("paragraphs", MAX_STORED_TEXT_LENGTH);
-      const texts = new Map(paragraphs.map((one) => [one.id, one.text]));
-      await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts });
-      await tx.auditChange(PARAGRAPHS_CONTENT, version.id);
-      await saveTranslation(tx, version.id, locale, paragraphs, isConformed, access.admission.participationId);
-      if (title !== null) await saveTitle(tx, recommendation, locale, title);
-      await tx.audit(TEXT_ROWS, { version_id: version.id, locale });
-      publish();
-      return recommendation;
+      const submitted = readSubmittedText(typed, filed);
+      const filing = { recommendation, version, locale, conformity, filed, submitted, title, by };
+      if (mayBeRetry) return isFiled(filing) ? recommendation : refuse(new StaleVersion(version.number));
+      requireSeen(recommendation, filed, submitted, input);
+      if (replacesConformed && conformity === Conformity.CONFORMED) await replaceConformed(tx, filing);
+      else await fileInVersion(tx, filing, isConformed);
+      return tx.findOneByOrFail(Recommendation, { id });
     });
   }
+}
+
+function isFiled({ recommendation, locale, conformity, filed, submitted, title }: Filing): boolean {
+  const hasTitle = title === null || title === recommendation.titleTranslations[languageTag(locale)];
+  return conformity !== null && conformity !== Conformity.ORIGINAL && hasTitle && isSameText(filed, submitted);
+}
+
+async function fileInVersion(tx: Transaction, filing: Filing, isConformed: boolean): Promise<void> {
+  const { recommendation, version, locale, conformity, filed, submitted, title, by } = filing;
+  const publish = (): void => {
+    const payload = { recommendationId: recommendation.id, version: version.number, locale, conformed: isConformed };
+    tx.publish(TranslationFiledEvent, recommendation.roundTableId, payload);
+  };
+  if (conformity === Conformity.CONFORMED && isConformed && isSameText(filed, submitted)) {
+    const filedTitle = recommendation.titleTranslations[languageTag(locale)];
+    if (title === null || title === filedTitle) return;
+    if (filedTitle === undefined) {
+      await saveTitle(tx, recommendation, locale, title);
+      return publish();
+    }
+  }
+  requireDraft(conformity);
+  const paragraphs = requireParagraphs(filing);
+  const texts = new Map(paragraphs.map((one) => [one.id, one.text]));
+  await adaptAmendmentsToTranslation(tx, recommendation, { locale, texts });
+  await tx.auditChange(PARAGRAPHS_CONTENT, version.id);
+  await saveTranslation(tx, version.id, locale, paragraphs, isConformed, by);
+  if (title !== null) await saveTitle(tx, recommendation, locale, title);
+  await tx.audit(TEXT_ROWS, { version_id: version.id, locale });
+  publish();
+}
+
+/** Ballots and the audit trail rest on a conformed translation, so it stays in its version. */
+async function replaceConformed(tx: Transaction, filing: Filing): Promise<void> {
+  const { recommendation, version, locale, title, by } = filing;
+  const { id } = recommendation;
+  await requireAmendable(tx, recommendation);
+  if ((await tx.countBy(RecommendationVersion, { recommendationId: id, hash: version.hash })) >= MAX_EQUAL_VERSIONS)
+    refuseState(
+      "TOO_MANY_VERSIONS",
+      recommendation,
+      `The text has ${MAX_EQUAL_VERSIONS} versions that differ only in their translations, and can get no more.`,
+    );
+  const words = [...requireParagraphs(filing), ...(title === null ? [] : [{ id, text: title }])];
+  await replaceWords(
+    tx,
+    recommendation,
+    words.map((one) => ({ ...one, locale })),
+    { by, unchecked: locale },
+  );
+}
+
+function requireParagraphs({ filed, submitted }: Filing): { id: string; text: string }[] {
+  const paragraphs = completeParagraphs(filed, submitted);
+  if (joinText(paragraphs.map(({ text }) => text)).length > MAX_STORED_TEXT_LENGTH)
+    refuseTooLong("paragraphs", MAX_STORED_TEXT_LENGTH);
+  return paragraphs;
 }
 
 async function requireTranslatable(
@@ -95,7 +152,7 @@ async function requireTranslatable(
     refuseState(
       "RECOMMENDATION_STATE",
       recommendation,
-      `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION.`,
+      `The recommendation is ${state}. Translations can be filed only while it is PROPOSED or UNDER_CONSIDERATION. An adopted text can get a corrigendum.`,
     );
   const conference = await tx.findOneByOrFail(Conference, { id: roundTable.conferenceId });
   if (!conference.workingLanguages.includes(locale))
@@ -139,7 +196,9 @@ function requireDraft(conformity: Conformity | null): void {
     refuseState(
       "TRANSLATION_CONFORMED",
       Conformity.CONFORMED,
-      "This language has the original or a conformed translation, which cannot be replaced. Revise the recommendation instead.",
+      conformity === Conformity.ORIGINAL
+        ? "This language has the original, which no translation can replace. Revise the recommendation instead."
+        : "This language has a conformed translation. To replace it in a new version, send replacesConformed.",
     );
 }
 
