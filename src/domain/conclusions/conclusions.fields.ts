@@ -10,7 +10,13 @@ import type { Participation } from "../conference/participation.entity.js";
 import { labelOf } from "../recommendation/numbering.rules.js";
 import { Conformity, type RecommendationText } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { paragraphsOf, recommendationsOfItem, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
+import {
+  paragraphsOf,
+  type PlacedParagraph,
+  recommendationsOfItem,
+  textsOf,
+  versionsOf,
+} from "../recommendation/recommendation.loaders.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
 import { roundTableById } from "../round-table/round-table.loaders.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
@@ -72,7 +78,7 @@ export class ConclusionResolver {
       (one) => one.number === conclusion.currentVersion,
     )!;
     const isConformed = (await textOf(context, conclusion, locale)) !== null;
-    return paragraphsIn(context, version.id, locale ?? version.originalLocale, isConformed);
+    return paragraphsIn(await context.load(paragraphsOf, version.id), locale ?? version.originalLocale, isConformed);
   }
 }
 
@@ -228,17 +234,16 @@ export class ConclusionsItemResolver {
   ): Promise<ConclusionsParagraph[]> {
     const language = locale ?? originalLocale;
     const isConformed = texts.some((one) => one.locale === language); // `texts` has no draft translations.
-    return paragraphsIn(context, versionId, language, isConformed);
+    return paragraphsIn(await context.load(paragraphsOf, versionId), language, isConformed);
   }
 }
 
-async function paragraphsIn(
-  context: Context,
-  versionId: string,
+export function paragraphsIn(
+  paragraphs: readonly PlacedParagraph[],
   locale: Locale,
   isConformed: boolean,
-): Promise<ConclusionsParagraph[]> {
-  return (await context.load(paragraphsOf, versionId)).map(({ kind, level, count, number, texts }) => ({
+): ConclusionsParagraph[] {
+  return paragraphs.map(({ kind, level, count, number, texts }) => ({
     kind,
     level,
     label: labelOf(count, locale),

@@ -46,7 +46,7 @@ export class ConclusionsMutations {
 
   @mutation(
     PublishConclusions,
-    "Publishes the conclusions to all participants. They cannot be changed afterwards. The draft must contain all endorsed recommendations. Undecided ones do not prevent it: read `Conference.undecidedRecommendations` first. Only the secretariat may do this. Safe to repeat.",
+    "Publishes the conclusions to all participants. They cannot be changed afterwards, but a text can get a corrigendum. The draft must contain all endorsed recommendations. Undecided ones do not prevent it: read `Conference.undecidedRecommendations` first. Only the secretariat may do this. Safe to repeat.",
   )
   async publishConclusions(
     @input(PublishConclusionsInput) input: PublishConclusionsInput,

@@ -46,6 +46,7 @@ export class ConclusionsParagraph {
 @guard(inherited)
 @shareable
 export class ConclusionsItem {
+  readonly recommendationId: string;
   readonly versionId: string;
   readonly originalLocale: Locale;
   @Field(() => Int, { description: "The number in the document, starting at 1." })
@@ -66,6 +67,7 @@ export class ConclusionsItem {
   })
   readonly texts: readonly ConclusionsText[];
   constructor(item: ArrangedConclusion) {
+    this.recommendationId = item.recommendationId;
     this.versionId = item.versionId;
     this.originalLocale = item.originalLocale;
     this.number = item.number;

@@ -11,6 +11,7 @@ import {
 } from "./conclusions.fields.js";
 import { ConclusionsMutations } from "./conclusions.mutations.js";
 import { ConclusionsService } from "./conclusions.service.js";
+import { CorrectedConclusionResolver, CorrectedItemResolver } from "./corrigenda.fields.js";
 import { ConclusionsHashesResolver } from "./hashes.fields.js";
 import { ProvisionalConclusionsResolver } from "./provisional.fields.js";
 
@@ -25,6 +26,8 @@ export const conclusionsModule: DomainModule = {
       new ConclusionsResolver(),
       new ConclusionsHashesResolver(),
       new ConclusionsItemResolver(),
+      new CorrectedConclusionResolver(),
+      new CorrectedItemResolver(),
       new ConferenceConclusionsResolver(),
       new ProvisionalConclusionsResolver(),
       new AgendaItemConclusionsResolver(),

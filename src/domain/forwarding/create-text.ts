@@ -2,6 +2,8 @@ import type { EntityManager } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import type { Locale, Translations } from "../../platform/graphql/locale.js";
 import { uuidv4 } from "../../platform/kernel/ids.js";
+import { inForce, readCorrigenda } from "../corrigenda/corrigendum.loaders.js";
+import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
 import { QUOTAS } from "../quotas.rules.js";
 import type { ParagraphKind, ParagraphLevel } from "../recommendation/paragraph.enums.js";
 import { joinText } from "../recommendation/paragraphs.rules.js";
@@ -31,9 +33,12 @@ export interface TextFromSources {
   readonly sources: readonly Source[];
 }
 
-/** Returns the current version with all its languages. The caller must have locked the recommendation's row. */
-export async function readSource(tx: EntityManager, recommendation: Recommendation): Promise<Source> {
-  const { id: recommendationId, symbol, title, currentVersion: number } = recommendation;
+/** Returns the current version with all its languages and corrigenda. The caller must have locked the recommendation's row. */
+export async function readSource(
+  tx: EntityManager,
+  recommendation: Recommendation,
+): Promise<Source & { readonly titleTranslations: Translations }> {
+  const { id: recommendationId, symbol, currentVersion: number } = recommendation;
   const version = await tx.findOneByOrFail(RecommendationVersion, { recommendationId, number });
   const languages: { locale: string; isReliable: boolean; filedById: string | null }[] = await tx.query(
     `SELECT locale, conformity <> 'DRAFT' AS "isReliable", filed_by_id AS "filedById"
@@ -47,11 +52,15 @@ export async function readSource(tx: EntityManager, recommendation: Recommendati
      WHERE p.version_id = $1 GROUP BY p.paragraph_id, p.kind, p.level, p.position ORDER BY p.position`,
       [version.id],
     );
-  const paragraphs = rows.map(({ texts, ...row }) => ({ ...row, texts: new Map(Object.entries(texts)) }));
+  const corrigenda = inForce(await readCorrigenda(tx, recommendationId));
+  const paragraphs = rows.map(({ texts, ...row }) => ({
+    ...row,
+    texts: new Map(Object.entries(texts).map(([one, text]) => [one, correctedWords(corrigenda, one, row.id) ?? text])),
+  }));
   return {
     recommendationId,
     symbol,
-    title,
+    ...correctedTitles(recommendation, version.originalLocale, corrigenda),
     versionId: version.id,
     locale: version.originalLocale,
     languages,

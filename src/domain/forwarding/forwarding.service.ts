@@ -71,7 +71,7 @@ export class ForwardingService {
         roundTable: plenary,
         agendaItemId: item.id,
         title: source.title,
-        titleTranslations: recommendation.titleTranslations,
+        titleTranslations: source.titleTranslations,
         locale: source.locale as Locale,
         text: assemble(
           allParagraphs([source]).map((paragraph) => [paragraph]),

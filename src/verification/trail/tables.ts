@@ -125,6 +125,23 @@ export const TABLES: readonly AuditedTable[] = [
     },
   },
   {
+    name: "corrigendum",
+    key: ["id"],
+    columns: [
+      ...split("id recommendation_id version_id locale reason origin_id proposed_by_id proposed_as proposed_at"),
+      "encode(sha256(convert_to(changes::text, 'UTF8')), 'hex') AS changes_hash",
+    ],
+    hidden: ["reason"],
+    condition: `recommendation_id IN ${TEXTS}`,
+  },
+  {
+    name: "corrigendum_outcome",
+    key: ["corrigendum_id"],
+    columns: split("corrigendum_id recommendation_id state number is_left_behind settled_by_id settled_at"),
+    // Pages find an outcome by its corrigendum, whatever text it names.
+    condition: `(recommendation_id IN ${TEXTS} OR corrigendum_id IN (SELECT id FROM corrigendum WHERE recommendation_id IN ${TEXTS}))`,
+  },
+  {
     name: "credential_decision",
     key: ["id"],
     columns: split("id delegation_id number before decision reason decided_by_id at"),

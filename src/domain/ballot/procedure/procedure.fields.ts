@@ -7,7 +7,8 @@ import { Participation } from "../../conference/participation.entity.js";
 import { Delegate } from "../../conference/delegations/delegate.entity.js";
 import { Delegation } from "../../conference/delegations/delegation.entity.js";
 import { delegateById, delegationById } from "../../conference/delegations/delegation.loaders.js";
-import { viewerRoleIn } from "../../round-table/admission.policy.js";
+import { admissionOf, viewerRoleIn } from "../../round-table/admission.policy.js";
+import { mayConfirm } from "../../round-table/second-person.js";
 import { Ballot } from "../ballot.entity.js";
 import { ballotById } from "../ballot.loaders.js";
 import { maySeeProposals, maySeeVotes, visibleTo } from "../ballot.policy.js";
@@ -142,6 +143,12 @@ export class AnnulmentResolver {
   })
   confirmedBy(@Root() annulment: Annulment, @Ctx() context: Context): Promise<Participation | null> | null {
     return annulment.confirmedById === null ? null : context.load(participationById, annulment.confirmedById);
+  }
+
+  @FieldResolver(() => Boolean, { description: "Whether it is only proposed, and the viewer may confirm it." })
+  async mayConfirm(@Root() annulment: Annulment, @Ctx() context: Context): Promise<boolean> {
+    const { roundTableId } = (await context.load(ballotById, annulment.ballotId))!;
+    return annulment.confirmedAt === null && mayConfirm(await admissionOf(context, roundTableId), annulment);
   }
 }
 

@@ -13,7 +13,7 @@ import * as errors from "../ballot.errors.js";
 import type { AnnulmentService } from "./annulment.service.js";
 import type { ConsensusService } from "./consensus.service.js";
 import { ReadIn } from "./procedure.entity.js";
-import { SecondPersonNeeded } from "./procedure.errors.js";
+import { SecondPersonNeeded } from "../../round-table/second-person.errors.js";
 import {
   AdmitToBallotInput,
   CallNextDelegationInput,

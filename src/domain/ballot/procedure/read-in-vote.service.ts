@@ -14,7 +14,7 @@ import { requireOpen } from "../../round-table/access.js";
 import { checkInDelegate } from "../../round-table/presence.service.js";
 import type { Ballot } from "../ballot.entity.js";
 import { AlreadyVoted, NotCalled, VotesNotTaken } from "../ballot.errors.js";
-import { SecondPersonNeeded } from "./procedure.errors.js";
+import { SecondPersonNeeded } from "../../round-table/second-person.errors.js";
 import { BallotMode, VoteSource } from "../ballot.enums.js";
 import { ReadIn } from "./procedure.entity.js";
 import {

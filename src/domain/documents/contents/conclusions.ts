@@ -5,6 +5,7 @@ import { refuse } from "../../../platform/kernel/refusal.js";
 import type { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type DataRow, type Document, optionalBlock } from "../document.js";
 import { Wording } from "../wording.js";
+import { CORRIGENDA, type CorrigendumData, marksOf, notesOn } from "./corrigenda.js";
 import { paragraphBlock } from "./paragraph-block.rules.js";
 import { CONFERENCE, type ConferenceData, pagesOf, type Query, referenceOf } from "./query.js";
 
@@ -28,7 +29,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   const unpublished = conference.conclusionsDocument ? "conclusions.draft" : "conclusions.provisional";
   const wording = new Wording(locale, conference.timeZone);
   const preamble = translated ?? (preambles.find((one) => one.locale === "EN") ?? preambles[0])?.text;
-  const rows = items.flatMap(rowsOf);
+  const rows = items.flatMap((item) => rowsOf(item, wording));
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
   if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
@@ -51,6 +52,10 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
         "small",
         paragraphsHash && `${wording.text("conclusions.paragraphsHash")}\n${wording.list([paragraphsHash])}`,
       ),
+      ...optionalBlock(
+        "small",
+        hash && items.some(({ corrigenda }) => corrigenda.length > 0) && wording.text("corrigendum.hashes"),
+      ),
     ]),
     data: {
       columns: [
@@ -71,20 +76,27 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
 }
 
 function blocksOf(item: Item, wording: Wording): Block[] {
-  const { number, title, symbol, origins, translated } = item;
+  const { number, title, origins, translated, corrigenda } = item;
+  const symbol = [item.symbol, ...marksOf(corrigenda)].join(" + ");
   return [
     { kind: "heading", label: `${number}.`, text: wording.list([title]) },
     { kind: "small", text: wording.list([origins.length > 0 ? `${symbol} (${origins.join(", ")})` : symbol]) },
     ...optionalBlock("small", translated.some(({ text }) => text === null) && wording.text("conclusions.original")),
     ...paragraphsOf(item).map((paragraph) => paragraphBlock(paragraph)),
+    ...corrigenda.flatMap((one) => notesOn(one, wording)).map((text): Block => ({ kind: "note", text })),
   ];
 }
 
-function rowsOf(item: Item): DataRow[] {
-  const { number, symbol, title } = item;
-  return paragraphsOf(item).map(({ number: paragraph, isTranslated, ...cells }) => {
-    return { ...cells, number, symbol, title, paragraph, is_translated: isTranslated };
-  });
+function rowsOf(item: Item, wording: Wording): DataRow[] {
+  const { number, symbol, title, corrigenda } = item;
+  return [
+    ...paragraphsOf(item).map(({ number: paragraph, isTranslated, ...cells }) => {
+      return { ...cells, number, symbol, title, paragraph, is_translated: isTranslated };
+    }),
+    ...corrigenda.flatMap((one) =>
+      notesOn(one, wording).map((text) => ({ number, symbol: one.symbol, title, kind: "CORRIGENDUM", text })),
+    ),
+  ];
 }
 
 /** A label is in the language of the text that follows it. */
@@ -105,9 +117,9 @@ const CONCLUSIONS = parse(`query ($id: ID!, $locale: Locale!, $isProvisional: Bo
 fragment Document on Conclusions {
   title publishedAt hash paragraphsHash isIntact preamble(locale: $locale) preambles { locale text }
   items {
-    number symbol title(locale: $locale) origins
-    original: paragraphs { kind level number label text }
-    translated: paragraphs(locale: $locale) { label text }
+    number symbol title: correctedTitle(locale: $locale) origins ${CORRIGENDA}
+    original: correctedParagraphs { kind level number label text }
+    translated: correctedParagraphs(locale: $locale) { label text }
   }
 }`);
 
@@ -130,6 +142,7 @@ interface Item {
   symbol: string;
   title: string;
   origins: string[];
+  corrigenda: CorrigendumData[];
   original: Paragraph[];
   translated: { label: string | null; text: string | null }[];
 }

@@ -12,7 +12,7 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
   const blocks: Block[] = optionalBlock("small", roundTable.state !== "CLOSED" && wording.text("record.provisional"));
   const rows: DataRow[] = [];
   let number = 0;
-  for (const { title: section, sentences, note } of roundTable.summaryRecord.sections) {
+  for (const { title: section, sentences, corrigenda, note } of roundTable.summaryRecord.sections) {
     blocks.push({ kind: "heading", text: section });
     for (const { text, source, adoptedText } of sentences) {
       number += 1;
@@ -22,6 +22,10 @@ export async function readSummaryRecord(query: Query, locale: Locale): Promise<D
       if (!adoptedText) continue;
       blocks.push(...blocksOf(adoptedText, wording));
       rows.push({ record: "ADOPTED_TEXT", ...cells, text: plainTextOf(adoptedText) });
+    }
+    for (const text of corrigenda) {
+      blocks.push({ kind: "paragraph", text });
+      rows.push({ record: "CORRIGENDUM", section, text });
     }
     if (!note) continue;
     blocks.push({ kind: "small", text: wording.text("record.note") }, { kind: "note", text: note.text });
@@ -55,8 +59,11 @@ const SUMMARY_RECORD = parse(`query ($id: ID!, $locale: Locale!) {
     ${ROUND_TABLE}
     summaryRecord(locale: $locale) {
       sections {
-        title note { text }
-        sentences { text source { type: __typename id } adoptedText { locale title paragraphs { level label text } } }
+        title corrigenda note { text }
+        sentences {
+          text source { type: __typename id }
+          adoptedText: correctedText { locale title paragraphs { level label text } }
+        }
       }
     }
   }
@@ -66,6 +73,7 @@ interface RoundTable extends RoundTableData {
   summaryRecord: {
     sections: {
       title: string;
+      corrigenda: string[];
       note: { text: string } | null;
       sentences: { text: string; source: { type: string; id: string }; adoptedText: AdoptedText | null }[];
     }[];

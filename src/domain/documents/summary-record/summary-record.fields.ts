@@ -7,8 +7,9 @@ import { admissionOf } from "../../round-table/admission.policy.js";
 import { RoundTable } from "../../round-table/round-table.entity.js";
 import { agendaOf } from "../../round-table/round-table.loaders.js";
 import { Wording } from "../wording.js";
-import { loadAdoptedText } from "./adopted-text.js";
+import { loadAdoptedText, loadCorrectedText } from "./adopted-text.js";
 import { priorityTableSentences } from "./breakout-sentences.js";
+import { corrigendumNotes } from "./corrigendum-notes.js";
 import { itemSentences } from "./item-sentences.js";
 import { openingSentences } from "./opening-sentences.js";
 import { SummaryNote } from "./summary-note.entity.js";
@@ -63,6 +64,15 @@ export class SummarySectionResolver {
   }
 
   @shareable
+  @FieldResolver(() => [String], {
+    description:
+      "What the record says about corrigenda to the texts of this item. These sentences follow the others and have no numbers, so that a late corrigendum changes no number that people cite.",
+  })
+  corrigenda(@Root() { record, agendaItem }: SummarySection, @Ctx() context: Context): Promise<string[]> | [] {
+    return agendaItem ? corrigendumNotes(context, record.wording, agendaItem) : [];
+  }
+
+  @shareable
   @FieldResolver(() => SummaryNote, {
     nullable: true,
     description:
@@ -93,6 +103,15 @@ export class SummarySentenceResolver {
   })
   adoptedText(@Root() { adoption }: SummarySentence, @Ctx() context: Context): Promise<AdoptedText> | null {
     return adoption ? loadAdoptedText(context, adoption.text, adoption.locale) : null;
+  }
+
+  @shareable
+  @FieldResolver(() => AdoptedText, {
+    nullable: true,
+    description: 'As `adoptedText`, with the corrigenda. Its title then ends with their numbers, such as "(Corr.1)".',
+  })
+  correctedText(@Root() { adoption }: SummarySentence, @Ctx() context: Context): Promise<AdoptedText> | null {
+    return adoption ? loadCorrectedText(context, adoption.text, adoption.locale) : null;
   }
 }
 

@@ -1,4 +1,4 @@
-import { domainError, DomainError } from "../../../platform/graphql/domain-errors.js";
+import { domainError, DomainError } from "../../platform/graphql/domain-errors.js";
 
 @domainError(
   "This step needs a second person. The viewer did the first step, or does not hold the office that must do the second.",

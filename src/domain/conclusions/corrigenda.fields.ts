@@ -1,0 +1,112 @@
+import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { loadCorrectedParagraphs, loadCorrectedTitle } from "../corrigenda/corrigendum.loaders.js";
+import { Corrigendum } from "../corrigenda/corrigendum.types.js";
+import { Conformity } from "../recommendation/recommendation-version.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { recommendationById, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { Conclusion, paragraphsIn } from "./conclusions.fields.js";
+import { ConclusionsItem, ConclusionsParagraph } from "./conclusions.types.js";
+import { loadConformedCorrigenda } from "./corrigendum-readers.js";
+
+const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
+const TITLE = { description: "As `title`, with the corrigenda." };
+const PARAGRAPHS = { description: "As `paragraphs`, with the corrigenda." };
+const CORRIGENDA = {
+  description: "The corrigenda to the original and the conformed translations, by number. No hash covers them.",
+};
+
+@Resolver(() => Conclusion)
+export class CorrectedConclusionResolver {
+  @shareable
+  @FieldResolver(() => String, TITLE)
+  correctedTitle(
+    @Root() { id }: Conclusion,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string> {
+    return correctedTitle(context, id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [ConclusionsParagraph], PARAGRAPHS)
+  correctedParagraphs(
+    @Root() { id }: Conclusion,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<ConclusionsParagraph[]> {
+    return correctedParagraphs(context, id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [Corrigendum], CORRIGENDA)
+  async corrigenda(@Root() { id }: Conclusion, @Ctx() context: Context): Promise<Corrigendum[]> {
+    return loadConformedCorrigenda(context, await loadText(context, id));
+  }
+}
+
+@Resolver(() => ConclusionsItem)
+export class CorrectedItemResolver {
+  @shareable
+  @FieldResolver(() => String, TITLE)
+  correctedTitle(
+    @Root() { recommendationId }: ConclusionsItem,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string> {
+    return correctedTitle(context, recommendationId, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [ConclusionsParagraph], PARAGRAPHS)
+  correctedParagraphs(
+    @Root() { recommendationId }: ConclusionsItem,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<ConclusionsParagraph[]> {
+    return correctedParagraphs(context, recommendationId, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [Corrigendum], CORRIGENDA)
+  async corrigenda(@Root() { recommendationId }: ConclusionsItem, @Ctx() context: Context): Promise<Corrigendum[]> {
+    return loadConformedCorrigenda(context, await loadText(context, recommendationId));
+  }
+
+  @FieldResolver(() => Recommendation, {
+    nullable: true,
+    description: "The recommendation; null if the viewer is not admitted to the plenary.",
+  })
+  async recommendation(@Root() item: ConclusionsItem, @Ctx() context: Context): Promise<Recommendation | null> {
+    const text = await loadText(context, item.recommendationId);
+    return (await viewerRoleIn(context, text.roundTableId)) ? text : null;
+  }
+}
+
+const loadText = async (context: Context, id: string): Promise<Recommendation> =>
+  (await context.load(recommendationById, id))!;
+
+async function correctedTitle(context: Context, id: string, wanted: Locale | null): Promise<string> {
+  const { text, locale, isConformed } = await loadLanguage(context, id, wanted);
+  return loadCorrectedTitle(context, text, isConformed ? locale : null);
+}
+
+async function correctedParagraphs(
+  context: Context,
+  id: string,
+  wanted: Locale | null,
+): Promise<ConclusionsParagraph[]> {
+  const { text, versionId, locale, isConformed } = await loadLanguage(context, id, wanted);
+  return paragraphsIn(await loadCorrectedParagraphs(context, text, versionId), locale, isConformed);
+}
+
+async function loadLanguage(context: Context, id: string, wanted: Locale | null) {
+  const text = await loadText(context, id);
+  const version = (await context.load(versionsOf, id)).find(({ number }) => number === text.currentVersion)!;
+  const locale = wanted ?? version.originalLocale;
+  const language = (await context.load(textsOf, version.id)).find((one) => one.locale === locale);
+  return { text, versionId: version.id, locale, isConformed: !!language && language.conformity !== Conformity.DRAFT };
+}

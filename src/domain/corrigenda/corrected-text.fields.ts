@@ -1,0 +1,103 @@
+import { Arg, Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { Locale } from "../../platform/graphql/locale.js";
+import { rowBy } from "../../platform/graphql/row-loaders.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
+import { Paragraph, VersionLanguage } from "../recommendation/paragraph.types.js";
+import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { admissionOf, mayPreside, viewerRoleIn } from "../round-table/admission.policy.js";
+import { CorrigendumState } from "./corrigendum.enums.js";
+import { corrigendaOf, loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "./corrigendum.loaders.js";
+import { correctedWords, isAdopted } from "./corrigendum.rules.js";
+import { Corrigendum, OriginCorrigendum } from "./corrigendum.types.js";
+import { loadOriginCorrigenda } from "./origin-corrigenda.js";
+
+const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
+
+const groupAt = rowBy(DraftingGroup, "roundTableId");
+const versionById = rowBy(RecommendationVersion, "id");
+
+@Resolver(() => Recommendation)
+export class RecommendationCorrigendaResolver {
+  @shareable
+  @FieldResolver(() => String, { description: "As `title`, with the corrigenda." })
+  correctedTitle(
+    @Root() text: Recommendation,
+    @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<string> {
+    return loadCorrectedTitle(context, text, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [Corrigendum], {
+    description:
+      "The corrigenda to the adopted version in all languages, by number. If the adoption is annulled, their words become a new version, and they leave this list.",
+  })
+  corrigenda(@Root() text: Recommendation, @Ctx() context: Context): Promise<Corrigendum[]> {
+    return loadCorrigenda(context, text);
+  }
+
+  @shareable
+  @FieldResolver(() => [Corrigendum], {
+    description: "The corrigenda that wait for a second person, at most one for each language. Empty except for staff.",
+  })
+  async proposedCorrigenda(@Root() text: Recommendation, @Ctx() context: Context): Promise<Corrigendum[]> {
+    if (!isAdopted(text) || (await viewerRoleIn(context, text.roundTableId)) !== "STAFF") return [];
+    return (await context.load(corrigendaOf, text.id)).filter(({ state }) => state === CorrigendumState.PROPOSED);
+  }
+
+  @shareable
+  @FieldResolver(() => [OriginCorrigendum], {
+    description:
+      "The corrigenda to the texts from which this one was forwarded or merged, unless `corrigenda` repeats them. Those that are not missing need no step.",
+  })
+  originCorrigenda(@Root() text: Recommendation, @Ctx() context: Context): Promise<OriginCorrigendum[]> {
+    return loadOriginCorrigenda(context, text);
+  }
+
+  @FieldResolver(() => Boolean, {
+    description: "Whether the text is adopted, and the viewer may propose and withdraw corrigenda to it.",
+  })
+  async mayProposeCorrigendum(@Root() text: Recommendation, @Ctx() context: Context): Promise<boolean> {
+    const admission = isAdopted(text) && (await admissionOf(context, text.roundTableId));
+    return !!admission && mayPreside(admission) && !(await context.load(groupAt, text.roundTableId));
+  }
+}
+
+@Resolver(() => RecommendationVersion)
+export class CorrectedVersionResolver {
+  @shareable
+  @FieldResolver(() => [Paragraph], { description: "As `paragraphs`, with the corrigenda if this version is adopted." })
+  async correctedParagraphs(
+    @Root() { id, recommendationId, originalLocale }: RecommendationVersion,
+    @Arg("locale", () => Locale, LANGUAGE) wanted: Locale | null,
+    @Ctx() context: Context,
+  ): Promise<Paragraph[]> {
+    const locale = wanted ?? originalLocale;
+    const text = (await context.load(recommendationById, recommendationId))!;
+    return (await loadCorrectedParagraphs(context, text, id)).map((one) => ({
+      ...one,
+      locale,
+      text: one.texts.find((words) => words.locale === locale)?.text ?? null,
+    }));
+  }
+}
+
+@Resolver(() => VersionLanguage)
+export class CorrectedLanguageResolver {
+  @shareable
+  @FieldResolver(() => String, { nullable: true, description: "As `title`, with the corrigenda." })
+  async correctedTitle(
+    @Root() { versionId, locale, title }: VersionLanguage,
+    @Ctx() context: Context,
+  ): Promise<string | null> {
+    const { recommendationId } = (await context.load(versionById, versionId))!;
+    const all = await loadCorrigenda(context, (await context.load(recommendationById, recommendationId))!);
+    const corrigenda = all.filter((one) => one.versionId === versionId);
+    return correctedWords(corrigenda, locale, null) ?? title;
+  }
+}

@@ -1,0 +1,27 @@
+import type { Transaction } from "../../event-log/transactions.js";
+import { CORRIGENDUM_OUTCOME_ROWS, CORRIGENDUM_ROWS } from "./corrigendum.audit.js";
+import { CorrigendumOutcome, CorrigendumProposal } from "./corrigendum.entity.js";
+import { CorrigendumState } from "./corrigendum.enums.js";
+import { CorrigendumIssuedEvent, CorrigendumWithdrawnEvent } from "./corrigendum.events.js";
+import type { Corrigendum } from "./corrigendum.types.js";
+
+export async function insertProposal(tx: Transaction, row: Omit<CorrigendumProposal, "proposedAt">): Promise<void> {
+  await tx.insert(CorrigendumProposal, row);
+  await tx.audit(CORRIGENDUM_ROWS, { id: row.id });
+}
+
+/** Ends a proposal, and gives an issued one the next number. The caller must have locked the recommendation. */
+export async function settleProposal(
+  tx: Transaction,
+  { id: corrigendumId, recommendationId, roundTableId }: Pick<Corrigendum, "id" | "recommendationId" | "roundTableId">,
+  outcome: Pick<CorrigendumOutcome, "state" | "settledById"> & { readonly isLeftBehind?: boolean },
+): Promise<void> {
+  const { state, settledById, isLeftBehind = false } = outcome;
+  const isIssued = state === CorrigendumState.ISSUED;
+  const number = isIssued ? 1 + (await tx.countBy(CorrigendumOutcome, { recommendationId, state })) : null;
+  await tx.insert(CorrigendumOutcome, { corrigendumId, recommendationId, state, number, isLeftBehind, settledById });
+  await tx.audit(CORRIGENDUM_OUTCOME_ROWS, { corrigendum_id: corrigendumId });
+  const payload = { recommendationId, corrigendumId };
+  if (isIssued) tx.publish(CorrigendumIssuedEvent, roundTableId, payload);
+  else tx.publish(CorrigendumWithdrawnEvent, roundTableId, payload);
+}

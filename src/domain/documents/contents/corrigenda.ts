@@ -1,0 +1,48 @@
+import type { Locale } from "../../../platform/graphql/locale.js";
+import { correctedWords } from "../../corrigenda/corrigendum.rules.js";
+import type { Wording } from "../wording.js";
+import { changedPhrases } from "./changed-phrases.rules.js";
+
+export const CORRIGENDA =
+  "corrigenda { number symbol locale reason issuedAt changes { paragraphId paragraphNumber before after } }";
+
+export interface CorrigendumData {
+  readonly number: number | null;
+  readonly symbol: string | null;
+  readonly locale: Locale;
+  readonly reason: string;
+  readonly issuedAt: Date | string | null;
+  readonly changes: readonly {
+    readonly paragraphId: string | null;
+    readonly paragraphNumber: string | null;
+    readonly before: string;
+    readonly after: string;
+  }[];
+}
+
+/** Returns "Corr.1", "Corr.2" and so on. Like all symbols, they are the same in every language. */
+export const marksOf = (corrigenda: readonly Pick<CorrigendumData, "number">[]): string[] =>
+  corrigenda.map(({ number }) => `Corr.${number}`);
+
+/** Returns a sentence about an issued corrigendum, and one for each phrase that it changes. */
+export function notesOn({ symbol, locale, reason, issuedAt, changes }: CorrigendumData, wording: Wording): string[] {
+  const language = wording.text(`corrigendum.${locale}`);
+  return [
+    wording.text("corrigendum.issued", { symbol: symbol!, at: wording.time(issuedAt!), language, reason }),
+    ...changes.flatMap(({ paragraphId, paragraphNumber: number, before, after }) => {
+      const place = paragraphId === null ? "title" : number === null ? "unnumbered" : "paragraph";
+      return changedPhrases(before, after).map((phrase) =>
+        wording.text(`corrigendum.${place}`, { ...phrase, number: number ?? "" }),
+      );
+    }),
+  ];
+}
+
+/** Returns the pieces of a row of the negotiating text. An adopted text has no open amendments, so a corrected row is one piece. */
+export function withCorrigenda<Piece>(
+  row: { readonly key: string; readonly kind: string; readonly locale: Locale; readonly pieces: readonly Piece[] },
+  corrigenda: readonly CorrigendumData[],
+): readonly (Piece | { text: string; options: [] })[] {
+  const text = correctedWords(corrigenda, row.locale, row.kind === "TITLE" ? null : row.key);
+  return text === undefined ? row.pieces : [{ text, options: [] }];
+}
