@@ -91,7 +91,7 @@ const loadText = async (context: Context, id: string): Promise<Recommendation> =
 
 async function correctedTitle(context: Context, id: string, wanted: Locale | null): Promise<string> {
   const { text, locale, isConformed } = await loadLanguage(context, id, wanted);
-  return loadCorrectedTitle(context, text, isConformed ? locale : null);
+  return loadCorrectedTitle(context, text, await loadConformedCorrigenda(context, text), isConformed ? locale : null);
 }
 
 async function correctedParagraphs(
@@ -100,7 +100,8 @@ async function correctedParagraphs(
   wanted: Locale | null,
 ): Promise<ConclusionsParagraph[]> {
   const { text, versionId, locale, isConformed } = await loadLanguage(context, id, wanted);
-  return paragraphsIn(await loadCorrectedParagraphs(context, text, versionId), locale, isConformed);
+  const corrigenda = await loadConformedCorrigenda(context, text);
+  return paragraphsIn(await loadCorrectedParagraphs(context, versionId, corrigenda), locale, isConformed);
 }
 
 async function loadLanguage(context: Context, id: string, wanted: Locale | null) {

@@ -1,6 +1,6 @@
 import type { Context } from "../../platform/graphql/context.js";
 import { participationIn } from "../conference/conference.loaders.js";
-import { loadCorrigenda } from "../corrigenda/corrigendum.loaders.js";
+import { corrigendaOf, inForce } from "../corrigenda/corrigendum.loaders.js";
 import type { Corrigendum } from "../corrigenda/corrigendum.types.js";
 import { lineageOf } from "../forwarding/lineage.loaders.js";
 import { Conformity } from "../recommendation/recommendation-version.entity.js";
@@ -12,7 +12,7 @@ import { conclusionsOf } from "./conclusions.loaders.js";
 
 /** Returns the corrigenda of a text that the conclusions show. Draft translations are not part of them. */
 export async function loadConformedCorrigenda(context: Context, text: Recommendation): Promise<Corrigendum[]> {
-  const corrigenda = await loadCorrigenda(context, text);
+  const corrigenda = inForce(await context.load(corrigendaOf, text.id));
   const languages = corrigenda[0] ? await context.load(textsOf, corrigenda[0].versionId) : [];
   return corrigenda.filter(({ locale }) =>
     languages.some((one) => one.locale === locale && one.conformity !== Conformity.DRAFT),

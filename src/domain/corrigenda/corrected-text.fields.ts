@@ -24,12 +24,12 @@ const versionById = rowBy(RecommendationVersion, "id");
 export class RecommendationCorrigendaResolver {
   @shareable
   @FieldResolver(() => String, { description: "As `title`, with the corrigenda." })
-  correctedTitle(
+  async correctedTitle(
     @Root() text: Recommendation,
     @Arg("locale", () => Locale, LANGUAGE) locale: Locale | null,
     @Ctx() context: Context,
   ): Promise<string> {
-    return loadCorrectedTitle(context, text, locale);
+    return loadCorrectedTitle(context, text, await loadCorrigenda(context, text), locale);
   }
 
   @shareable
@@ -79,7 +79,7 @@ export class CorrectedVersionResolver {
   ): Promise<Paragraph[]> {
     const locale = wanted ?? originalLocale;
     const text = (await context.load(recommendationById, recommendationId))!;
-    return (await loadCorrectedParagraphs(context, text, id)).map((one) => ({
+    return (await loadCorrectedParagraphs(context, id, await loadCorrigenda(context, text))).map((one) => ({
       ...one,
       locale,
       text: one.texts.find((words) => words.locale === locale)?.text ?? null,

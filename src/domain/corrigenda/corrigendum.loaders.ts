@@ -5,10 +5,12 @@ import { type Context, groupByKey, orderByKey } from "../../platform/graphql/con
 import { type Locale, textIn } from "../../platform/graphql/locale.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { numbersOf, paragraphsOf, type PlacedParagraph, versionsOf } from "../recommendation/recommendation.loaders.js";
-import { correctedTitles, correctedWords, isAdopted } from "./corrigendum.rules.js";
+import { isVotable } from "../recommendation/recommendation.rules.js";
+import { correctedTitles, correctedWords } from "./corrigendum.rules.js";
 import { Corrigendum, type CorrigendumChange } from "./corrigendum.types.js";
 
-const IS_IN_FORCE = "o.state = 'ISSUED' AND r.state IN ('ADOPTED', 'FORWARDED') AND v.number = r.current_version";
+/** An annulment writes a new version. The state of the text is not asked, because the audit trail does not prove it. */
+const IS_IN_FORCE = "o.state = 'ISSUED' AND v.number = r.current_version";
 const TABLES = `corrigendum c LEFT JOIN corrigendum_outcome o ON o.corrigendum_id = c.id
   JOIN recommendation r ON r.id = c.recommendation_id JOIN recommendation_version v ON v.id = c.version_id`;
 
@@ -49,7 +51,7 @@ export const inForce = (all: readonly Corrigendum[]): Corrigendum[] => all.filte
 
 /** Returns the corrigenda in force. Texts under discussion, which most requests read, cost no statement. */
 export async function loadCorrigenda(context: Context, text: Recommendation): Promise<Corrigendum[]> {
-  return isAdopted(text) ? inForce(await context.load(corrigendaOf, text.id)) : [];
+  return isVotable(text.state) ? [] : inForce(await context.load(corrigendaOf, text.id));
 }
 
 export async function loadNumberedChanges(context: Context, one: Corrigendum): Promise<CorrigendumChange[]> {
@@ -61,9 +63,9 @@ export async function loadNumberedChanges(context: Context, one: Corrigendum): P
 export async function loadCorrectedTitle(
   context: Context,
   text: Recommendation,
+  corrigenda: readonly Corrigendum[],
   locale: Locale | null,
 ): Promise<string> {
-  const corrigenda = await loadCorrigenda(context, text);
   const versions = corrigenda.length > 0 ? await context.load(versionsOf, text.id) : [];
   const adopted = versions.find(({ number }) => number === text.currentVersion);
   const { title, titleTranslations } = adopted ? correctedTitles(text, adopted.originalLocale, corrigenda) : text;
@@ -73,10 +75,10 @@ export async function loadCorrectedTitle(
 /** Returns the paragraphs of a version with the corrected words in all languages. */
 export async function loadCorrectedParagraphs(
   context: Context,
-  text: Recommendation,
   versionId: string,
+  all: readonly Corrigendum[],
 ): Promise<PlacedParagraph[]> {
-  const [paragraphs, all] = await Promise.all([context.load(paragraphsOf, versionId), loadCorrigenda(context, text)]);
+  const paragraphs = await context.load(paragraphsOf, versionId);
   const corrigenda = all.filter((one) => one.versionId === versionId);
   const changed = new Set(corrigenda.flatMap(({ changes }) => changes.map(({ paragraphId }) => paragraphId)));
   return paragraphs.map((paragraph) => {

@@ -27,7 +27,7 @@ export function isAdopted({ state }: { readonly state: string }): boolean {
 /** Returns the words that the newest of these corrigenda gives a paragraph or the title; undefined if none changes it. */
 export function correctedWords(
   corrigenda: readonly Correction[],
-  locale: string,
+  locale: Locale,
   paragraphId: string | null,
 ): string | undefined {
   return corrigenda

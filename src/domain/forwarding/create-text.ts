@@ -55,7 +55,9 @@ export async function readSource(
   const corrigenda = inForce(await readCorrigenda(tx, recommendationId));
   const paragraphs = rows.map(({ texts, ...row }) => ({
     ...row,
-    texts: new Map(Object.entries(texts).map(([one, text]) => [one, correctedWords(corrigenda, one, row.id) ?? text])),
+    texts: new Map(
+      Object.entries(texts).map(([one, text]) => [one, correctedWords(corrigenda, one as Locale, row.id) ?? text]),
+    ),
   }));
   return {
     recommendationId,

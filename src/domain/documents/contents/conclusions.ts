@@ -33,6 +33,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
   if (preamble) rows.unshift({ kind: "PREAMBLE", text: preamble, is_translated: translated !== null });
   if (!isIntact) rows.unshift({ kind: "WARNING", text: wording.text("conclusions.altered") });
   const symbol = `${referenceOf(conference)}/CONCL`;
+  const isCorrected = items.some(({ corrigenda }) => corrigenda.length > 0);
   // The hash covers this title, but none of its translations.
   const titled = publishedAt ? { ...conference, title } : conference;
   return {
@@ -52,10 +53,7 @@ export async function readConclusions(query: Query, locale: Locale): Promise<Doc
         "small",
         paragraphsHash && `${wording.text("conclusions.paragraphsHash")}\n${wording.list([paragraphsHash])}`,
       ),
-      ...optionalBlock(
-        "small",
-        hash && items.some(({ corrigenda }) => corrigenda.length > 0) && wording.text("corrigendum.hashes"),
-      ),
+      ...optionalBlock("small", hash && isCorrected && wording.text("corrigendum.hashes")),
     ]),
     data: {
       columns: [

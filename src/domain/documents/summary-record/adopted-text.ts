@@ -23,9 +23,10 @@ export async function loadAdoptedText(context: Context, adopted: Recommendation,
 /** Returns the same with its corrigenda, which the title names. */
 export async function loadCorrectedText(context: Context, text: Recommendation, wanted: Locale): Promise<AdoptedText> {
   const { versionId, locale } = await loadLanguage(context, text, wanted);
-  const marks = marksOf(await loadCorrigenda(context, text));
-  const title = await loadCorrectedTitle(context, text, locale);
-  const paragraphs = await loadCorrectedParagraphs(context, text, versionId);
+  const corrigenda = await loadCorrigenda(context, text);
+  const marks = marksOf(corrigenda);
+  const title = await loadCorrectedTitle(context, text, corrigenda, locale);
+  const paragraphs = await loadCorrectedParagraphs(context, versionId, corrigenda);
   return adoptedText(locale, marks.length > 0 ? `${title} (${marks.join(", ")})` : title, paragraphs);
 }
 
