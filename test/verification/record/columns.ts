@@ -58,6 +58,12 @@ export const COLUMNS: Record<string, { proved?: string; unread?: string }> = {
       quorum threshold margin explanation citation decided_at objections quorum_base proof_hash roll_hash papers
       counting_version`,
   },
+  corrigendum: {
+    proved: "id recommendation_id version_id locale reason changes origin_id proposed_by_id proposed_as proposed_at",
+  },
+  corrigendum_outcome: {
+    proved: "corrigendum_id recommendation_id state number is_left_behind settled_by_id settled_at",
+  },
   conclusions: {
     proved: "conference_id version published_at published_by_id hash paragraphs_hash",
     unread: "arranged_by_id arranged_at",

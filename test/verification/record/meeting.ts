@@ -1,5 +1,6 @@
 import type { Client } from "../../support/client.js";
 import { buildConference, type TestConference } from "../../support/conference.js";
+import { issueCorrigendum } from "../../support/corrigenda.js";
 import { agree, delegationIdOf, replaceWords } from "../../support/drafting.js";
 import { openMotion, proposeStructuredText, voteAndDeclare } from "../../support/motions.js";
 import { openBallot, type OpenRoundTable, openRoundTable } from "../../support/open-round-table.js";
@@ -27,7 +28,7 @@ const PARAGRAPHS = [
   { kind: "OPERATIVE", level: "SUBPARAGRAPH", text: "to share their rosters." },
 ];
 
-/** Holds a small conference with every kind of ballot, and publishes two conclusions. */
+/** Holds a small conference with every kind of ballot, publishes two conclusions, and corrects the French of the first. */
 export async function holdMeeting(server: TestServer): Promise<Meeting> {
   const rules = rulesWith({ code: "RECORD", languageGate: false });
   const conference = await buildConference(server, { africanDelegations: 3, rules });
@@ -64,6 +65,7 @@ export async function holdMeeting(server: TestServer): Promise<Meeting> {
     preamble: [{ locale: "EN", text: "The conference concludes:" }],
   });
   await send(secretariat, "publishConclusions", { conferenceId: conference.id });
+  await issueCorrigendum(secretariat, plenary.chair, textId, { locale: "FR", words: ["Conscient", "Consciente"] });
   await waitForCompleteTrail(server, conference.id);
   return { conference, secretariat, africa, textId, ballotId };
 }

@@ -1,0 +1,104 @@
+import { execFileSync } from "node:child_process";
+import { beforeAll, describe, expect, it } from "@jest/globals";
+import { parse, print, separateOperations } from "graphql";
+import type { Client } from "../support/client.js";
+import { runCommand } from "../support/command.js";
+import { buildConference } from "../support/conference.js";
+import {
+  adoptWithSlip,
+  issueCorrigendum,
+  MONTHS,
+  proposeCorrigendum,
+  publishConclusions,
+} from "../support/corrigenda.js";
+import { participationOf } from "../support/delegations.js";
+import { planAction } from "../support/follow-up.js";
+import { noticesOf } from "../support/notices.js";
+import { openRoundTable } from "../support/open-round-table.js";
+import { expectSuccess } from "../support/presentation.js";
+import { hasCommit, readReleaseFile, RELEASES } from "../support/releases.js";
+import { useServer } from "../support/server.js";
+import { verifiedTrail, waitForCompleteTrail } from "../support/verified-trail.js";
+
+const server = useServer({ DEMO: "off" });
+
+/** Holds a plenary that publishes one conclusion. */
+async function meet() {
+  const conference = await buildConference(server, { africanDelegations: 2 });
+  const plenary = await openRoundTable(conference, "plenary", [...conference.africanHeads, "head-ca"]);
+  const textId = await adoptWithSlip(conference, plenary);
+  await publishConclusions(conference, [textId]);
+  const [secretariat, head] = [await conference.as("secretariat"), plenary.heads.get("head-zm")!];
+  return { conference, chair: plenary.chair, plenaryId: plenary.id, secretariat, head, textId };
+}
+
+describe("the operations of a release", () => {
+  const commits = RELEASES.map((version) => [version, readReleaseFile(version, "commit").trim()] as const);
+  const git = (...args: string[]): string => execFileSync("git", args, { encoding: "utf8", maxBuffer: 1e7 });
+  const answers = new Map<string, unknown[]>();
+  let read: (commit: string) => Promise<unknown[]>;
+
+  async function send(client: Client, commit: string, variables: object): Promise<unknown[]> {
+    const paths = git("ls-tree", "--name-only", commit, "schema/operations/").match(/.*\.graphql/g)!;
+    const operations = separateOperations(parse(git("show", ...paths.map((path) => `${commit}:${path}`))));
+    const results = [];
+    for (const name of ["Text", "Conclusions", "ConclusionsDocument"]) {
+      const { data, errors } = await client.send(print(operations[name]!), variables);
+      expect([name, errors]).toEqual([name, undefined]);
+      results.push(data);
+    }
+    return results;
+  }
+
+  beforeAll(async () => {
+    const { conference, chair, secretariat, head, textId } = await meet();
+    read = (commit) => send(head, commit, { conferenceId: conference.id, recommendationId: textId });
+    for (const [, commit] of commits) if (hasCommit(commit)) answers.set(commit, await read(commit));
+    await issueCorrigendum(secretariat, chair, textId, { ...MONTHS, title: "Les réponses" });
+    await issueCorrigendum(chair, secretariat, textId, { words: ["three", "two"], title: "Answers" });
+  });
+
+  it.each(commits)("%s read the same adopted text and hashes as before", async (_, commit) => {
+    if (!answers.has(commit)) return;
+    expect(JSON.stringify(answers.get(commit))).toMatch(/three months.*"hash":"[0-9a-f]{64}"/);
+    expect(await read(commit)).toEqual(answers.get(commit));
+  });
+});
+
+it("a corrected title is on the agenda of the next edition", async () => {
+  const { conference, chair, plenaryId, secretariat, head, textId } = await meet();
+  await planAction(head, textId, "Reply.");
+  await issueCorrigendum(chair, secretariat, textId, { title: "Answers" });
+  await expectSuccess(chair.mutate("closeRoundTable", { roundTableId: plenaryId }));
+  await expectSuccess(secretariat.mutate("closeConference", { conferenceId: conference.id }));
+  const { data } = await (await server.administrator()).send("{ lastEditions }");
+  const files = data.lastEditions.map((file: string) => JSON.parse(file));
+  const { roundTables } = files.find(({ series }: any) => series.code === conference.series);
+  expect(roundTables.flatMap(({ agenda }: any) => agenda)).toContainEqual(
+    expect.objectContaining({ title: "Answers", titles: expect.objectContaining({ fr: "Réponses" }) }),
+  );
+});
+
+it("close-trail ends corrigenda with their notices, and people and the conference can still be erased", async () => {
+  const { conference, chair, plenaryId, secretariat, textId } = await meet();
+  const [{ number }] = await server.sql("SELECT number FROM conference WHERE id = $1", [conference.id]);
+  const admin = (command: string, ...more: string[]) =>
+    runCommand(server, "admin", [command, "--conference", `${conference.series}/${number}`, ...more]);
+  await issueCorrigendum(secretariat, chair, textId, MONTHS);
+  const corrigendumId = await proposeCorrigendum(chair, textId);
+  await expectSuccess(chair.mutate("closeRoundTable", { roundTableId: plenaryId }));
+  await expectSuccess(secretariat.mutate("closeConference", { conferenceId: conference.id }));
+  expect(await noticesOf(secretariat)).toHaveLength(1);
+  await waitForCompleteTrail(server, conference.id);
+  expect(await admin("close-trail")).toMatchObject({ code: 0 });
+  expect(await secretariat.mutate("confirmCorrigendum", { corrigendumId })).toMatchObject({ reason: "TRAIL_CLOSED" });
+  expect(await noticesOf(secretariat)).toEqual([]);
+
+  await expectSuccess(secretariat.mutate("anonymisePerson", { participationId: await participationOf(chair) }));
+  const { data } = await secretariat.send(`{ recommendation(id: "${textId}") { corrigenda { confirmedBy } } }`);
+  expect(data.recommendation.corrigenda).toEqual([{ confirmedBy: expect.not.stringContaining("Facilitator") }]);
+  expect(await verifiedTrail(server, conference.id)).toMatchObject({ closed: true, findings: [] });
+  const code = /--confirm (\w+)/.exec((await admin("delete-conference")).out)![1]!;
+  expect(await admin("delete-conference", "--confirm", code)).toMatchObject({ code: 0, err: "" });
+  expect(await server.sql("SELECT FROM corrigendum WHERE recommendation_id = $1", [textId])).toEqual([]);
+});
