@@ -67,8 +67,8 @@ describeInBrowser("texts on the secretariat page", () => {
   };
   const file = async (): Promise<void> => {
     await page.getByRole("button", { name: "File the translation …" }).click();
-    await dialog().getByRole("button", { name: "Yes, it is final" }).click();
-    await page.getByText("This translation is checked and final.").waitFor();
+    await dialog().getByRole("button", { name: "Yes, it is checked" }).click();
+    await page.getByText("This translation is checked.").waitFor();
   };
 
   it("go from a region through the plenary to the published conclusions", async () => {

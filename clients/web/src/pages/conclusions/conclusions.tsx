@@ -1,4 +1,5 @@
 import "./conclusions.css";
+import { lazy, Suspense } from "react";
 import { Link } from "wouter";
 import { ConclusionsSheetDocument } from "../../api/generated/conclusions.js";
 import type { ConclusionsSheetQuery } from "../../api/generated/types.js";
@@ -11,13 +12,17 @@ import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../../features/files/downloads.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
+import { Corrigenda, markOf } from "../../features/corrigenda/corrigenda.js";
+import { Dialogs } from "../../parts/dialog.js";
+
+const CorrigendumDesk = lazy(() => import("../../features/corrigenda/corrigendum-desk.js"));
 
 type Conference = NonNullable<ConclusionsSheetQuery["conference"]>;
 type Document = NonNullable<Conference["conclusionsDocument"]>;
 
 /** The conclusions of a conference in the language of the page, to read and to print. The secretariat also sees the draft. */
 export default function Conclusions({ id }: { readonly id: string }) {
-  const [{ data, fetching, error }] = useQuery({
+  const [{ data, fetching, error }, execute] = useQuery({
     query: ConclusionsSheetDocument,
     variables: { id, locale: locale() },
     requestPolicy: "network-only",
@@ -36,13 +41,25 @@ export default function Conclusions({ id }: { readonly id: string }) {
     <TimesProvider conference={data.conference!}>
       <div>
         <PageStrip />
-        <Sheet conference={data.conference!} document={document} />
+        <Dialogs>
+          <Sheet
+            conference={data.conference!}
+            document={document}
+            reload={() => execute({ requestPolicy: "network-only" })}
+          />
+        </Dialogs>
       </div>
     </TimesProvider>
   );
 }
 
-function Sheet({ conference, document }: { readonly conference: Conference; readonly document: Document }) {
+interface SheetProps {
+  readonly conference: Conference;
+  readonly document: Document;
+  readonly reload: () => void;
+}
+
+function Sheet({ conference, document, reload }: SheetProps) {
   const times = useTimes();
   const { id } = conference;
   // Published conclusions keep the title that their hash covers.
@@ -78,7 +95,7 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
         </p>
       )}
       {document.items.map((item) => (
-        <Item key={item.symbol} item={item} />
+        <Item key={item.symbol} item={item} conferenceId={id} reload={reload} />
       ))}
       {document.publishedAt && (
         <footer className="small quiet">
@@ -91,14 +108,22 @@ function Sheet({ conference, document }: { readonly conference: Conference; read
                 </p>
               ),
           )}
+          {document.items.some(({ corrigenda }) => corrigenda.length > 0) && <p>{t("corrigenda.hashes")}</p>}
         </footer>
       )}
     </main>
   );
 }
 
-function Item({ item }: { readonly item: Document["items"][number] }) {
-  const { number, symbol, title, origins, paragraphs, original } = item;
+interface ItemProps {
+  readonly item: Document["items"][number];
+  readonly conferenceId: string;
+  readonly reload: () => void;
+}
+
+function Item({ item, conferenceId, reload }: ItemProps) {
+  const { number, title, origins, paragraphs, original, corrigenda, recommendation } = item;
+  const symbol = [item.symbol, ...corrigenda.map(markOf)].join(" + ");
   const isTranslated = paragraphs.every(({ text }) => text !== null);
   return (
     <section>
@@ -110,6 +135,14 @@ function Item({ item }: { readonly item: Document["items"][number] }) {
       </p>
       {!isTranslated && <p className="paragraph-note">{t("conclusionsDocument.original")}</p>}
       <Paragraphs paragraphs={paragraphs} original={original} />
+      <Corrigenda corrigenda={corrigenda} />
+      {recommendation?.mayProposeCorrigendum && (
+        <div className="no-print">
+          <Suspense>
+            <CorrigendumDesk text={recommendation} conferenceId={conferenceId} title={title} onAnswer={reload} />
+          </Suspense>
+        </div>
+      )}
     </section>
   );
 }

@@ -136,14 +136,16 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
         <p dir="auto">{t("annulment.waiting", { by: annulment.proposedBy.displayName, reason: annulment.reason })}</p>
         {mayPreside && (
           <p className="row-of-buttons">
-            <button
-              type="button"
-              className="button is-small is-grave"
-              disabled={confirm.isBusy}
-              onClick={() => void confirm.run({ input })}
-            >
-              {t("annulment.confirm")}
-            </button>
+            {annulment.mayConfirm && (
+              <button
+                type="button"
+                className="button is-small is-grave"
+                disabled={confirm.isBusy}
+                onClick={() => void confirm.run({ input })}
+              >
+                {t("annulment.confirm")}
+              </button>
+            )}
             <button
               type="button"
               className="button is-small"

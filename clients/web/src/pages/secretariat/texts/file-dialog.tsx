@@ -2,7 +2,7 @@ import { TextsFileTranslationDocument } from "../../../api/generated/texts.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { t } from "../../../messages/messages.js";
 import { useAction } from "../../../parts/action.js";
-import { Dialog } from "../../../parts/dialog.js";
+import { Dialog, useDialogs } from "../../../parts/dialog.js";
 import { Problem } from "../../../parts/problem.js";
 import { type Row, type Text, TITLE, withoutBlankLines } from "./translation.js";
 
@@ -16,7 +16,7 @@ interface FileDialogProps {
   readonly onClose: () => void;
 }
 
-/** Files a translation. It asks whether somebody has compared it with the original, because it is final then. */
+/** Files a translation. It asks whether somebody has compared it with the original, because only then it counts for the vote. */
 export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDialogProps) {
   const file = useAction(TextsFileTranslationDocument);
   const run = async (isConformed: boolean): Promise<void> => {
@@ -63,5 +63,18 @@ export function FileDialog({ text, to, rows, isFinal, onFiled, onClose }: FileDi
       {!isFinal && <p>{t("translate.draftWords")}</p>}
       <Problem message={file.problem} />
     </Dialog>
+  );
+}
+
+export function FileButton(props: Omit<FileDialogProps, "onClose">) {
+  const openDialog = useDialogs();
+  return (
+    <button
+      type="button"
+      className="button is-main"
+      onClick={() => openDialog((close) => <FileDialog {...props} onClose={close} />)}
+    >
+      {t("translate.file")}
+    </button>
   );
 }

@@ -54,6 +54,7 @@ const CHANGES_TEXTS = new Set([
   "RecommendationWithdrawnEvent",
   "DecisionDeclaredEvent",
   "BallotAnnulledEvent",
+  "CorrigendumIssuedEvent",
 ]);
 
 /** Whether texts can be others after the event, or have other wordings or translations. */

@@ -1,6 +1,7 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { Link } from "wouter";
 import { TextsPlaceDocument, TextsTranslationDocument } from "../../../api/generated/texts.js";
+import { StaffCorrigenda } from "../../../features/corrigenda/lazy-staff-corrigenda.js";
 import { textIdOf } from "../../../live/event-subjects.js";
 import type { Locale } from "../../../api/generated/types.js";
 import { list } from "../../../messages/formats.js";
@@ -15,14 +16,15 @@ import { useQuery } from "../../../parts/use-query.js";
 import { useRoundTableQuery } from "../../../parts/use-round-table-query.js";
 import type { Conference } from "../parts/types.js";
 import { AmendmentTranslations } from "./amendment-translations.js";
-import { FileDialog } from "./file-dialog.js";
 import { changesTexts, FollowedRoundTable, type RoundTable } from "./followed-round-table.js";
+import { ReplaceDialog } from "./replace-dialog.js";
+import { FileButton } from "./file-dialog.js";
+import { Rows } from "./translation-rows.js";
 import { isVotable } from "./text-state.js";
-import { labelOf, TranslationRow } from "./translation-row.js";
+import { labelOf } from "./translation-row.js";
 import {
   directionOf,
   lostTexts,
-  nextRow,
   readTyped,
   type Row,
   rowsOf,
@@ -71,6 +73,7 @@ interface TranslationProps {
 
 function Translation({ conference, roundTable, text, to }: TranslationProps) {
   const times = useTimes();
+  const openDialog = useDialogs();
   const { originalLocale, languages } = text.currentVersion;
   const [from, setFrom] = useState<Locale>(originalLocale);
   const { typed, write, remove } = useTypedTranslation(text.id, to);
@@ -84,6 +87,9 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
   const changed = rows.filter(({ key, changes }) => changes && isEditable(key));
   const lost = lostTexts(rows, typed);
   const paragraphs = rows.filter(({ key }) => key !== TITLE);
+  const replace = (row: Row): void =>
+    openDialog((close) => <ReplaceDialog text={text} to={to} row={row} onClose={close} />);
+  const onReplace = canFile && conformity === "CONFORMED" ? replace : null;
   return (
     <>
       <div className="translation-head">
@@ -101,6 +107,8 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
           {t("translate.changed", { paragraphs: list(changed.map(labelOf)) })}
         </p>
       )}
+      {onReplace && <p className="quiet">{t("translate.howToCorrect")}</p>}
+      <StaffCorrigenda textId={text.id} conferenceId={conference.id} language={to} />
       <div className="sheet">
         <div className="both translation-languages">
           <label>
@@ -126,7 +134,15 @@ function Translation({ conference, roundTable, text, to }: TranslationProps) {
             })}
           </strong>
         </div>
-        <Rows rows={rows} from={from} original={originalLocale} to={to} isEditable={isEditable} write={write}>
+        <Rows
+          rows={rows}
+          from={from}
+          original={originalLocale}
+          to={to}
+          isEditable={isEditable}
+          write={write}
+          onReplace={onReplace}
+        >
           <FileButton text={text} to={to} rows={rows} isFinal={isFinal} onFiled={remove} />
         </Rows>
       </div>
@@ -145,101 +161,6 @@ function useTypedTranslation(textId: string, to: Locale) {
   const typed = readTyped(draft.text);
   const write = (key: string, one: Typed): void => draft.write(JSON.stringify({ ...typed, [key]: one }));
   return { typed, write, remove: draft.remove };
-}
-
-interface RowsProps {
-  readonly rows: readonly Row[];
-  readonly from: Locale;
-  readonly original: Locale;
-  readonly to: Locale;
-  readonly isEditable: (key: string) => boolean;
-  readonly write: (key: string, typed: Typed) => void;
-  /** Shown when everything is translated. */
-  readonly children: ReactNode;
-}
-
-/** The paragraphs. One is open at a time: the one that the user has chosen, or else the first that is not done. */
-function Rows({ rows, isEditable, write, children, ...languages }: RowsProps) {
-  const editable = rows.filter(({ key }) => isEditable(key));
-  const [chosen, setChosen] = useState(() => nextRow(editable, null)?.key ?? null);
-  const open = editable.find(({ key }) => key === chosen) ?? nextRow(editable, null);
-  const file = useRef<HTMLDivElement>(null);
-  const [isFinished, setFinished] = useState(false);
-  const [hasChosen, setHasChosen] = useState(false);
-  const isComplete = editable.length > 0 && !open;
-  useEffect(() => {
-    if (isFinished && isComplete) file.current?.querySelector("button")?.focus();
-  }, [isFinished, isComplete]);
-  const choose = (key: string): void => {
-    setHasChosen(true);
-    setChosen(key);
-  };
-  const goOn = (row: Row): void => {
-    const isDone = row.translation.trim() !== "";
-    if (isDone) write(row.key, { text: row.translation, original: row.original, seen: row.filed, isDone });
-    const next = nextRow(editable, row.key);
-    setHasChosen(true);
-    setChosen(next?.key ?? (isDone ? null : row.key));
-    setFinished(next === null && isDone);
-  };
-  return (
-    <>
-      <ol className="translation">
-        {rows.map((row) => (
-          <TranslationRow
-            key={row.key}
-            row={row}
-            {...languages}
-            isOpen={row.key === open?.key}
-            takesFocus={hasChosen}
-            onOpen={isEditable(row.key) ? () => choose(row.key) : null}
-            onType={(text) => {
-              setChosen(row.key);
-              setFinished(false);
-              write(row.key, { text, original: row.translatedFrom, seen: row.seen, isDone: false });
-            }}
-            onChoose={(text) => {
-              setChosen(row.key);
-              write(row.key, { text, original: row.translatedFrom, seen: row.filed, isDone: false });
-            }}
-            onNext={() => goOn(row)}
-          />
-        ))}
-      </ol>
-      {isComplete ? (
-        <div className="translation-file" ref={file}>
-          {children}
-        </div>
-      ) : (
-        editable.length > 0 && (
-          <div className="translation-file">
-            <p className="quiet">{t("translate.then")}</p>
-          </div>
-        )
-      )}
-    </>
-  );
-}
-
-interface FileButtonProps {
-  readonly text: Text;
-  readonly to: Locale;
-  readonly rows: readonly Row[];
-  readonly isFinal: boolean;
-  readonly onFiled: () => void;
-}
-
-function FileButton(props: FileButtonProps) {
-  const openDialog = useDialogs();
-  return (
-    <button
-      type="button"
-      className="button is-main"
-      onClick={() => openDialog((close) => <FileDialog {...props} onClose={close} />)}
-    >
-      {t("translate.file")}
-    </button>
-  );
 }
 
 /** Keeps what was typed and can no longer be filed, because it may fit elsewhere. */

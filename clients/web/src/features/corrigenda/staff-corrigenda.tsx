@@ -1,0 +1,28 @@
+import { CorrigendumDeskDocument } from "../../api/generated/corrigendum-desk.js";
+import type { Locale } from "../../api/generated/types.js";
+import { Loading } from "../../parts/loading.js";
+import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
+import CorrigendumDesk from "./corrigendum-desk.js";
+import TextCorrigenda, { changesCorrigenda } from "./text-corrigenda.js";
+
+interface StaffCorrigendaProps {
+  readonly textId: string;
+  readonly conferenceId: string;
+  /** The language that a new corrigendum corrects at first; that of the page if omitted. */
+  readonly language?: Locale;
+}
+
+export default function StaffCorrigenda({ textId, ...props }: StaffCorrigendaProps) {
+  const { data, error, refetch } = useRoundTableQuery(
+    CorrigendumDeskDocument,
+    { id: textId },
+    { changedBy: changesCorrigenda(textId) },
+  );
+  const text = data?.recommendation;
+  return (
+    <>
+      <TextCorrigenda textId={textId} isStaff />
+      {text ? <CorrigendumDesk text={text} {...props} /> : error && <Loading error={error} retry={refetch} />}
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+import { afterAll, beforeAll, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { readNode } from "../support/breakout.js";
+import type { Client } from "../support/client.js";
+import { ENGLISH, FRENCH, issueCorrigendum, MONTHS, proposeCorrigendum } from "../support/corrigenda.js";
+import { expectSuccess } from "../support/presentation.js";
+import { step } from "../support/step.js";
+import { expectUsable } from "./breakout-round-table.js";
+import { button, DraftingRoundTable, LAPTOP, PHONE } from "./drafting-round-table.js";
+import { describeInBrowser, expectCount, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+
+describeInBrowser("corrigenda", () => {
+  let environment: TestEnvironment;
+  let room: DraftingRoundTable;
+  let secretariat: Client;
+  let conferenceId: string;
+
+  beforeAll(async () => {
+    environment = await openEnvironment();
+    room = await DraftingRoundTable.open(environment);
+    secretariat = await environment.client("demo-secretariat");
+    conferenceId = (await readNode(secretariat, room.table.demo.id, "RoundTable", "conference { id }")).conference.id;
+  });
+  afterAll(() => environment?.close());
+
+  /** Has Africa adopt a text whose French has a slip. Returns the id of the ballot. */
+  async function adopt(): Promise<string> {
+    await room.nextText(ENGLISH);
+    const french = { locale: "FR", title: "Réponses", text: FRENCH.join("\n\n"), isConformed: true };
+    await expectSuccess(
+      secretariat.mutate("fileTranslation", { recommendationId: room.textId, expectedVersion: 1, ...french }),
+    );
+    const { demo } = room.table;
+    const ballotId = await demo.openBallot(room.textId);
+    await demo.castVotes(ballotId, ["ao", "bf", "bi"]);
+    await demo.closeBallot(ballotId);
+    await demo.declareDecision(ballotId);
+    return ballotId;
+  }
+
+  const visit = async (code: string, path: string, screen: object = LAPTOP): Promise<Page> =>
+    (await environment.visit(code, path, screen)).page;
+  const atText = (): string => `/table/${room.table.demo.id}/text/${room.textId}`;
+  const mark = (page: Page, name = "Corr.1") => page.getByRole("group", { name });
+
+  it("are proposed on the translation page, and reach the chair, the phone and the hall without a reload", async () => {
+    await adopt();
+    const desk = await visit("demo-secretariat", `/conference/${conferenceId}/texts/${room.textId}/fr`);
+    const chair = await visit("demo-facilitator-africa", atText());
+    const phone = await visit("demo-delegate-sn", atText(), { ...PHONE, language: "fr" });
+    const hall = await room.openHall();
+    await phone.getByText(FRENCH[0]!).waitFor();
+
+    await step("the form asks for a change, and keeps what was typed", async () => {
+      await button(desk, "Propose a corrigendum …").click();
+      await desk.getByLabel("Reason").fill("Misread");
+      await desk.getByLabel("Paragraph 1").waitFor();
+      await button(desk, "Send for confirmation").click();
+      await desk.getByText("Nothing is changed yet.").waitFor();
+      await desk.getByLabel("Paragraph 1").fill(FRENCH[0]!.replace("six", "trois"));
+      await desk.getByRole("dialog").getByLabel("Title").fill("Les réponses");
+      await expectUsable(desk, "the form of a corrigendum");
+      await desk.reload();
+      await button(desk, "Propose a corrigendum …").click();
+      await expectText(desk.getByRole("dialog").locator("del").last(), "six");
+      await button(desk, "Send for confirmation").click();
+    });
+
+    await step("only the other person can confirm it", async () => {
+      await button(desk, "Withdraw").waitFor();
+      await expectCount(button(desk, "Issue the corrigendum"), 0);
+      await button(chair, "Decline").waitFor();
+      await expectUsable(chair, "a proposed corrigendum");
+      await button(chair, "Issue the corrigendum").click();
+    });
+
+    await step("all screens list it", async () => {
+      for (const page of [desk, chair, phone, hall]) await expectText(mark(page).locator("ins").last(), "trois");
+      await phone.getByRole("heading", { name: "Les réponses" }).waitFor();
+      await expectText(phone.locator("article .paragraphs"), /dans les trois mois/);
+      await expectText(desk.locator(".translation"), /Les réponses.*dans les trois mois/s);
+      await expectUsable(phone, "a corrigendum on the phone");
+      const record = await visit("demo-delegate-ke", `/conference/${conferenceId}/record/${room.table.demo.id}`);
+      await record.getByText("In paragraph 1, for “dans les six mois ;” read “dans les trois mois ;”.").waitFor();
+      await record.getByRole("heading", { name: /\(Corr\.1\)$/ }).waitFor();
+    });
+
+    await step("another one is declined", async () => {
+      await proposeCorrigendum(secretariat, room.textId);
+      await mark(desk, "Proposed corrigendum").waitFor();
+      await button(chair, "Decline").click();
+      for (const page of [desk, chair]) await expectCount(mark(page, "Proposed corrigendum"), 0);
+    });
+  });
+
+  it("tell the chair of the plenary what could not be carried into its text", async () => {
+    await adopt();
+    const recommendationId = room.textId;
+    const { forwarded } = await expectSuccess(
+      secretariat.mutate("forwardRecommendation", { recommendationId }, "forwarded { id }"),
+    );
+    const other = { locale: "FR", text: `Prie de répondre dans les six mois ;\n\n${FRENCH[1]}`, isConformed: false };
+    const copy = { recommendationId: forwarded.id, replacesConformed: true };
+    await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, expectedVersion: 1 }));
+    const chair = await visit("demo-facilitator-plenary", `/table/${await environment.roundTableId("PLEN")}`);
+    await issueCorrigendum(secretariat, room.table.demo.chair, recommendationId, MONTHS);
+    await chair.locator(".bell").click();
+    await chair.getByRole("link", { name: /^A corrigendum could not be carried/ }).click();
+    await expectText(mark(chair), /Check them, and correct them here/);
+    const text = other.text.replace("six", "trois");
+    await expectSuccess(secretariat.mutate("fileTranslation", { ...copy, ...other, text, expectedVersion: 2 }));
+    await expectText(mark(chair), /no longer has the mistake/);
+  });
+
+  it("an annulment is offered only to the second person, who gets a notice", async () => {
+    const ballotId = await adopt();
+    await room.table.asChair("proposeAnnulment", { ballotId, reason: "Miscounted" });
+    const chair = await visit("demo-facilitator-africa", atText());
+    await button(chair, "Withdraw the request").waitFor();
+    await expectCount(button(chair, "Annul the vote"), 0);
+    const desk = await visit("demo-secretariat", `/conference/${conferenceId}`);
+    await desk.locator(".bell").click();
+    await desk.getByRole("link", { name: "The annulment of a vote waits for your confirmation" }).click();
+    await button(desk, "Annul the vote").click();
+    await expectCount(button(chair, "Withdraw the request"), 0);
+  });
+});
