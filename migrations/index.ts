@@ -96,6 +96,7 @@ import { ReplaceIdeas1764000311100 } from "./1764000311100-ReplaceIdeas.js";
 import { CorrectStrawPolls1764000311200 } from "./1764000311200-CorrectStrawPolls.js";
 import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommendations.js";
 import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
+import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendum.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -197,4 +198,5 @@ export const MIGRATIONS = [
   CorrectStrawPolls1764000311200,
   MoveRecommendations1764000312000,
   RestoreInterventions1764000312100,
+  CreateCorrigendum1764000313000,
 ];

@@ -28,6 +28,7 @@ const GROUPS = {
   bilaterals: "Bilateral meetings",
   notices: "Notices and announcements",
   plenary: "To the plenary",
+  corrigenda: "Corrigenda",
   files: "Files and records",
   "follow-up": "After the conference",
   webhooks: "Webhooks",

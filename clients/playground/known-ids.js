@@ -53,6 +53,7 @@ const SOURCES = {
   webhook: "webhookId",
   deliveries: "deliveryId",
   conclusions: "conclusionId",
+  corrigendum: "corrigendumId",
   apiToken: "apiTokenId",
   notices: "noticeId",
   announcement: "announcementId",
@@ -120,6 +121,7 @@ export const SOURCE_OF = {
   webhookId: "CreateWebhook or Webhooks",
   deliveryId: "Webhooks",
   conclusionId: "FollowUp",
+  corrigendumId: "ProposeCorrigendum",
   apiTokenId: "CreateApiToken",
   actionId: "PlanAction or FollowUp",
 };

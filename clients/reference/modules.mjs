@@ -11,6 +11,7 @@ const TITLES = {
     "Drafts and recommendations with their sponsors, translations and amendments.",
   ],
   comments: ["Comments", "Threads on a text or a paragraph, with mentions and reactions."],
+  corrigenda: ["Corrigenda", "Corrections of adopted texts, which the chair and the secretariat issue together."],
   forwarding: ["Forwarding", "Taking the texts of the regions to the plenary, and merging them."],
   conclusions: ["Conclusions", "Arranging and publishing what the plenary has adopted."],
   breakout: [

@@ -7,6 +7,7 @@ import type { Database } from "../platform/database/database.js";
 import type { Context, Principal } from "../platform/graphql/context.js";
 import type { HttpRoute } from "../platform/http/routes.js";
 import type { KeyStore } from "../platform/sealing/key-store.js";
+import type { AppointmentHook } from "./round-table/appointment.service.js";
 import type { TextMoveHook } from "./forwarding/move.service.js";
 import type { AccessCodeService } from "./identity/access-code.service.js";
 import type { ApiTokenService } from "./identity/api-token.service.js";
@@ -34,6 +35,7 @@ export interface Hooks {
   readonly onItemEnd: AgendaItemHook;
   readonly onItemReopen: AgendaItemHook;
   readonly onTextMove: TextMoveHook;
+  readonly onAppointment: AppointmentHook;
   readonly onProgrammeChange: ConstructorParameters<typeof ProgrammeService>[1];
 }
 

@@ -139,6 +139,8 @@ export const REASONS = {
   NO_OTHER_SPONSOR: "No other delegation sponsors the recommendation.",
   NO_PLENARY: "The conference has no plenary, or this is the plenary.",
   NOT_CONFORMED: "A text has no conformed version in this language.",
+  CORRIGENDUM_PROPOSED: "A corrigendum to this language of the text is already proposed.",
+  CORRIGENDUM_STATE: "The corrigendum no longer waits for a second person.",
   NOT_WORKING_LANGUAGE: "The conference does not use this language for its texts.",
   PARAGRAPH_ORDER: "Preambular paragraphs must come before the operative ones.",
   PARAGRAPHS_DIFFER: "The translation must have the same paragraphs as the original.",
@@ -152,7 +154,7 @@ export const REASONS = {
   TOO_MANY_OWN_TEXTS: "The delegation has written the maximum number of texts at this round table.",
   TOO_MANY_TEXTS: "The round table has the maximum number of texts.",
   TOO_MANY_VERSIONS: "The recommendation has the maximum number of versions.",
-  TRANSLATION_CONFORMED: "A conformed translation cannot be replaced.",
+  TRANSLATION_CONFORMED: "The original cannot be replaced, and a conformed translation only with `replacesConformed`.",
 
   // Comments
   COMMENT_EDITED: "The comment was edited since the viewer saw it.",

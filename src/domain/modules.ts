@@ -9,6 +9,7 @@ import { conclusionsModule } from "./conclusions/module.js";
 import { conferenceModule } from "./conference/module.js";
 import { conferenceImportModule } from "./conference-import/module.js";
 import { consultationModule } from "./consultation/module.js";
+import { corrigendaModule } from "./corrigenda/module.js";
 import { documentsModule } from "./documents/module.js";
 import type { DomainModule } from "./domain-module.js";
 import { draftingModule } from "./drafting/module.js";
@@ -55,6 +56,7 @@ export const MODULES: readonly DomainModule[] = [
   // Texts
   recommendationModule,
   commentsModule,
+  corrigendaModule,
   forwardingModule,
   conclusionsModule,
 

@@ -35,6 +35,7 @@ const HOOKS: Hooks = {
   onItemEnd: runAll((hooks) => hooks.onItemEnd),
   onItemReopen: runAll((hooks) => hooks.onItemReopen),
   onTextMove: runAll((hooks) => hooks.onTextMove),
+  onAppointment: runAll((hooks) => hooks.onAppointment),
   onProgrammeChange: runAll((hooks) => hooks.onProgrammeChange),
 };
 

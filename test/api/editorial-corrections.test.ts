@@ -10,7 +10,7 @@ import { recountAfter } from "../support/recount.js";
 import { inTurnAtRoundTable } from "../support/round-table-lock.js";
 import { useServer } from "../support/server.js";
 import { PARAGRAPHS, paragraphTextsOf, proposeText, recommendationOf, type TestText } from "../support/texts.js";
-import { verifiedTrail } from "../support/verified-trail.js";
+import { findingsAfter, verifiedTrail } from "../support/verified-trail.js";
 
 const server = useServer();
 let conference: TestConference;
@@ -234,4 +234,8 @@ it("leaves a conference that passes the recount and the audit", async () => {
   await adopt(roundTable, id);
   expect((await recountAfter(server, conference.id)).findings).toEqual([]);
   expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
+  for (const change of ["UPDATE editorial_correction SET words = 'expense'", "DELETE FROM editorial_correction"])
+    expect(await findingsAfter(server, conference.id, `${change} WHERE recommendation_id = '${id}'`)).toMatch(
+      /^editorial_correction .*the quoted words/,
+    );
 });

@@ -57,6 +57,15 @@ describe.each(["Annulment", "Corrigendum"] as const)("%s", (name) => {
     expect(await told(kind, ...people)).not.toContain(true);
   });
 
+  it("tells a vice-chair who is appointed while it waits", async () => {
+    const { conference, africa, secretariat, textId } = await meet();
+    await propose(secretariat, textId);
+    const other = await conference.as("facilitator-plenary");
+    const office = { roundTableId: africa.id, participationId: await participationOf(other), role: "VICE_CHAIR" };
+    await expectSuccess(secretariat.mutate("appoint", office));
+    expect(await told(kind, other)).toEqual([true]);
+  });
+
   it("counts a person with both offices once, also with a token, and tells a person who is added later", async () => {
     const { conference, africa, chair, secretariat, textId } = await meet();
     const conferenceId = conference.id;

@@ -284,6 +284,8 @@ describe("free text and the audit trail", () => {
     const arrangement = { conferenceId, recommendationIds: [conclusionId], preamble, expectedVersion: 0 };
     await send(secretariat!, "arrangeConclusions", arrangement);
     await send(secretariat!, "publishConclusions", { conferenceId });
+    const corrigendum = { recommendationId: conclusionId, locale: "AR", reason: TEXT };
+    await send(secretariat!, "proposeCorrigendum", { ...corrigendum, changes: [{ text: TEXT }] });
 
     const action = { text: TEXT, agency: TEXT };
     const actionId = await send(zambia!, "planAction", { conclusionId, ...action }, "action");

@@ -5,6 +5,7 @@ import type { Client } from "../support/client.js";
 import { runCommand } from "../support/command.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openConsultation } from "../support/consultation.js";
+import { proposeCorrigendum } from "../support/corrigenda.js";
 import { delegationsOf } from "../support/delegations.js";
 import { eventually } from "../support/eventually.js";
 import { downloadRows } from "../support/files.js";
@@ -44,6 +45,7 @@ const AFTER_TRAIL = {
     reopenConference reopenRoundTable withdrawDelegation
     admitJoinRequests closeJoining openJoining refuseJoinRequests undoJoinAdmissions
     moveRecommendation restoreIntervention
+    confirmCorrigendum proposeCorrigendum withdrawCorrigendum
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     correctAmendment correctText undoTextCorrection
@@ -264,6 +266,7 @@ async function buildScene() {
   };
   await expectSuccess(chair.mutate("closeBallot", disputed));
   await expectSuccess(chair.mutate("proposeAnnulment", { ...disputed, reason: "Misheard" }));
+  const corrigendum = { corrigendumId: await proposeCorrigendum(plenary.chair, plenary.recommendationId) };
   const entries = [{ delegationId, isPresent: false }];
   const corrected = { recommendationId: await propose(table, "head-ke", draft) };
   await expectSuccess(chair.mutate("correctText", { ...corrected, expectedVersion: 1, title: "Corrected" }));
@@ -276,6 +279,9 @@ async function buildScene() {
     confirmAnnulment: disputed,
     correctAmendment: { wordings: [{ changeId: values.amendmentId, text: "Adds more." }] },
     correctText: { title: "Late", text: null },
+    confirmCorrigendum: corrigendum,
+    proposeCorrigendum: { recommendationId: plenary.recommendationId, locale: "FR", changes: [{ text: "Titre" }] },
+    withdrawCorrigendum: corrigendum,
     createPriorityRow: { roundTableId: plenary.id },
     declareDecision: disputed,
     discardPrivateDraft: { draftId: await create(head, "createPrivateDraft", draft, "draft") },

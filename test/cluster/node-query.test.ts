@@ -3,12 +3,14 @@ import { type GraphQLInterfaceType, type GraphQLObjectType } from "graphql";
 import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { openConsultation, prepareConsultation, submitAnswer, writeAnswer } from "../support/consultation.js";
+import { issueCorrigendum, proposeCorrigendum } from "../support/corrigenda.js";
 import { delegationsOf, participationOf } from "../support/delegations.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
 import { closeWithConclusion, planAction, report } from "../support/follow-up.js";
 import { announce } from "../support/notices.js";
 import { openMotion } from "../support/motions.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
+import { adopt } from "../support/plenary.js";
 import { proposeText } from "../support/texts.js";
 import { ask, openPoll, openPresentation } from "../support/presentation.js";
 import { leafFields, publishedSchema, type RootField, rootFields, SOME_UUID } from "../support/published-schema.js";
@@ -118,6 +120,10 @@ describe("the query node", () => {
     await expectSuccess(facilitator.mutate("openStrawPoll", { agendaItemId }));
     const { ballotId: onMotion } = await openMotion(roundTable, (await proposeText(delegate, agendaItemId)).id);
     await expectSuccess(facilitator.mutate("cancelBallot", { ballotId: onMotion, reason: "Too early" }));
+    const { id: corrected } = await proposeText(delegate, agendaItemId);
+    await adopt(roundTable, corrected);
+    await issueCorrigendum(facilitator, secretariat, corrected);
+    await proposeCorrigendum(facilitator, corrected);
 
     // A former delegate is visible only where she spoke.
     await expectSuccess(facilitator.mutate("openSpeakersList", { agendaItemId }));

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type GraphQLEnumType, type GraphQLObjectType, isInterfaceType } from "graphql";
 import * as accreditation from "../../src/domain/accreditation/accreditation.errors.js";
 import * as ballot from "../../src/domain/ballot/ballot.errors.js";
-import * as conduct from "../../src/domain/ballot/procedure/procedure.errors.js";
+import * as conduct from "../../src/domain/round-table/second-person.errors.js";
 import * as identity from "../../src/domain/identity/identity.errors.js";
 import * as intake from "../../src/domain/conference-import/conference-import.errors.js";
 import * as joining from "../../src/domain/joining/joining.errors.js";

@@ -31,7 +31,7 @@ describe("the API reference", () => {
     expect(navigation.match(/(?<=<strong>)[^<]+/g)).toEqual(groups);
     expect(pages[""]!.split("Operations by topic")[1]!.match(/(?<=<h3>)[^<]+/g)).toEqual(groups);
     const texts = navigation.split("<strong>")[3]!.match(/(?<=module\/)[\w-]+/g);
-    expect(texts).toEqual(["recommendation", "comments", "forwarding", "conclusions"]);
+    expect(texts).toEqual(["recommendation", "comments", "corrigenda", "forwarding", "conclusions"]);
   });
 
   it("opens with twenty current operations", () => {

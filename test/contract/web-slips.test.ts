@@ -11,7 +11,7 @@ import { WAYS_BACK } from "./slips/ways-back.js";
 
 /** The ways in which an English message says that there is a way back, or that there is none. */
 const SAYS_WAY_BACK =
-  /cannot be (undone|changed|taken back|opened again)|cannot become private again|never works again|Nobody can change|can (reopen|cancel|put .* back|bring it back)|(can|possible to) [^.]* again/;
+  /cannot be (undone|changed|taken back|opened again)|cannot become private again|never works again|Nobody can change|only another \w+ can change|can (reopen|cancel|put .* back|bring it back)|(can|possible to) [^.]* again/;
 
 const mutations = filesIn("schema/operations/web", /\.graphql$/).flatMap(({ text }) =>
   parse(text).definitions.flatMap((one) =>

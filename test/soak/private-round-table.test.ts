@@ -5,6 +5,7 @@ import { outsiders, type Person, signInViewers, type Viewers } from "../support/
 import { createTopic, openBreakout, openRanking, postIdea } from "../support/breakout.js";
 import type { Client, Watch } from "../support/client.js";
 import { openConsultation } from "../support/consultation.js";
+import { issueCorrigendum, proposeCorrigendum } from "../support/corrigenda.js";
 import { documentsForEverything } from "../support/documents-for-everything.js";
 import {
   minimalOperation,
@@ -35,6 +36,7 @@ const ROUND_TABLE_IDS = [
   "appointmentId",
   "interventionId",
   "amendmentId",
+  "corrigendumId",
   "readInId",
   "presentationId",
   "questionId",
@@ -159,6 +161,7 @@ describe("a round table that does not admit the viewer", () => {
     // The only fields that are one step further away, whose type is an interface, or that fit only once.
     for (const [query, selection] of [
       ["roundTable", "{ summaryRecord { sections { sentences { source { id } } } } }"],
+      ["roundTable", "{ summaryRecord { sections { sentences { correctedText { title } } } } }"],
       [
         "roundTable",
         "{ summaryRecord { sections { sentences { adoptedText { locale title paragraphs { level label text } } } } } }",
@@ -288,6 +291,8 @@ describe("a round table that does not admit the viewer", () => {
     const request = { agendaItemId, kind: "STATEMENT" };
     const { intervention } = await expectSuccess(delegate.mutate("requestFloor", request, "intervention { id }"));
 
+    const corrected = { title: `${CANARY} corrected`, reason: `${CANARY} reason` };
+    await issueCorrigendum(facilitator, secretariat, roundTable.recommendationId, corrected);
     const { draft } = await expectSuccess(delegate.mutate("createPrivateDraft", propose, "draft { id }"));
     const open = await expectSuccess(delegate.execute("ProposeRecommendation", propose));
     const ballotId = await openBallot({ ...roundTable, recommendationId: open.recommendation.id });
@@ -312,6 +317,7 @@ describe("a round table that does not admit the viewer", () => {
       appointmentId: data.roundTable.appointments[0].id,
       interventionId: intervention.id,
       amendmentId: amendment.id,
+      corrigendumId: await proposeCorrigendum(facilitator, roundTable.recommendationId),
       draftId: draft.id,
       readInId: readIn.id,
       presentationId,

@@ -4,6 +4,7 @@ import { describeInBrowser, openEnvironment, type TestEnvironment } from "./envi
 import { playBreakout } from "./slips/breakout.js";
 import { playDrafting } from "./slips/drafting.js";
 import { playTexts } from "./slips/texts.js";
+import { playTranslations } from "./slips/translations.js";
 
 describeInBrowser("a sitting with slips", () => {
   let environment: TestEnvironment;
@@ -15,5 +16,6 @@ describeInBrowser("a sitting with slips", () => {
     await playBreakout(sitting);
     await playDrafting(sitting);
     await playTexts(sitting);
+    await playTranslations(sitting);
   }, 600_000);
 });

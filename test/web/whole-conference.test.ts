@@ -206,8 +206,8 @@ describeInBrowser("a whole conference", () => {
         await press(secretariat, "Next paragraph");
       }
       await press(secretariat, "File the translation …");
-      await press(dialogOf(secretariat), "Yes, it is final");
-      await secretariat.getByText("This translation is checked and final.").waitFor();
+      await press(dialogOf(secretariat), "Yes, it is checked");
+      await secretariat.getByText("This translation is checked.").waitFor();
     });
 
     await step("the plenary endorses it in a roll-call vote", async () => {

@@ -18,7 +18,7 @@ const Hall = lazy(() => withMessages("hall", import("./pages/hall/hall.js")));
 const Watch = lazy(() => withMessages("demo", withMessages("hall", import("./pages/demo/watch-page.js"))));
 const ResultSheet = lazy(() => withMessages("files", import("./pages/result-sheet/result-sheet.js")));
 const OwnData = lazy(() => withMessages("privacy", import("./pages/own-data/own-data.js")));
-const Search = lazy(() => withMessages("search", import("./pages/search/search-page.js")));
+const Search = lazy(() => withMessages("search", withMessages("corrigenda", import("./pages/search/search-page.js"))));
 const Start = lazy(() => withMessages("start", withMessages("conference", import("./pages/start/start.js"))));
 const ConferencePage = lazy(() => import("./pages/conference-page.js"));
 const Agenda = lazy(() => {

@@ -1,11 +1,12 @@
 import { type EntityManager, In } from "typeorm";
 import { conclusionsOf } from "../conclusions/conclusions.loaders.js";
+import { readShownText } from "../corrigenda/shown-text.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { Action, ActionStatus } from "./action.entity.js";
 
 /**
  * Returns the published conclusions of a conference for which at least one country has an action that is neither DONE nor DROPPED,
- * in order. `title` is the original title. It does not tell which countries these are, or how many.
+ * in order. `title` is the original title, with corrigenda. It does not tell which countries these are, or how many.
  */
 export async function unfinishedConclusions(
   tx: EntityManager,
@@ -20,5 +21,10 @@ export async function unfinishedConclusions(
     },
   });
   const unfinished = new Set(actions.map(({ recommendationId }) => recommendationId));
-  return conclusions!.filter(({ id }) => unfinished.has(id));
+  const found = [];
+  for (const one of conclusions!.filter(({ id }) => unfinished.has(id))) {
+    const { title, titleTranslations } = await readShownText(tx, one);
+    found.push({ id: one.id, symbol: one.symbol, title, titleTranslations });
+  }
+  return found;
 }

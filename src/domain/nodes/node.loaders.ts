@@ -17,6 +17,7 @@ const TABLES = [
   "comment",
   "conference",
   "consultation",
+  "corrigendum",
   "credential_decision",
   "delegate",
   "delegation",

@@ -17,6 +17,9 @@ import type { Conference } from "../conference/conference.entity.js";
 import type { Participation } from "../conference/participation.entity.js";
 import * as consultations from "../consultation/consultation.loaders.js";
 import { mayReadAnswer, mayReadConsultation } from "../consultation/consultation.policy.js";
+import { corrigendumById } from "../corrigenda/corrigendum.loaders.js";
+import { maySeeCorrigendum } from "../corrigenda/corrigendum.policy.js";
+import { isShownElsewhere } from "../conclusions/corrigendum-readers.js";
 import { actionById } from "../follow-up/follow-up.loaders.js";
 import { mayReadAction } from "../follow-up/follow-up.policy.js";
 import { viewerOf } from "../identity/viewer.policy.js";
@@ -77,6 +80,11 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
   ),
   conference: reachable(conferences.conferenceById, (context, { id }) => takesPart(context, { conferenceId: id })),
   consultation: reachable(consultations.consultationById, mayReadConsultation),
+  corrigendum: reachable(
+    corrigendumById,
+    async (context, one) =>
+      maySeeCorrigendum(await viewerRoleIn(context, one.roundTableId), one) || isShownElsewhere(context, one),
+  ),
   credential_decision: reachable(rowBy(CredentialDecision, "id"), mayReadReasonsOf),
   delegate: reachable(delegateById, mayReachDelegate),
   delegation: reachable(delegationById, takesPart),

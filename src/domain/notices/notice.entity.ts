@@ -27,6 +27,7 @@ export enum NoticeKind {
   CHANGED_BY_STAFF = "CHANGED_BY_STAFF",
   ANNULMENT_PROPOSED = "ANNULMENT_PROPOSED",
   CORRIGENDUM_PROPOSED = "CORRIGENDUM_PROPOSED",
+  CORRIGENDUM_NOT_CARRIED = "CORRIGENDUM_NOT_CARRIED",
 }
 registerEnumType(NoticeKind, {
   name: "NoticeKind",
@@ -61,6 +62,9 @@ registerEnumType(NoticeKind, {
     },
     ANNULMENT_PROPOSED: {
       description: "The annulment of `Notice.ballot` waits for a second person, and the viewer may confirm it.",
+    },
+    CORRIGENDUM_NOT_CARRIED: {
+      description: "One of the `originCorrigenda` of `Notice.recommendation` could not be carried into it.",
     },
     CORRIGENDUM_PROPOSED: {
       description: "A corrigendum to `Notice.recommendation` waits for a second person, and the viewer may confirm it.",

@@ -11,6 +11,7 @@ export type Correction = Pick<Notice, "roundTableId"> &
     | { readonly kind: NoticeKind.CHANGED_BY_STAFF; readonly amendmentId: string }
     | { readonly kind: NoticeKind.ANNULMENT_PROPOSED; readonly ballotId: string }
     | { readonly kind: NoticeKind.CORRIGENDUM_PROPOSED; readonly recommendationId: string }
+    | { readonly kind: NoticeKind.CORRIGENDUM_NOT_CARRIED; readonly recommendationId: string }
   );
 
 /** Tells the people of these delegations, except the participation that has acted. */
@@ -29,11 +30,14 @@ export async function notifyDelegations(
 export async function notifyPeople(
   tx: EntityManager,
   participationIds: readonly string[],
-  actorId: string,
+  actorId: string | null,
   correction: Correction,
 ): Promise<void> {
   if (participationIds.length === 0) return;
-  const people = await findPeople(tx, "me.id = ANY($1::uuid[]) AND me.id <> $2", [participationIds, actorId]);
+  const people = await findPeople(tx, "me.id = ANY($1::uuid[]) AND me.id IS DISTINCT FROM $2", [
+    participationIds,
+    actorId,
+  ]);
   await tell(
     tx,
     people.map(({ participationId }) => ({ participationId, delegationId: null })),

@@ -116,6 +116,8 @@ export const SECTIONS: readonly Section[] = [
     ["readInsConfirmed", "read_in.confirmed_by_id", "ballot_id, confirmed_at"],
     ["annulmentsProposed", "annulment.proposed_by_id", "ballot_id, proposed_at"],
     ["annulmentsConfirmed", "annulment.confirmed_by_id", "ballot_id, confirmed_at"],
+    ["corrigendaProposed", "corrigendum.proposed_by_id", "recommendation_id, locale, reason, proposed_at"],
+    ["corrigendaSettled", "corrigendum_outcome.settled_by_id", "recommendation_id, state, settled_at"],
     ["attendanceCalls", "roll_call.called_by_id", `${ROUND_TABLE}, at`],
     ["chairChanges", "chair_record.recorded_by_id", `${ROUND_TABLE}, at`],
     ["credentialDecisions", "credential_decision.decided_by_id", `${DELEGATION}, decision, at`],

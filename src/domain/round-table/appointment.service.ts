@@ -22,11 +22,15 @@ import { RoundTableState } from "./round-table.entity.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "./round-table.events.js";
 import type { Seat } from "./seat.entity.js";
 
+/** Runs when somebody was appointed, with the write lock of the round table. */
+export type AppointmentHook = (tx: Transaction, roundTableId: string) => Promise<void>;
+
 /** Lets the secretariat appoint people, end appointments and remove people from delegations. */
 export class AppointmentService {
   constructor(
     private readonly transactions: Transactions,
     private readonly codes: AccessCodeService,
+    private readonly onAppointment: AppointmentHook,
   ) {}
 
   /**
@@ -44,7 +48,9 @@ export class AppointmentService {
     return this.transactions.run(viewer, async (tx) => {
       const { roundTable, admission } = await lockRoundTable(tx, viewer, id, "write");
       if (!admission.isSecretariat) refuseViewer("SECRETARIAT_ONLY", "Only the secretariat can appoint people.");
-      return appoint(tx, { roundTable, admission }, personId, role);
+      const appointment = await appoint(tx, { roundTable, admission }, personId, role);
+      await this.onAppointment(tx, id);
+      return appointment;
     });
   }
 

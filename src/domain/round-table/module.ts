@@ -48,13 +48,13 @@ export const roundTableModule: DomainModule = {
     ReadMark,
   ],
   events: [roundTableEvents],
-  create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen } }) => ({
+  create: ({ transactions, codes, hooks: { onSittingEnd, onItemEnd, onItemReopen, onAppointment } }) => ({
     resolvers: [
       new RoundTableResolver(),
       new RoundTableMutations(
         new SittingService(transactions, onSittingEnd),
         new PresenceService(transactions),
-        new AppointmentService(transactions, codes),
+        new AppointmentService(transactions, codes, onAppointment),
       ),
       new AgendaMutations(new AgendaService(transactions, onItemEnd, onItemReopen)),
       new ChairMutations(new ChairService(transactions), new AttendanceCallService(transactions)),

@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import type { Locale } from "../../platform/graphql/locale.js";
+import { CORRECTED_WORDS } from "../corrigenda/corrigendum.loaders.js";
 import { plainOf } from "./excerpt.rules.js";
 import type { Match, Term } from "./search.types.js";
 
@@ -75,10 +76,15 @@ const FIND = `
     SELECT r.id, v.id AS version_id, v.original_locale, r.round_table_id = ANY($3::uuid[]) AS is_text
     FROM recommendation r JOIN recommendation_version v ON v.recommendation_id = r.id AND v.number = r.current_version
     WHERE (r.round_table_id = ANY($3::uuid[]) OR r.id = ANY($5::uuid[])) AND r.removed_at IS NULL),
+  corrected AS MATERIALIZED (SELECT * FROM (${CORRECTED_WORDS}) w WHERE recommendation_id IN (SELECT id FROM readable)),
+  in_words AS (
+    SELECT * FROM in_paragraph p
+    WHERE NOT EXISTS (SELECT FROM corrected c WHERE (c.version_id, c.paragraph_id, c.locale) = (p.version_id, p.paragraph_id, p.locale))
+    UNION ALL SELECT t.n, version_id, paragraph_id, locale FROM term t JOIN corrected ON search_vector(text, locale) @@ t.query),
   place AS (
     SELECT s.id, s.is_text, p.n, p.paragraph_id, p.locale, (p.locale = $6) IS TRUE AS is_wanted, p.locale = s.original_locale AS is_original,
            (SELECT position FROM recommendation_paragraph WHERE version_id = p.version_id AND paragraph_id = p.paragraph_id) AS position
-    FROM in_paragraph p JOIN readable s USING (version_id), LATERAL (SELECT s.version_id AS id) v
+    FROM in_words p JOIN readable s USING (version_id), LATERAL (SELECT s.version_id AS id) v
     WHERE s.is_text OR ${isConformed("p.locale")}
     UNION ALL SELECT s.id, s.is_text, i.n, NULL, NULL, false, false, NULL
     FROM in_title i JOIN readable s USING (id) JOIN term t USING (n), LATERAL (SELECT s.version_id AS id) v

@@ -7,6 +7,8 @@ import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { wordingOf } from "../breakout/breakout.loaders.js";
 import { amendmentById, amendmentTextsOf } from "../recommendation/amendments/amendment.loaders.js";
 import { commentById, latestEditOf } from "../comments/comment.loaders.js";
+import { loadCorrigenda } from "../corrigenda/corrigendum.loaders.js";
+import { correctedTitles, correctedWords } from "../corrigenda/corrigendum.rules.js";
 import { Conformity, RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { recommendationById, textsOf } from "../recommendation/recommendation.loaders.js";
 import { candidatesIn, excerptOf, wordsOf } from "./excerpt.rules.js";
@@ -68,12 +70,20 @@ async function wordingsOf(context: Context, { kind, id, locale, paragraphId }: M
   }
   const version = (await context.load(currentVersionOf, id))!;
   if (!paragraphId) return titlesOf(context, version, kind === SearchKind.CONCLUSION);
+  const corrigenda = await loadCorrigenda(context, (await context.load(recommendationById, id))!);
+  const corrected = correctedWords(corrigenda, locale!, paragraphId);
+  if (corrected) return [{ text: corrected, locale }];
   return [{ text: await context.load(paragraphTexts, joinKey(version.id, paragraphId, locale!)), locale }];
 }
 
 /** Conclusions do not show the titles of draft translations. */
 async function titlesOf(context: Context, version: RecommendationVersion, isConclusion: boolean): Promise<Wording[]> {
-  const { title, titleTranslations } = (await context.load(recommendationById, version.recommendationId))!;
+  const text = (await context.load(recommendationById, version.recommendationId))!;
+  const { title, titleTranslations } = correctedTitles(
+    text,
+    version.originalLocale,
+    await loadCorrigenda(context, text),
+  );
   const conformed = (await context.load(textsOf, version.id)).filter(
     ({ conformity }) => conformity !== Conformity.DRAFT,
   );

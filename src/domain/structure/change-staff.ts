@@ -18,6 +18,7 @@ import { HallScreen } from "../round-table/hall-screen.entity.js";
 import { revokeHallScreens } from "../round-table/hall-screen.service.js";
 import { AdmissionEndedEvent, AdmissionGrantedEvent } from "../round-table/round-table.events.js";
 import { endAccess, endFunctions } from "./end-access.js";
+import { notifySecondPeople } from "./notify-second-people.js";
 import { requireLength, requireLine } from "./require-values.js";
 import type { AddStaffInput, ChangeStaffInput, RemoveStaffInput } from "./staff.inputs.js";
 import { claimKey, findOwn, publishToAll, type StructureChange } from "./structure-change.js";
@@ -53,6 +54,7 @@ export async function addStaff(change: StructureChange, input: AddStaffInput): P
       );
     await appoint(tx, await lockRoundTable(tx, viewer, roundTable.id, "write"), id, role);
   }
+  await notifySecondPeople(tx, conference.id);
   publishToAll(change, StaffAddedEvent, { participationId: id, isSecretariat });
   return tx.findOneByOrFail(Participation, { id });
 }
@@ -63,6 +65,7 @@ export async function changeStaff(change: StructureChange, input: ChangeStaffInp
   if (person.isSecretariat === isSecretariat) return person;
   if (isSecretariat) await requireNotAnonymised(change.tx, [person.id]);
   await setSecretariat(change, person, isSecretariat);
+  await notifySecondPeople(change.tx, change.conference.id);
   publishToAll(change, StaffChangedEvent, { participationId: person.id, isSecretariat });
   return { ...person, isSecretariat };
 }

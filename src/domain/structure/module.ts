@@ -3,6 +3,7 @@ import type { DomainModule } from "../domain-module.js";
 import { ConferenceDetailsMutations } from "./conference-details.mutations.js";
 import { CreateConferenceService } from "./create-conference.service.js";
 import { DelegationMutations } from "./delegations.mutations.js";
+import { notifySecondPeople } from "./notify-second-people.js";
 import { RegionMutations } from "./regions.mutations.js";
 import { RoundTableStructureMutations } from "./round-tables.mutations.js";
 import { StaffMutations } from "./staff.mutations.js";
@@ -13,6 +14,7 @@ import { StructureService } from "./structure.service.js";
 /** What was decided before a change keeps its voters, numbers and rules. What was never used is removed; the rest ends. */
 export const structureModule: DomainModule = {
   events: [structureEvents],
+  hooks: { onAppointment: notifySecondPeople },
   create({ transactions, codes, hooks }) {
     const structure = new StructureService(transactions, codes, hooks.onProgrammeChange);
     const conferences = new CreateConferenceService(transactions, new ConferenceLoader(transactions, codes));

@@ -96,6 +96,17 @@ export const CONTENT_KINDS: readonly ContentKind[] = [
     isErased: `x.recommendation_id IN ${ERASED_DRAFTS} OR x.id IN ${ERASED_AMENDMENTS}`,
   },
   {
+    kind: "editorial",
+    covers: "the quoted words, the level and the undoing",
+    table: "editorial_correction",
+    key: "version_id",
+    condition: `x.recommendation_id IN ${TEXTS}`,
+    values: `x.recommendation_id, x.version, x.paragraph_id, x.paragraph_number, x.former_words, x.words, x.level, ${micros("x.undone_at")}`,
+    text: "x.recommendation_id",
+    canChange: true,
+    isErased: `x.recommendation_id IN ${ERASED_DRAFTS}`,
+  },
+  {
     ...BALLOT,
     kind: "question",
     covers: "the translated questions, subject, mover and rules",

@@ -13,6 +13,7 @@ import type { Client } from "../../support/client.js";
 import { openConsultation } from "../../support/consultation.js";
 import { participationOf } from "../../support/delegations.js";
 import { openBallot } from "../../support/open-round-table.js";
+import { adopt } from "../../support/plenary.js";
 import { expectSuccess, openPoll } from "../../support/presentation.js";
 import { publishedSchema, someValue } from "../../support/published-schema.js";
 import { PARAGRAPHS, proposeText } from "../../support/texts.js";
@@ -123,6 +124,11 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
   preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),
   proposeAmendment: async (scene) => ({ ...(await ownText(scene)), kind: "ADD" }),
+  proposeCorrigendum: async (scene) => {
+    const { recommendationId } = await ownText(scene);
+    await adopt(scene.roundTable, recommendationId as string);
+    return { recommendationId, locale: "EN", changes: [{ text: "Another title" }] };
+  },
   proposeRecommendation: async (scene) => ({ ...(await atItem(scene)), sender: scene.head }),
   revisePrivateDraft: async (scene) => {
     const input = { ...(await atItem(scene)), title: "Draft", isChairsText: true };

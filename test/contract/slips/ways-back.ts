@@ -42,6 +42,8 @@ export const WAYS_BACK: Readonly<Record<string, string>> = {
   FacilitatorRejectReadIn: "FacilitatorProposeReadIn",
   FacilitatorDeclareDecision: "FacilitatorProposeAnnulment",
   FacilitatorWithdrawAnnulment: "FacilitatorProposeAnnulment",
+  CorrigendumPropose: "CorrigendumWithdraw",
+  CorrigendumWithdraw: "CorrigendumPropose",
 
   // Texts and comments
   WritingCreateDraft: "WritingDiscardDraft",

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import type { Client } from "../../support/client.js";
-import { buildConference } from "../../support/conference.js";
+import { buildConference, type TestConference } from "../../support/conference.js";
+import { issueCorrigendum, wordsOf } from "../../support/corrigenda.js";
 import { delegationIdOf, recordOf } from "../../support/drafting.js";
 import { openRoundTable, type OpenRoundTable } from "../../support/open-round-table.js";
-import { adopt } from "../../support/plenary.js";
+import { adopt, forward } from "../../support/plenary.js";
 import { expectSuccess } from "../../support/presentation.js";
 import { volume } from "../../support/quick.mjs";
 import { recountAfter } from "../../support/recount.js";
@@ -31,6 +32,7 @@ interface Scene {
   readonly table: OpenRoundTable;
   readonly staff: readonly Client[];
   readonly secretariat: Client;
+  readonly itemIds: readonly string[];
   readonly heads: ReadonlyMap<string, Client>;
 }
 
@@ -111,6 +113,17 @@ const STEPS: Readonly<Record<string, Step>> = {
   },
   "undo an agreement": ({ table }, { undoableAgreement }) =>
     undoableAgreement && table.chair.mutate("undoAgreement", { ballotId: undoableAgreement.id }),
+  translate({ random, secretariat }, text) {
+    const paragraphs = text.currentVersion.paragraphs.map(({ paragraphId }: any) => ({
+      paragraphId,
+      text: reworded(random, "Demande un rapport chaque année."),
+    }));
+    const replacesConformed = random.maybe();
+    const input = { ...versioned(text), locale: "FR", paragraphs, isConformed: !replacesConformed, replacesConformed };
+    return secretariat.mutate("fileTranslation", input);
+  },
+  move: ({ random, table, itemIds }, { id }) =>
+    random.maybe(0.3) ? moveAndReturn(table, id, random.pick(itemIds)) : null,
   vote(scene, text) {
     const amendment = someAmendment(scene, text);
     return amendment && vote(scene, text, amendment);
@@ -139,6 +152,27 @@ async function vote({ table: { chair }, heads, random }: Scene, text: any, amend
   return result;
 }
 
+async function moveAndReturn({ chair, agendaItemId }: OpenRoundTable, recommendationId: string, to: string) {
+  const result = await chair.mutate("moveRecommendation", { recommendationId, agendaItemId: to });
+  if (!result.reason) await expectSuccess(chair.mutate("moveRecommendation", { recommendationId, agendaItemId }));
+  return result;
+}
+
+/** The plenary gets the corrected words, whether a corrigendum comes before or after the forwarding. */
+async function forwardWithCorrigenda({ random, table, secretariat }: Scene, conference: TestConference, id: string) {
+  const { hash } = (await recommendationOf(table.chair, id, "currentVersion { hash }")).currentVersion;
+  const issue = async (): Promise<void> => {
+    const [first, second] = random.maybe() ? [table.chair, secretariat] : [secretariat, table.chair];
+    for (let left = random.int(0, 2); left > 0; left -= 1) await issueCorrigendum(first, second, id);
+  };
+  await issue();
+  const plenary = { plenaryId: conference.roundTableIds.get("plenary")!, plenaryChair: secretariat };
+  const copyId = await forward(plenary, table, id);
+  await issue();
+  expect(await wordsOf(secretariat, copyId, "EN", "paragraphs")).toEqual(await wordsOf(secretariat, id, "EN"));
+  expect((await recommendationOf(table.chair, id, "currentVersion { hash }")).currentVersion.hash).toBe(hash);
+}
+
 const withdraw = ({ table }: Scene, { id, proposedBy }: any) =>
   table.chair.mutate("withdrawAmendment", { amendmentId: id, onBehalfOfId: proposedBy.id });
 
@@ -152,7 +186,17 @@ it(`${CONFERENCES} random conferences whose corrections race with decisions pass
     for (const head of table.heads.values()) heads.set(await delegationIdOf(head), head);
     const [rapporteur, secretariat] = [await conference.as("rapporteur-africa"), await conference.as("secretariat")];
     const random = new SeededRandom(SEED * 1000 + number);
-    const scene = { random, table, heads, secretariat, staff: [table.chair, rapporteur] };
+    const items = await server.sql("SELECT id FROM agenda_item WHERE round_table_id = $1 ORDER BY position", [
+      table.id,
+    ]);
+    const scene = {
+      random,
+      table,
+      itemIds: items.map((one) => one.id as string),
+      heads,
+      secretariat,
+      staff: [table.chair, rapporteur],
+    };
     const { id } = await proposeText(table.heads.get("head-zm")!, table.agendaItemId);
     const read = () => recommendationOf(table.chair, id, TEXT);
     for (let wave = 0; wave < WAVES; wave += 1) {
@@ -165,6 +209,7 @@ it(`${CONFERENCES} random conferences whose corrections race with decisions pass
     }
     for (const { amendment } of (await read()).votingOrder) await expectSuccess(withdraw(scene, amendment));
     await adopt(table, id);
+    await forwardWithCorrigenda(scene, conference, id);
 
     expect([number, (await recountAfter(server, conference.id)).findings]).toEqual([number, []]);
     expect([number, (await verifiedTrail(server, conference.id)).findings]).toEqual([number, []]);

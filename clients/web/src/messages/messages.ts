@@ -7,6 +7,7 @@ import type conclusions from "../../messages/conclusions/en.json";
 import type conference from "../../messages/conference/en.json";
 import type consultation from "../../messages/consultation/en.json";
 import type corrections from "../../messages/corrections/en.json";
+import type corrigenda from "../../messages/corrigenda/en.json";
 import type delegate from "../../messages/delegate/en.json";
 import type demo from "../../messages/demo/en.json";
 import type drafting from "../../messages/drafting/en.json";
@@ -77,6 +78,7 @@ export type Part =
   | "conference"
   | "consultation"
   | "corrections"
+  | "corrigenda"
   | "notices"
   | "planning"
   | "presentation"
@@ -117,6 +119,7 @@ export type Key = keyof (typeof shell &
   typeof conference &
   typeof consultation &
   typeof corrections &
+  typeof corrigenda &
   typeof notices &
   typeof planning &
   typeof presentation &

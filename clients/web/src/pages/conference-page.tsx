@@ -7,11 +7,19 @@ const RecordPage = lazy(() => withMessages("files", import("./files/record-page.
 const PAGES = new Map([
   [
     "conclusions",
-    lazy(() => withMessages("conclusions", withMessages("files", import("./conclusions/conclusions.js")))),
+    lazy(() =>
+      withMessages(
+        "conclusions",
+        withMessages("files", withMessages("corrigenda", import("./conclusions/conclusions.js"))),
+      ),
+    ),
   ],
   ["consultation", lazy(() => withMessages("consultation", import("./consultation/consultation-page.js")))],
   ["files", lazy(() => withMessages("files", import("./files/files-page.js")))],
-  ["follow-up", lazy(() => withMessages("conclusions", import("./follow-up/follow-up-page.js")))],
+  [
+    "follow-up",
+    lazy(() => withMessages("conclusions", withMessages("corrigenda", import("./follow-up/follow-up-page.js")))),
+  ],
   ["programme", lazy(() => withMessages("programme", import("./programme/programme-page.js")))],
 ]);
 

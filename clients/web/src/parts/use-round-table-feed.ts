@@ -10,7 +10,9 @@ import { useApp } from "./app-context.js";
 
 /** Events do not contain translated titles, because they are the same for all languages. */
 const changesTitles = (event: RoundTableEvent): boolean =>
-  "hasNewTitle" in event ? event.hasNewTitle : /^(RecommendationReceived|TranslationFiled)Event/.test(event.__typename);
+  "hasNewTitle" in event
+    ? event.hasNewTitle
+    : /^(RecommendationReceived|TranslationFiled|CorrigendumIssued)Event/.test(event.__typename);
 const changesBreakouts = ofType(/^(Breakout(Opened|Closed)|PriorityTableShown)Event/);
 const changesFocus = ofType(/^(FocusEnded|AgendaItem(TakenUp|Reopened)|BallotAnnulled)Event/);
 const changesStructure = ofType(

@@ -2,17 +2,17 @@ import { IsNull } from "typeorm";
 import type { Transaction, Transactions } from "../../../event-log/transactions.js";
 import { InvalidState } from "../../../platform/graphql/domain-errors.js";
 import { requireText } from "../../../platform/graphql/input.js";
-import { Refusal, refuse } from "../../../platform/kernel/refusal.js";
+import { Refusal } from "../../../platform/kernel/refusal.js";
 import type { Viewer } from "../../identity/viewer.policy.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
 import { refuseState } from "../../refusals.js";
-import { type Admission, isChair } from "../../round-table/admission.policy.js";
 import type { RoundTable } from "../../round-table/round-table.entity.js";
 import type { Ballot } from "../ballot.entity.js";
-import { SecondPersonNeeded } from "./procedure.errors.js";
+import { officeOf, requireSecondPerson } from "../../round-table/second-person.js";
+import { endCorrigendaWithAdoption } from "../../corrigenda/end-with-adoption.js";
 import { BallotState } from "../ballot.enums.js";
-import { AnnullingOffice } from "./procedure.enums.js";
+import { notifyAboutAnnulment } from "./notify-about-annulment.js";
 import { Annulment } from "./procedure.entity.js";
 import { type LockedBallot, withLockedBallotAsChair } from "../lock-ballot.js";
 import { reopenSubject } from "../ballot-subject.js";
@@ -53,6 +53,7 @@ export class AnnulmentService {
         proposedAs: officeOf(admission),
       });
       await requireReopenable(tx, roundTable, ballot);
+      await notifyAboutAnnulment(tx, ballot);
       publishBallotEvent(tx, AnnulmentProposedEvent, ballot, { ballotId: ballot.id, reason: why });
     });
   }
@@ -66,6 +67,7 @@ export class AnnulmentService {
         ballot.id,
         current.number,
       ]);
+      await notifyAboutAnnulment(tx, ballot);
       publishBallotEvent(tx, AnnulmentWithdrawnEvent, ballot, { ballotId: ballot.id });
     });
   }
@@ -82,8 +84,10 @@ export class AnnulmentService {
         );
       if (current.confirmedById === admission.participationId) return;
       requireClosed(ballot);
-      requireOtherOffice(locked, current);
-      await annul(tx, locked, current);
+      requireSecondPerson(admission, current, "annulment");
+      await endCorrigendaWithAdoption(tx, ballot.recommendationId, admission.participationId, () =>
+        annul(tx, locked, current),
+      );
     });
   }
 
@@ -128,6 +132,7 @@ async function annul(
   );
   await tx.auditChange(RESULT_CONTENT, ballot.id);
   await tx.query("UPDATE ballot SET state = 'ANNULLED' WHERE id = $1", [ballot.id]);
+  await notifyAboutAnnulment(tx, ballot);
 }
 
 const PASSING = ["BALLOT_OPEN", "DECISION_NOT_DECLARED"];
@@ -145,28 +150,6 @@ async function requireReopenable(tx: Transaction, roundTable: RoundTable, ballot
     const { amendmentId: id } = ballot;
     if (!mayWait || (id !== null && (await tx.existsBy(Amendment, { id, state: AmendmentState.ADOPTED })))) throw error;
   }
-}
-
-/** Returns the office in which a person acts. A person with both offices acts as the chair. */
-function officeOf(admission: Admission): AnnullingOffice {
-  return isChair(admission) ? AnnullingOffice.CHAIR : AnnullingOffice.SECRETARIAT;
-}
-
-/** Throws `SecondPersonNeeded` unless another person with the other office confirms the annulment. */
-function requireOtherOffice({ admission }: LockedBallot, { proposedById, proposedAs }: Annulment): void {
-  if (proposedById === admission.participationId)
-    refuse(
-      new SecondPersonNeeded(
-        "You proposed this annulment, so another person must confirm it: the secretariat if you are the chair, otherwise the chair. If you are alone, add one with addStaff.",
-      ),
-    );
-  const isOther = proposedAs === AnnullingOffice.CHAIR ? admission.isSecretariat : isChair(admission);
-  if (!isOther)
-    refuse(
-      new SecondPersonNeeded(
-        "The chair and the secretariat must annul a ballot together. A person with the other office must confirm this proposal.",
-      ),
-    );
 }
 
 function requireClosed(ballot: Ballot): void {

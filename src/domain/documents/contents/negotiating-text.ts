@@ -4,6 +4,7 @@ import { ParagraphLevel } from "../../recommendation/paragraph.enums.js";
 import { type Block, type Document, optionalBlock, type Pages, type TextBlock } from "../document.js";
 import { Wording } from "../wording.js";
 import { bracketedTexts } from "./bracketed-texts.rules.js";
+import { CORRIGENDA, type CorrigendumData, notesOn, withCorrigenda } from "./corrigenda.js";
 import { type Proposal, type Row, symbolsOf } from "./negotiated-row.rules.js";
 import { INDENTS } from "./paragraph-block.rules.js";
 import { nameOf, pagesOf, type Query, ROUND_TABLE, type RoundTableData, type WithDelegation } from "./query.js";
@@ -28,6 +29,9 @@ export async function readNegotiatingText(query: Query, locale: Locale): Promise
         ...untranslatedIn(row, wording),
         ...textsOf(row, wording).map((text) => ({ ...styleOf(row), ...text })),
       ]),
+      ...recommendation.corrigenda
+        .flatMap((one) => notesOn(one, wording))
+        .map((text): Block => ({ kind: "note", text })),
       // Word cannot remove the last paragraph of a file, so it must not be a proposed one.
       { kind: "small", text: legend },
     ]);
@@ -49,7 +53,10 @@ function styleOf({ kind, level }: Row): Pick<TextBlock, "kind" | "indent"> {
   return { kind: "paragraph", indent: INDENTS[level] ?? 0 };
 }
 
-function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendation, wording: Wording): Row[] {
+function rowsOf(
+  { negotiatingText, corrigenda, amendments, agreedParagraphIds }: Recommendation,
+  wording: Wording,
+): Row[] {
   const byId = new Map(
     amendments.map((one) => {
       const name = one.delegation.isChair ? wording.text("chair") : nameOf(one);
@@ -66,7 +73,7 @@ function rowsOf({ negotiatingText, amendments, agreedParagraphIds }: Recommendat
     label: row.paragraph?.label ?? null,
     number: row.paragraph?.number ?? null,
     isAgreed: row.kind === "CURRENT" && agreed.has(row.key),
-    pieces: row.pieces.map(({ text, options }) => ({ text, options: options.map(optionOf) })),
+    pieces: withCorrigenda(row, corrigenda).map(({ text, options }) => ({ text, options: options.map(optionOf) })),
     alternatives: row.alternatives.map(optionOf),
     proposedBy: named(row.proposedBy),
     deletedBy: named(row.deletedBy),
@@ -79,6 +86,7 @@ const NEGOTIATING_TEXT = parse(`query ($id: ID!, $locale: Locale!) {
   recommendation(id: $id) {
     symbol agreedParagraphIds currentVersion { number } agendaItem { roundTable { ${ROUND_TABLE} } }
     amendments { id symbol proposedAt delegation: proposedBy { isChair kind organisation country { code name(locale: $locale) } } }
+    ${CORRIGENDA}
     negotiatingText(locale: $locale) { title { ...Row } paragraphs { ...Row } }
   }
 }
@@ -91,6 +99,7 @@ fragment Row on BracketedParagraph {
 interface Recommendation {
   symbol: string;
   agreedParagraphIds: string[];
+  corrigenda: CorrigendumData[];
   currentVersion: { number: number };
   agendaItem: { roundTable: RoundTableData };
   amendments: (WithDelegation & { id: string; symbol: string; proposedAt: string; delegation: { isChair: boolean } })[];

@@ -9,7 +9,7 @@ export { decidedAmendments, isOpen, openAmendments, numberOf } from "../../parts
 export const changesText = (id: string | null) =>
   ofText(
     id,
-    /^(Amendment|Translation|Sponsorship|Recommendation|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,
+    /^(Amendment|Corrigendum|Translation|Sponsorship|Recommendation|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,
   );
 
 /** Loads a text with its amendments, and keeps it up to date. */

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { markOf } from "../corrigenda/corrigenda.js";
 import { ActionForm } from "./action-form.js";
 import { ConclusionDetails } from "./conclusion-details.js";
 import { OwnAction } from "./own-action.js";
@@ -26,7 +27,7 @@ export function ConclusionCard({ conferenceId, conclusion, forms, reload }: Conc
         {title}
       </h3>
       <p className="small quiet">
-        <bdi dir="ltr">{symbol}</bdi> ·{" "}
+        <bdi dir="ltr">{[symbol, ...conclusion.corrigenda.map(markOf)].join(" + ")}</bdi> ·{" "}
         {t("followUp.counts", {
           planned: sum("plannedCount"),
           inProgress: sum("inProgressCount"),

@@ -4,6 +4,7 @@ import { locale, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { useQuery } from "../../parts/use-query.js";
+import { Corrigenda } from "../corrigenda/corrigenda.js";
 import { ActionText } from "./action-text.js";
 import type { Conclusion } from "./types.js";
 
@@ -32,6 +33,7 @@ export function ConclusionDetails({ conferenceId, conclusion, after = null }: Co
       {after === null && (
         <>
           <Paragraphs paragraphs={found.paragraphs} original={found.original} headingLevel={4} />
+          <Corrigenda corrigenda={found.corrigenda} />
           <h4>{t("followUp.others")}</h4>
           {actions.length === 0 && !hasNextPage && <p className="quiet">{t("followUp.noOthers")}</p>}
         </>

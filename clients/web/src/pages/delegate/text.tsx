@@ -6,6 +6,7 @@ import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
 import { TextComments } from "../../features/comments/text-comments.js";
+import { TextCorrigenda } from "../../features/corrigenda/lazy-corrigenda.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
@@ -106,6 +107,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
             <EnteredText text={text} delegationId={maySpeakForDelegation(viewer) ? viewer.delegation.id : null} />
           </Suspense>
         )}
+        {text.corrigenda.length + text.originCorrigenda.length > 0 && <TextCorrigenda textId={id} />}
         <DraftingGroups text={text} mayPreside={false} />
         <Paragraphs of={text} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />

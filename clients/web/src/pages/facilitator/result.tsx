@@ -134,6 +134,7 @@ function Annulment({ ballot, mayPreside }: { readonly ballot: Ballot; readonly m
     return (
       <div className="notice is-warning">
         <p dir="auto">{t("annulment.waiting", { by: annulment.proposedBy.displayName, reason: annulment.reason })}</p>
+        {annulment.mayConfirm && <p>{t("annulment.final")}</p>}
         {mayPreside && (
           <p className="row-of-buttons">
             {annulment.mayConfirm && (

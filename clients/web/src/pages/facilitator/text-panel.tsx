@@ -3,6 +3,7 @@ import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
 import { Commented, ParagraphComments, Words } from "../../features/comments/paragraph-comments.js";
 import { TextComments } from "../../features/comments/text-comments.js";
+import { StaffCorrigenda } from "../../features/corrigenda/lazy-staff-corrigenda.js";
 import { CopyButton } from "../../parts/copy-button.js";
 import { linkToText } from "../../parts/routes.js";
 import { nameOf } from "../../parts/names.js";
@@ -63,6 +64,9 @@ export default function TextPanel({ id }: { readonly id: string }) {
       </h1>
       <Corrected text={text} paragraphId={null} />
       <Correct text={text} paragraphId={null} />
+      {(/^(ADOPTED|ENDORSED|FORWARDED)$/.test(text.state) || text.originCorrigenda.length > 0) && (
+        <StaffCorrigenda textId={id} conferenceId={roundTable.conference.id} />
+      )}
       <DraftingGroups text={text} mayPreside={roundTable.myAdmission.mayPreside} />
       <Discussion textId={text.id} version={text.currentVersion} roundTable={roundTable} user={user}>
         <News amendments={text.amendments} />

@@ -68,6 +68,9 @@ function Sections({ roundTable, reload }: { readonly roundTable: RoundTable; rea
             </li>
           ))}
         </ol>
+        {section.corrigenda.map((text, place) => (
+          <p key={place}>{text}</p>
+        ))}
         {section.note && <Note note={section.note} />}
         {mayWriteNotes && (
           <NoteEditor

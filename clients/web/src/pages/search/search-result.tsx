@@ -3,6 +3,7 @@ import { Link } from "wouter";
 import type { SearchResultsQuery } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
+import { Corrigenda } from "../../features/corrigenda/corrigenda.js";
 import { Paragraphs } from "../../parts/text/paragraphs.js";
 import { numberOf } from "../../parts/text/voting-order.js";
 import { OPENS_TEXT } from "../../parts/routes.js";
@@ -62,6 +63,7 @@ export function SearchResult({ hit, takesFocus }: { readonly hit: Hit; readonly 
           <Paragraphs paragraphs={conclusion.paragraphs} original={conclusion.original} />
         </details>
       )}
+      {conclusion && <Corrigenda corrigenda={conclusion.corrigenda} />}
       {whole && whole !== excerpt && (
         <details>
           <summary>{t("search.whole")}</summary>
