@@ -142,6 +142,26 @@ describe("an editorial correction", () => {
     expect(await frenchOf(id)).toEqual(["DRAFT", "Accès", "Phrase 3 chaque mois\u00a0;"]);
   });
 
+  it("loses no later work on a translation when it is undone, and leaves that to be checked again", async () => {
+    const text = await propose();
+    const { id, paragraphIds } = text;
+    await translate(text);
+    const check = (expectedVersion: number, more: object) => {
+      const paragraphs = [{ paragraphId: paragraphIds[3], text: "Phrase mieux traduite." }];
+      const input = { recommendationId: id, expectedVersion, locale: "FR", paragraphs, isConformed: true };
+      return expectSuccess(secretariat.mutate("fileTranslation", { ...input, ...more }));
+    };
+    await expectSuccess(correctWords(chair, id, "experience", "expertise"));
+    await check(2, {});
+    await expectSuccess(undo(id, 2));
+    expect(await frenchOf(id)).toEqual(["DRAFT", "Accès", "Phrase mieux traduite."]);
+    await check(3, {});
+    await expectSuccess(correct(id, { title: "Entry" }, 3));
+    await check(4, { title: "Entrée" });
+    await expectSuccess(undo(id, 4));
+    expect(await frenchOf(id)).toEqual(["DRAFT", "Entrée", "Phrase mieux traduite."]);
+  });
+
   it("leaves an agreed paragraph agreed", async () => {
     const { id, paragraphIds } = await propose();
     const mark = { recommendationId: id, paragraphId: paragraphIds[3], expectedVersion: 1, isAgreed: true };

@@ -63,9 +63,16 @@ describe("an open amendment after a correction", () => {
 });
 
 describe("translations after a correction", () => {
-  it("count a figure or a letter as a change of words, but no sign or capital", () => {
-    const others = ["urges 1,5 posts.", "Urges 15 posts;", "Urges 1.5 post;"];
-    expect(others.map((one) => hasSameWords("Urges 1.5 posts;", one))).toEqual([true, false, false]);
+  it.each([
+    ["urges, $1.5 posts.", true],
+    ["Urges $1.5 post;", false],
+    ["Urges $15 posts;", false],
+    ["Urges $1,5 posts;", false],
+    ["Urges $-1.5 posts;", false],
+    ["Urges €1.5 posts;", false],
+    ["Urges $1.5% posts;", false],
+  ])("stay checked only if punctuation and capitals are all that changes: %s", (corrected, stays) => {
+    expect(hasSameWords("Urges $1.5 posts;", corrected)).toBe(stays);
   });
 
   it.each([

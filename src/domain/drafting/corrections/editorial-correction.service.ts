@@ -88,12 +88,13 @@ export class EditorialCorrectionService {
       const [paragraphs, former] = [await readAmendedText(tx, text), await readAmendedText(tx, earlier)];
       const at = paragraphs.findIndex(({ id }) => id === (paragraphId ?? recommendationId));
       const step = { paragraphs, before: paragraphs[at]!, after: former[at]! };
-      const keepsConformity = hasSameWords(step.before.text, step.after.text);
-      const translations = (await readTranslations(tx, earlier))
-        .filter(({ id, isOutdated }) => id === paragraphId && !isOutdated && step.before.text !== step.after.text)
-        .map((one) => ({ ...one, keepsConformity }));
+      const followed = await followingTranslations(tx, text, step);
+      // Versions do not keep translated titles, so nobody knows whether one is still the title that was checked.
+      const restored = step.before.isTitle
+        ? { translations: followed }
+        : { translations: asBefore(followed, await readTranslations(tx, earlier), step), restores: version - 1 };
 
-      const change = { by: admission.participationId, translations, restores: earlier.currentVersion };
+      const change = { by: admission.participationId, ...restored };
       await writeCorrection(tx, text, await readCurrentText(tx, text), step, change);
       await tx.auditChange(EDITORIAL_CONTENT, versionId);
       await tx.update(EditorialCorrection, { versionId }, { undoneAt: () => "clock_timestamp()" });
@@ -121,6 +122,20 @@ async function followingTranslations(
   return current
     .filter(({ id }) => id === before.id && before.text !== after.text)
     .map((one) => ({ ...one, text: withCorrectedEnd(one.text, one.locale, before.text, after.text), keepsConformity }));
+}
+
+/** For an undo. A translation that nobody has touched since the correction comes back exactly as it was. */
+function asBefore(
+  followed: readonly MergedTranslation[],
+  earlier: readonly MergedTranslation[],
+  { before, after }: Step,
+): MergedTranslation[] {
+  const thereAndBack = ({ text, locale }: MergedTranslation): string =>
+    withCorrectedEnd(withCorrectedEnd(text, locale, after.text, before.text), locale, before.text, after.text);
+  return followed.map((one) => {
+    const former = earlier.find(({ id, locale }) => id === one.id && locale === one.locale);
+    return former && thereAndBack(former) === one.text ? { ...one, text: former.text } : one;
+  });
 }
 
 async function insertCorrection(

@@ -27,7 +27,7 @@ export function undoAdoption({ before, after, now }: TextHistory): UndoneAdoptio
   const paragraphs = sortParagraphs([...now.filter(({ id }) => !touched.has(id)), ...restored]);
   const undone = (obstacle: string | null): UndoneAdoption => ({ paragraphs, touched, obstacle });
   const changed = [...differingIds(after, now)].find((id) => touched.has(id));
-  if (changed) return undone(`A later decision has changed ${paragraphName(after, changed)} again.`);
+  if (changed) return undone(`A later decision or correction has changed ${paragraphName(after, changed)} again.`);
   if (withoutTitle(paragraphs).length === 0) return undone("Later decisions have deleted all other paragraphs.");
   const [old, made, current, next] = [before, after, now, paragraphs].map(parentIds);
   const displaced = paragraphs.find(({ id }) => {
