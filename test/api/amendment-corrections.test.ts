@@ -178,6 +178,24 @@ describe("new words for an amendment", () => {
     });
   });
 
+  it("are erased with the words before them, but not with those after them or with those that had a ballot", async () => {
+    const { id } = await propose();
+    const erased = async (textId: string, ids: string[]) => {
+      await expectSuccess(secretariat.mutate("eraseText", { textId }));
+      return Promise.all(
+        ids.map(async (one) => (await amendmentOf(zambia, one, "proposedText")).proposedText === "[erased]"),
+      );
+    };
+    const first = await replaceWords(kenya, id, "every year", "wiht Ms Doe");
+    const second = (await reword(kenya, first, "wiht", "with")).amendment.id;
+    const third = (await reword(kenya, second, "Ms Doe", "experts")).amendment.id;
+    expect(await erased(second, [first, second, third])).toEqual([true, true, false]);
+    const { ballot } = await chair.mutate("openBallot", { recommendationId: id, amendmentId: third }, "ballot { id }");
+    await expectSuccess(chair.mutate("cancelBallot", { ballotId: ballot.id, reason: "A name is missing." }));
+    const fourth = (await reword(kenya, third, "experts", "Mr Roe")).amendment.id;
+    expect(await erased(fourth, [third, fourth])).toEqual([false, true]);
+  });
+
   it("are possible after a cancelled ballot, but not during one or after an objection", async () => {
     const { id } = await propose();
     const open = async (amendmentId: string, mode: string) =>

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
-import { agree, delegationIdOf, recordOf, replaceWords } from "../support/drafting.js";
+import { agree, amendmentOf, delegationIdOf, recordOf, replaceWords, reword } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { voteAndDeclare } from "../support/motions.js";
 import { noticesOf } from "../support/notices.js";
@@ -122,6 +122,20 @@ it("takes a text with its open amendments, and gives it back with its history an
   await agree(chair, after.at(-1).id);
   expect((await recountAfter(server, conference.id)).findings).toEqual([]);
   expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
+});
+
+it("corrects its own amendments, but leaves those that came with the text to the round table", async () => {
+  const { id } = await propose();
+  const outside = await replaceWords(kenya, id, "every year", "mnothly");
+  const { recommendationId } = await startGroup(id);
+  const [copy] = await amendmentsTo(recommendationId);
+  expect((await amendmentOf(kenya, copy.id, "canBeCorrected")).canBeCorrected).toBe(false);
+  expect((await reword(kenya, copy.id, "mnothly", "monthly")).reason).toBe("TEXT_WITH_GROUP");
+  await expectSuccess(
+    reword(kenya, await replaceWords(kenya, recommendationId, "a report", "a nmote"), "nmote", "note"),
+  );
+  await expectSuccess(giveBack(id));
+  await expectSuccess(reword(kenya, outside, "mnothly", "monthly"));
 });
 
 it("keeps the round table from changing or deciding the text meanwhile, and the group from passing it on", async () => {

@@ -20,7 +20,8 @@ import { ERASED } from "../erased.rules.js";
 
 /**
  * Erases an amendment that had no ballot and changed nothing. The amendments to it, its copies in drafting groups and
- * those under a corrected name have the same words, so they are erased with it.
+ * those under a corrected name have the same words, so they are erased with it. So are its wordings before a correction,
+ * unless the record keeps them. A later wording stays, because the correction may have removed what must go.
  */
 export async function eraseAmendment(
   tx: Transaction,
@@ -33,8 +34,15 @@ export async function eraseAmendment(
   if (ofDraft) return ofDraft;
   const early = await EarlyRows.read(tx, actor.conferenceId, ["amendment"]);
   const texts = await lockWithCopies(tx, recommendationId);
-  const related = await readRelated(tx, id, texts);
-  await requireErasable(tx, related);
+  const withEarlier = await readRelated(tx, id, texts, true);
+  const related = (await findKept(tx, withEarlier)) ? await readRelated(tx, id, texts, false) : withEarlier;
+  const kept = await findKept(tx, related);
+  if (kept)
+    refuseState(
+      "AMENDMENT_IN_RECORD",
+      kept,
+      "This amendment, an amendment to it or its copy in a drafting group had a ballot or was accepted, so its words stay in the record.",
+    );
 
   for (const { id: subjectId } of related) {
     if (await tx.existsBy(PersonalDataRecord, { subjectId })) continue;
@@ -63,21 +71,29 @@ const ERASE_SAVED_COPIES = `UPDATE amendment SET before_adoption = without_erase
   WHERE recommendation_id = $1 AND before_adoption @> $2`;
 
 /** Returns an amendment with its copies and the amendments to them. Each comes before those that amend it. */
-async function readRelated(tx: Transaction, id: string, texts: readonly Recommendation[]): Promise<Amendment[]> {
+async function readRelated(
+  tx: Transaction,
+  id: string,
+  texts: readonly Recommendation[],
+  withEarlierWordings: boolean,
+): Promise<Amendment[]> {
   const textIds = In(texts.map((text) => text.id));
   const all = await tx.find(Amendment, { where: { recommendationId: textIds }, order: { number: "ASC" } });
   const groups = await tx.findBy(DraftingGroup, { copyId: textIds });
   const origins = new Map(groups.flatMap(({ amendmentOrigins }) => Object.entries(amendmentOrigins)));
-  const renamed = await tx.findBy(AmendmentWithdrawal, {
-    amendmentId: In(all.map((one) => one.id)),
-    isReworded: false,
-  });
-  const replacements = new Map(renamed.map(({ amendmentId, replacementId }) => [amendmentId, replacementId]));
+  const corrections = await tx.findBy(AmendmentWithdrawal, { amendmentId: In(all.map((one) => one.id)) });
+  const replacements = (isReworded: boolean): Map<string, string | null> =>
+    new Map(
+      corrections.filter((one) => one.isReworded === isReworded).map((one) => [one.amendmentId, one.replacementId]),
+    );
+  const [renamed, reworded] = [replacements(false), replacements(true)];
   const isCopy = (one: Amendment, of: Amendment): boolean =>
-    origins.get(one.id) === of.id || replacements.get(of.id) === one.id || isCarriedBack(one, of);
+    origins.get(one.id) === of.id || renamed.get(of.id) === one.id || isCarriedBack(one, of);
+  const follows = (one: Amendment, known: Amendment): boolean =>
+    one.parentId === known.id || (withEarlierWordings && reworded.get(one.id) === known.id);
   const related = new Set(all.filter((one) => one.id === id));
   for (const known of related)
-    for (const one of all) if (one.parentId === known.id || isCopy(one, known) || isCopy(known, one)) related.add(one);
+    for (const one of all) if (follows(one, known) || isCopy(one, known) || isCopy(known, one)) related.add(one);
   return all.filter((one) => related.has(one));
 }
 
@@ -91,16 +107,11 @@ function isCarriedBack(one: Amendment, source: Amendment): boolean {
   );
 }
 
-async function requireErasable(tx: Transaction, related: readonly Amendment[]): Promise<void> {
+/** Returns one of the amendments whose words the record keeps. */
+async function findKept(tx: Transaction, related: readonly Amendment[]): Promise<Amendment | undefined> {
   const ids = related.map(({ id }) => id);
   const ballot = await tx.findOneBy(Ballot, { amendmentId: In(ids) });
-  const kept = related.find(
+  return related.find(
     ({ id, state, parentId }) => id === ballot?.amendmentId || (isInText(state) && !ids.includes(parentId!)),
   );
-  if (kept)
-    refuseState(
-      "AMENDMENT_IN_RECORD",
-      kept,
-      "This amendment, an amendment to it or its copy in a drafting group had a ballot or was accepted, so its words stay in the record.",
-    );
 }

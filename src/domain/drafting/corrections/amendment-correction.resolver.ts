@@ -15,6 +15,7 @@ import { currentViewer, type Viewer } from "../../identity/viewer.policy.js";
 import { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentById, amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { RoundTableNotOpen } from "../../round-table/round-table.errors.js";
+import { groupByCopy } from "../groups/drafting-group.loaders.js";
 import { CorrectAmendmentInput } from "./amendment-correction.inputs.js";
 import { withdrawalsOf } from "./amendment-correction.loaders.js";
 import { isNamedByStaff, obstacleToCorrection } from "./amendment-correction.rules.js";
@@ -34,13 +35,17 @@ export class AmendmentCorrectionResolver {
   @shareable
   @FieldResolver(() => Boolean, {
     description:
-      "Whether it is open, had no ballot except cancelled and annulled ones, and no amendment to it is open or adopted. `correctAmendment` also waits for any ballot on the text.",
+      "Whether it is open, had no ballot except cancelled and annulled ones, no amendment to it is open or adopted, and it has not come with its text to a drafting group. `correctAmendment` also waits for any ballot on the text.",
   })
   async canBeCorrected(@Root() amendment: Amendment, @Ctx() context: Context): Promise<boolean> {
     if (amendment.settledAt !== null) return false;
     const id = amendment.recommendationId;
-    const [all, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(allBallotsOf, id)]);
-    return obstacleToCorrection(amendment, all, ballots) === null;
+    const [all, ballots, group] = await Promise.all([
+      context.load(amendmentsOf, id),
+      context.load(allBallotsOf, id),
+      context.load(groupByCopy, id),
+    ]);
+    return obstacleToCorrection(amendment, all, ballots, group) === null;
   }
 
   @shareable

@@ -5,10 +5,11 @@ import type { AmendmentWithdrawal } from "../../recommendation/amendments/amendm
 import { allChangesOf, type AmendmentChange, changesOf } from "../../recommendation/amendments/change.rules.js";
 import type { Paragraph } from "../../recommendation/paragraphs.rules.js";
 import { readWording } from "../../recommendation/reading/read-text.rules.js";
+import type { DraftingGroup } from "../groups/drafting-group.entity.js";
 import { requestFor } from "../request-for.rules.js";
 
 export interface Obstacle {
-  readonly reason: "AMENDMENT_STATE" | "AMENDMENT_HAD_BALLOT" | "AMENDMENTS_PENDING";
+  readonly reason: "AMENDMENT_STATE" | "TEXT_WITH_GROUP" | "AMENDMENT_HAD_BALLOT" | "AMENDMENTS_PENDING";
   readonly message: string;
   readonly objects: readonly Amendment[];
 }
@@ -18,11 +19,12 @@ interface Ballot {
   readonly state: string;
 }
 
-/** Returns why an amendment cannot be corrected; null if it can. `all` and `ballots` are those of its text. */
+/** Returns why an amendment cannot be corrected; null if it can. `all`, `ballots` and `group` are those of its text. */
 export function obstacleToCorrection(
   amendment: Amendment,
   all: readonly Amendment[],
   ballots: readonly Ballot[],
+  group: Pick<DraftingGroup, "amendmentOrigins"> | null,
 ): Obstacle | null {
   const objects = [amendment];
   if (!isWithdrawable(amendment.state))
@@ -31,6 +33,11 @@ export function obstacleToCorrection(
       message: `The amendment is ${amendment.state} and cannot be corrected.`,
       objects,
     };
+  // A replacement would lose the link to its origin, with the positions of the delegations outside of the group.
+  if (group?.amendmentOrigins[amendment.id]) {
+    const message = "The amendment came with the text. Correct it at the round table, once the text is back.";
+    return { reason: "TEXT_WITH_GROUP", message, objects };
+  }
   const subs = all.filter(({ parentId }) => parentId === amendment.id);
   const stands = ({ amendmentId, state }: Ballot): boolean =>
     amendmentId === amendment.id && state !== "CANCELLED" && state !== "ANNULLED";

@@ -23,6 +23,7 @@ import { refuseInput, refuseState, refuseViewer } from "../../refusals.js";
 import { requireOpen } from "../../round-table/access.js";
 import { maySpeakForDelegation, viewerRoleOf } from "../../round-table/admission.policy.js";
 import { limitRate } from "../../round-table/limit-rate.js";
+import { DraftingGroup } from "../groups/drafting-group.entity.js";
 import type { CorrectAmendmentInput } from "./amendment-correction.inputs.js";
 import { isNamedByStaff, obstacleToCorrection } from "./amendment-correction.rules.js";
 import { replaceAmendment } from "./replace-amendment.js";
@@ -52,7 +53,8 @@ export class AmendmentCorrectionService {
       requireOpen(access.roundTable);
       await requireAmendable(tx, recommendation);
       await requireNotWithGroup(tx, recommendation);
-      const obstacle = obstacleToCorrection(amendment, all, await tx.findBy(Ballot, { amendmentId }));
+      const group = await tx.findOneBy(DraftingGroup, { copyId: recommendation.id });
+      const obstacle = obstacleToCorrection(amendment, all, await tx.findBy(Ballot, { amendmentId }), group);
       if (obstacle) refuseState(obstacle.reason, amendment.state, obstacle.message, obstacle.objects);
       if (recommendation.currentVersion !== input.expectedVersion)
         refuse(new StaleVersion(recommendation.currentVersion));

@@ -4,7 +4,7 @@ import { notifyDelegations } from "../../notices/notify-about-corrections.js";
 import { nextNumber, requireRoomForAmendment } from "../../recommendation/amendments/amendment-limits.js";
 import { AmendmentText } from "../../recommendation/amendments/amendment-text.entity.js";
 import { AmendmentWithdrawal } from "../../recommendation/amendments/amendment-withdrawal.entity.js";
-import { Amendment, AmendmentAcceptance } from "../../recommendation/amendments/amendment.entity.js";
+import { type Amendment, AmendmentAcceptance } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
 import { AmendmentCorrectedEvent, idsOf } from "../../recommendation/amendments/amendment.events.js";
 import { endByWithdrawal } from "../../recommendation/amendments/amendment.service.js";
