@@ -284,7 +284,7 @@ describe("a straw poll", () => {
     const agendaItemId = itemIds.pop()!;
     const asAsked = { question: "Is the dedline fine?", options: ["Fine", "Too shrot"] };
     const strawPollId = await ask(agendaItemId, asAsked.question, asAsked.options);
-    const openId = await ask(agendaItemId, "Lunch?");
+    await expectSuccess(chair.mutate("closeStrawPoll", { strawPollId }));
     const [question, options] = ["Is the deadline fine?", ["Fine", "Too short"]];
     let strawPoll = {};
     const work = async () => {
@@ -302,7 +302,12 @@ describe("a straw poll", () => {
       expect(await refused).toMatchObject({ reason: "SPELLING_ONLY" });
     expect(await record()).toContain(`“${question}” The spelling was corrected after the answers were given.`);
     expect(await record()).not.toMatch(/dedline|shrot/);
+    const plans = ["Lane", "Line"];
+    const similarId = await ask(agendaItemId, "Which word?", plans);
+    await expectSuccess(chair.mutate("closeStrawPoll", { strawPollId: similarId }));
+    expect((await correct(similarId, "Which word?", { options: plans.toReversed() })).reason).toBe("SPELLING_ONLY");
 
+    const openId = await ask(agendaItemId, "Lunch?");
     expect(await zambia.mutate("discardStrawPoll", { strawPollId })).toMatchObject({ reason: "CHAIR_ONLY" });
     const discard = async () => {
       for (const id of [strawPollId, strawPollId, openId])

@@ -17,6 +17,10 @@ describe("the correction of a closed straw poll", () => {
     ["Within 3 months?", "Within 6 months?"],
     ["Up to 1.5 million?", "Up to 15 million?"],
     ["Yes", "No"],
+    ["Vote now?", "Vote not?"],
+    ["Increase the fee?", "Decrease the fee?"],
+    ["Is it possible?", "Is it impossible?"],
+    ["Up to $500?", "Up to €500?"],
     ["👍", "👎"],
   ])("may not turn %s into %s", (before, after) => expect(isRespelling(before, after)).toBe(false));
 });

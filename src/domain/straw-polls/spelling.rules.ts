@@ -1,19 +1,28 @@
 /** A word of this length may have two wrong letters, a shorter one only one. */
 const LONG_WORD = 8;
+/** Up to this length, another letter makes another word: "now" and "not". */
+const SHORT_WORD = 3;
 
 /**
  * Whether two texts differ only as a typing mistake and its correction do: in capitals, accents, spaces and punctuation, or in
- * a letter or two of a word. No word may come or go, and no number may change. It cannot tell whether the meaning is the same.
+ * a letter or two of a word. No word may come or go, and no number or currency may change. It refuses the usual ways to
+ * turn a meaning round, but cannot tell whether the meaning is the same.
  */
 export function isRespelling(before: string, after: string): boolean {
-  const numbersOf = (text: string): string => (text.match(/\p{N}+/gu) ?? []).join(" ");
+  const numbersOf = (text: string): string => (text.match(/\p{N}+|[\p{Sc}%]/gu) ?? []).join(" ");
   if (numbersOf(before) !== numbersOf(after)) return false;
   const [a, b] = [wordsIn(before), wordsIn(after)];
   if (a.length === 0) return before === after; // such as an emoji
   if (a.join("") === b.join("")) return true;
-  const isClose = (word: string, other: string): boolean =>
-    isWithin(Math.max(word.length, other.length) < LONG_WORD ? 1 : 2, word, other);
   return a.length === b.length && a.every((word, index) => isClose(word, b[index]!));
+}
+
+function isClose(word: string, other: string): boolean {
+  const length = Math.max(word.length, other.length);
+  const lettersOf = (one: string): string => [...one].sort().join("");
+  if (length <= SHORT_WORD && word.length === other.length && lettersOf(word) !== lettersOf(other)) return false;
+  // Two letters at the start are often a prefix: "increase" and "decrease", "possible" and "impossible".
+  return isWithin(length >= LONG_WORD && word.slice(0, 2) === other.slice(0, 2) ? 2 : 1, word, other);
 }
 
 function wordsIn(text: string): string[] {

@@ -160,7 +160,9 @@ async function respell(tx: Transaction, poll: StrawPoll, words: Words): Promise<
   const { id, roundTableId, agendaItemId } = poll;
   const textsOf = ({ ownQuestion, ownOptions }: Words): string[] => [ownQuestion ?? "", ...(ownOptions ?? [])];
   const [asked, corrected] = [textsOf(poll), textsOf(words)];
-  if (asked.length !== corrected.length || !asked.every((text, index) => isRespelling(text, corrected[index]!)))
+  const isMended = (text: string, index: number): boolean =>
+    text === asked[index] || (!asked.includes(text) && isRespelling(asked[index]!, text));
+  if (asked.length !== corrected.length || !corrected.every(isMended))
     refuseState(
       "SPELLING_ONLY",
       "CLOSED",
