@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from "@jest/globals";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { adoptWithSlip, ENGLISH, FRENCH, proposeWithSlip, wordsOf } from "../support/corrigenda.js";
-import { agree, amendmentOf, replaceWords } from "../support/drafting.js";
+import { agree, amendmentOf, recordOf, replaceWords } from "../support/drafting.js";
 import { eventsDuring } from "../support/events.js";
 import { openBallot, openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
 import { expectSuccess } from "../support/presentation.js";
@@ -49,6 +49,10 @@ it("replaces a checked translation in a new version, which must be checked again
   expect(await open(id)).toMatchObject({ code: "LANGUAGE_GATE_CLOSED" });
   expect(await file(id, { expectedVersion: 2, isConformed: true })).toMatchObject(inVersion(2));
   await cancel((await open(id)).ballot.id);
+  const { symbol } = await recommendationOf(zambia!, id, "symbol");
+  expect((await recordOf(zambia!, plenary.id)).filter((one) => one.includes("replaced"))).toEqual([
+    `The checked French text of ${symbol} was replaced by a corrected translation.`,
+  ]);
   expect((await verifiedTrail(server, conference.id)).findings).toEqual([]);
 });
 

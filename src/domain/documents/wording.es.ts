@@ -189,6 +189,8 @@ export const es: typeof en = {
   "record.inText": "{symbol}, un párrafo sin numerar",
   "record.editorial": "Como corrección de redacción ({place}), la presidencia sustituyó «{former}» por «{words}».",
   "record.level": "Como corrección de redacción ({place}), la presidencia lo convirtió en {level}.",
+  "record.translationReplaced":
+    "El texto revisado en {language} de {symbol} se sustituyó por una traducción corregida.",
   "record.editorialUndone": "La presidencia deshizo la corrección de redacción ({place}).",
   "level.PARAGRAPH": "un párrafo",
   "level.SUBPARAGRAPH": "un apartado",

@@ -10,8 +10,9 @@ import { recommendationById, versionsOf } from "../../recommendation/recommendat
 import type { Wording } from "../wording.js";
 import { proposalSentences } from "./drafting-sentences.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
+import { replacedTranslationsOf } from "./summary-record.loaders.js";
 
-/** Quotes the editorial corrections of a text, also those of references. */
+/** Quotes the editorial corrections of a text, also those of references, and names its replaced translations. */
 export async function editorialSentences(
   context: Context,
   wording: Wording,
@@ -35,6 +36,14 @@ export async function editorialSentences(
     ];
     sentences.push({ source, at: source.createdAt, text: parts.flat().join(" ") });
     if (undoneAt) sentences.push({ source, at: undoneAt, text: wording.text("record.editorialUndone", { place }) });
+  }
+  for (const { versionId, locale } of await context.load(replacedTranslationsOf, id)) {
+    const source = versions.find((one) => one.id === versionId)!;
+    const text = wording.text("record.translationReplaced", {
+      symbol,
+      language: wording.text(`corrigendum.${locale}`),
+    });
+    sentences.push({ source, at: source.createdAt, text });
   }
   return sentences;
 }

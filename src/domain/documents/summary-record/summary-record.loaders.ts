@@ -1,3 +1,7 @@
+import type { Reader } from "../../../platform/database/database.js";
+import { anyOf, queryPrepared } from "../../../platform/database/prepared-statements.js";
+import { groupByKey } from "../../../platform/graphql/context.js";
+import type { Locale } from "../../../platform/graphql/locale.js";
 import { rowsBy } from "../../../platform/graphql/row-loaders.js";
 import { Appointment } from "../../round-table/appointment.entity.js";
 import { ChairRecord } from "../../round-table/chair-record.entity.js";
@@ -26,3 +30,21 @@ export const speechesOf = rowsBy(Intervention, "agendaItemId", {
       AND coalesce(e.restored_number, e.number) = intervention.restored_number AND e.started_at IS NOT NULL))`,
   orderBy: "number",
 });
+
+interface ReplacedTranslation {
+  readonly textId: string;
+  readonly versionId: string;
+  readonly locale: Locale;
+}
+
+/** The versions of each text in which a checked translation has other words, although the original is the same. */
+export async function replacedTranslationsOf(reader: Reader, ids: readonly string[]): Promise<ReplacedTranslation[][]> {
+  const sql = `SELECT v.recommendation_id AS "textId", v.id AS "versionId", t.locale
+    FROM recommendation_version v
+    JOIN recommendation_version p ON p.recommendation_id = v.recommendation_id AND p.number = v.number - 1 AND p.hash = v.hash
+    JOIN recommendation_text o ON o.version_id = p.id AND o.conformity = 'CONFORMED'
+    JOIN recommendation_text t ON t.version_id = v.id AND t.locale = o.locale AND t.text <> o.text
+    WHERE v.recommendation_id = ${anyOf("$1")} ORDER BY v.number, t.locale`;
+  const rows = await reader.read((tx) => queryPrepared<ReplacedTranslation>(tx, "replaced_translations", sql, [ids]));
+  return groupByKey(ids, rows, ({ textId }) => textId);
+}
