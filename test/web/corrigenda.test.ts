@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, it } from "@jest/globals";
+import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { readNode } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
-import { ENGLISH, FRENCH, issueCorrigendum, MONTHS, proposeCorrigendum } from "../support/corrigenda.js";
+import { ENGLISH, FRENCH, issueCorrigendum, MONTHS, proposeCorrigendum, wordsOf } from "../support/corrigenda.js";
+import { agree } from "../support/drafting.js";
 import { expectSuccess } from "../support/presentation.js";
 import { step } from "../support/step.js";
 import { expectUsable } from "./breakout-round-table.js";
@@ -123,5 +124,17 @@ describeInBrowser("corrigenda", () => {
     await desk.getByRole("link", { name: "The annulment of a vote waits for your confirmation" }).click();
     await button(desk, "Annul the vote").click();
     await expectCount(button(chair, "Withdraw the request"), 0);
+
+    // The ballot of an agreement is otherwise folded away.
+    await room.nextText(ENGLISH);
+    const agreedId = await agree(room.table.demo.chair, await room.replace("ke", 1, "three", "four"));
+    await desk.goto(`${environment.origin}/en${atText()}`);
+    await desk.locator(".connection[data-phase=live]").waitFor({ state: "attached" });
+    await room.table.asChair("proposeAnnulment", { ballotId: agreedId, reason: "Misheard" });
+    await desk.locator(".bell").click();
+    await desk.getByRole("link", { name: "The annulment of a vote waits for your confirmation" }).first().click();
+    await button(desk, "Annul the vote").click();
+    await expectCount(button(desk, "Annul the vote"), 0);
+    expect(await wordsOf(secretariat, room.textId, "EN")).toEqual(ENGLISH);
   });
 });

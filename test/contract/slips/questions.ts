@@ -41,7 +41,6 @@ export const QUESTIONS: Readonly<Record<string, string>> = {
   FacilitatorReturnFromDraftingGroup: "group.returnExplanation",
 
   // Translations and conclusions
-  TextsFileTranslation: "translate.finalWords",
   ConclusionsPublish: "conclusions.forever",
   MastheadRemoveEmblem: "emblem.removeWords",
 

@@ -78,6 +78,7 @@ export const WAYS_BACK: Readonly<Record<string, string>> = {
   FacilitatorFormDraftingGroup: "FacilitatorReturnFromDraftingGroup",
 
   // Translations and conclusions
+  TextsFileTranslation: "TextsFileTranslation",
   TextsFileAmendmentTranslation: "TextsFileAmendmentTranslation",
   ConclusionsArrange: "ConclusionsArrange",
   MastheadSetName: "MastheadSetName",

@@ -27,6 +27,8 @@ async function editSupportedComment({ room }: Sitting, chair: Page, phone: Page)
   const { comment } = await expectSuccess(room.table.demo.chair.mutate("postComment", input, "comment { id }"));
   await room.table.asDelegate("zm", "supportComment", { commentId: comment.id, isSupported: true });
   await chair.getByText("Supported by Zambia").waitFor();
+  await phone.goto(`${new URL(phone.url()).origin}/en/table/${room.table.demo.id}/text/${room.textId}`);
+  await phone.getByText("Thanks the host country").waitFor();
 
   await mend("the chair edits a comment that Zambia supports", chair, async () => {
     await button(chair.locator(".comment"), "Edit").click();
@@ -38,6 +40,7 @@ async function editSupportedComment({ room }: Sitting, chair: Page, phone: Page)
     await phone.getByRole("link", { name: "A comment that you supported was edited" }).click();
     const shown = phone.locator(`#comment-${comment.id}`);
     await expectText(shown, /This is too seldom\..*To take that back/s);
+    await expectValue(() => phone.evaluate("scrollY > 0"), true);
     await button(shown, "Support").click();
     await expectCount(chair.getByText("Supported by Zambia"), 0);
   });

@@ -9,5 +9,6 @@ export function useTextLink(textId: string | undefined, open: (textId: string) =
     if (!textId || state !== OPENS_TEXT || history.state !== OPENS_TEXT) return;
     history.replaceState(null, "");
     open(textId);
+    if (!location.hash) scrollTo(0, 0); // otherwise the comment or idea scrolls to itself
   });
 }

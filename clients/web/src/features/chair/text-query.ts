@@ -1,5 +1,5 @@
 import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
-import { isOfDraftingGroup, ofText } from "../../live/event-subjects.js";
+import { ofText, ofType } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import type { TextDetails } from "./types.js";
@@ -12,12 +12,15 @@ export const changesText = (id: string | null) =>
     /^(Amendment|Corrigendum|Translation|Sponsorship|Recommendation|DecisionDeclared|Ballot(Opened|Closed|Cancelled|Annulled))/,
   );
 
+/** These events do not say which text they are about. */
+const isRare = ofType(/^(DraftingGroup|Annulment)/);
+
 /** Loads a text with its amendments, and keeps it up to date. */
 export function useText(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorTextDocument,
     { id: id ?? "", locale: locale() },
-    { changedBy: (event) => changesText(id)(event) || isOfDraftingGroup(event), pause: id === null },
+    { changedBy: (event) => changesText(id)(event) || isRare(event), pause: id === null },
   );
   return { text: id === null ? null : (data?.recommendation ?? null), ...rest };
 }

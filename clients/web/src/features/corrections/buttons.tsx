@@ -8,6 +8,7 @@ import { useDialogs } from "../../parts/dialog.js";
 import { nameOf } from "../../parts/names.js";
 import { Problem } from "../../parts/problem.js";
 import { numberOf } from "../../parts/text/voting-order.js";
+import { useReportChange } from "../chair/undo.js";
 
 const WordingDialog = lazy(() => withMessages("delegate", import("./wording-dialog.js")));
 const WithdrawDialog = lazy(() => import("./withdraw-dialog.js"));
@@ -62,8 +63,13 @@ interface CorrectButtonProps {
 export function CorrectButton({ text, paragraphId, number }: CorrectButtonProps) {
   const openDialog = useDialogs();
   const undo = useAction(UndoEditorialCorrectionDocument);
+  const report = useReportChange();
   const version = text.currentVersion.number;
   const last = text.editorialCorrections.at(-1);
+  const undoLast = async (): Promise<void> => {
+    const outcome = await undo.run({ input: { recommendationId: text.id, version } });
+    if (outcome?.kind === "done") report(t("corrections.undone"), null);
+  };
   return (
     <>
       <button
@@ -81,7 +87,7 @@ export function CorrectButton({ text, paragraphId, number }: CorrectButtonProps)
           type="button"
           className="button is-small is-plain"
           disabled={undo.isBusy}
-          onClick={() => void undo.run({ input: { recommendationId: text.id, version } })}
+          onClick={() => void undoLast()}
         >
           {t("corrections.undo")}
         </button>

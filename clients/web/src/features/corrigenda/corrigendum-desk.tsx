@@ -55,10 +55,10 @@ function Proposal({ proposal, mayAct, conferenceId, onAnswer }: ProposalProps) {
   const { id: corrigendumId, proposedBy, isOwn, mayConfirm, lacksSecondPerson } = proposal;
   const run = (action: typeof confirm | typeof withdraw) => () =>
     void action.run({ input: { corrigendumId } }).then(onAnswer);
-  const state = lacksSecondPerson ? "alone" : mayConfirm ? "yours" : "waiting";
+  const state = lacksSecondPerson ? "corrigenda.alone" : mayConfirm ? "corrigenda.yours" : "corrigenda.waiting";
   return (
     <Corrigendum corrigendum={proposal} name={t("corrigenda.proposed")} isWarning>
-      <p>{t(`corrigenda.${state}`, { name: proposedBy ?? "" })}</p>
+      <p>{t(state, { name: proposedBy ?? "" })}</p>
       {mayAct && (
         <p className="row-of-buttons">
           {mayConfirm && (

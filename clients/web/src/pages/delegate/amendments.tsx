@@ -31,7 +31,8 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
   }, [hasArrived, proposedId]);
   const rank = new Map(text.votingOrder.map((one) => [one.amendment.id, one.rank]));
   const rankOf = ({ id }: Amendment): number => rank.get(id) ?? Number.MAX_SAFE_INTEGER;
-  const amendments = text.amendments.toSorted((a, b) => rankOf(a) - rankOf(b));
+  // A replaced amendment was a slip, perhaps in the name of its proposer.
+  const amendments = text.amendments.filter(({ replacement }) => !replacement).sort((a, b) => rankOf(a) - rankOf(b));
   return (
     <section className="panel stack" aria-labelledby="amendments">
       <h2 id="amendments">{t("delegate.amendments.title")}</h2>

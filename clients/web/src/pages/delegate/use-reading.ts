@@ -40,9 +40,12 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
     readings.set(roundTable.id, next);
     setReading(next);
   };
-  const go = (tab: Tab, text: string | null = reading.text): void => {
+  const show = (tab: Tab, text: string | null): void => {
     setReadingDuring(roundTable.speaker?.id ?? null);
     keep({ tab, text, itemId });
+  };
+  const go = (tab: Tab, text: string | null = reading.text): void => {
+    show(tab, text);
     scrollTo(0, 0);
   };
   const decidedId = (votedTexts(roundTable)[0] ?? focusedText(roundTable))?.id;
@@ -58,7 +61,7 @@ export function useReading(roundTable: RoundTable, linkedText: string | undefine
   });
   useTextLink(linkedText, (id) => {
     const { tab, text } = readingOf(roundTable, id);
-    go(tab, text);
+    show(tab, text);
   });
   const edit = (text: string | null): void => {
     setEditedText(text);

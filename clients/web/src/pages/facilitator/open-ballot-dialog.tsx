@@ -43,8 +43,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
   const [isChanging, change] = useState(false);
   const amendment = text.amendments.find(({ id }) => id === amendmentId);
   const repeated = ballotToRepeat(text, amendmentId);
-  // A vote without a quorum is held again, but not as another round.
-  const previous = repeated?.allowsAnotherRound ? repeated : undefined;
+  const previous = repeated?.allowsAnotherRound ? repeated : undefined; // a vote without a quorum was no round
   const { ruleSet, rules, areKnown } = useRules(previous);
   // What the chair has not chosen follows the rules, which can change while the dialog is open.
   const [mode = rules?.mode ?? "RECORDED", setMode] = useState(initialMode);
@@ -68,8 +67,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
       // The same key opens the same ballot again only if the same values were chosen.
       idempotencyKey: `${key} ${mode} ${majority} ${tallyVisibility} ${closesAt} ${seenVersion}`,
     };
-    const outcome = await open.run({ input });
-    if (hasOpened(input, outcome)) onClose();
+    if (hasOpened(input, await open.run({ input }))) onClose();
   };
   return (
     <Dialog

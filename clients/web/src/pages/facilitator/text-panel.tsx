@@ -37,11 +37,15 @@ export default function TextPanel({ id }: { readonly id: string }) {
         {error && <RemoveText id={id} />}
       </section>
     );
-  const settled = text.amendments.filter((one) => !isOpen(one));
+  // A replaced amendment was a slip, perhaps in the name of its proposer.
+  const settled = text.amendments.filter((one) => !isOpen(one) && !one.replacement);
+  const toConfirm = text.ballots.filter(({ annulment }) => annulment?.mayConfirm);
   const lastBallot = text.ballots.findLast(
     ({ state, isAgreement }) => (state === "DECLARED" || state === "ANNULLED") && !isAgreement,
   );
-  const earlier = text.ballots.filter((one) => one.state === "DECLARED" && one !== lastBallot);
+  const earlier = text.ballots.filter(
+    (one) => one.state === "DECLARED" && one !== lastBallot && !toConfirm.includes(one),
+  );
   const own = roundTable.myAdmission.delegation;
   const user = {
     participationId: roundTable.conference.myParticipation?.id,
@@ -50,6 +54,9 @@ export default function TextPanel({ id }: { readonly id: string }) {
   };
   return (
     <section className="text-panel" aria-labelledby="text-title">
+      {toConfirm.map((ballot) => (
+        <BallotPanel key={ballot.id} id={ballot.id} />
+      ))}
       <p className="above small">
         {text.isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(text.proposedBy) })}
         {text.enteredBy && <> · {t("text.enteredBy", { name: text.enteredBy })}</>}
@@ -75,7 +82,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
         <TextComments className="stack" />
       </Discussion>
       <div className="text-more">
-        {lastBallot && (
+        {lastBallot && !toConfirm.includes(lastBallot) && (
           <details open={text.state === "ADOPTED" || text.state === "NOT_ADOPTED"}>
             <summary>{t("text.lastVote")}</summary>
             <BallotPanel id={lastBallot.id} />
