@@ -1,5 +1,6 @@
 import { expect } from "@jest/globals";
 import { prepareConsultation, QUESTIONS, timeIn } from "../../support/consultation.js";
+import { corrigendumInput } from "../../support/corrigenda.js";
 import { recommendationOf } from "../../support/texts.js";
 import { participationOf } from "../../support/delegations.js";
 import { planAction } from "../../support/follow-up.js";
@@ -118,15 +119,17 @@ export const FILLS: Readonly<Record<string, Fill>> = {
   },
   "texts of the plenary, when one is forwarded or merged": {
     pages: [...ROOM, "overview", "texts", "merge"],
-    async fill({ server, conference, plenary }, limit) {
+    async fill({ server, conference, plenary, ids }, limit) {
       await fillWithTexts(server, plenary.recommendationId, limit - 1);
       const americas = await openRoundTable(conference, "americas", ["head-ca", "head-us"]);
+      ids["regional text"] = americas.recommendationId;
       return async () => {
         const input = { agendaItemId: americas.agendaItemId, title: "Regional", text: "Urges." };
         const { recommendation } = await americas.heads
           .get("head-ca")!
           .mutate("proposeRecommendation", input, "recommendation { id }");
         await adopt(americas, recommendation.id);
+        ids["adopted text"] = recommendation.id;
         return americas.chair.mutate("forwardRecommendation", { recommendationId: recommendation.id });
       };
     },
@@ -149,6 +152,38 @@ export const FILLS: Readonly<Record<string, Fill>> = {
         },
         1,
       ),
+  },
+  "versions of a text with the same original, when a checked translation is replaced": {
+    pages: [],
+    fill({ secretariat, ids }, limit) {
+      const text = { recommendationId: ids["regional text"], locale: "FR" };
+      const replace = async (n: number) => {
+        const input = { ...text, expectedVersion: n - 1 };
+        await expectSuccess(
+          secretariat.mutate("fileTranslation", { ...input, text: `Prie ${n - 1}.`, isConformed: true }),
+        );
+        return secretariat.mutate("fileTranslation", {
+          ...input,
+          text: `Prie ${n}.`,
+          isConformed: false,
+          replacesConformed: true,
+        });
+      };
+      return repeat(limit, replace, 1);
+    },
+  },
+  "corrigenda to a text, with those that were not issued": {
+    pages: ["texts"],
+    async fill({ conference, secretariat, ids }, limit) {
+      const chair = await conference.as("facilitator-americas");
+      return repeat(limit, async () => {
+        const input = await corrigendumInput(secretariat, ids["adopted text"]!);
+        const result = await secretariat.mutate("proposeCorrigendum", input, "corrigendum { id }");
+        return result.corrigendum
+          ? chair.mutate("confirmCorrigendum", { corrigendumId: result.corrigendum.id })
+          : result;
+      });
+    },
   },
   "amendments of a delegation to a text, without adopted ones": {
     pages: [],
@@ -241,7 +276,7 @@ export const FILLS: Readonly<Record<string, Fill>> = {
     },
   },
   ...BREAKOUT_FILLS,
-  "straw polls of a round table": {
+  "straw polls of a round table, with discarded ones": {
     pages: [...ROOM, "record"],
     async fill({ server, chair, plenary }, limit) {
       const open = async () => {
