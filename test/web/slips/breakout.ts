@@ -2,6 +2,7 @@ import { expect } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { openRanking, readNode } from "../../support/breakout.js";
 import type { BreakoutRoundTable } from "../breakout-round-table.js";
+import { step } from "../../support/step.js";
 import { button, LAPTOP, PHONE, takeStep } from "../drafting-round-table.js";
 import { expectCount, expectText, expectTexts } from "../environment.js";
 import { choose, mend, type Sitting, typeInto } from "./sitting.js";
@@ -133,7 +134,18 @@ async function mendStrawPolls({ table, chair, phone }: Scene): Promise<void> {
     await expectText(card, "The question was corrected. Earlier answers do not count.");
   });
   await answer("Is the deadline aceptable?");
-  await table.asChair("openStrawPoll", { agendaItemId: table.itemId, question: "Lunch?" });
+  await step("an answer that the next straw poll has overtaken is not dropped silently", async () => {
+    await phone.route("**/graphql", async (route) => {
+      if (route.request().postDataJSON().operationName === "DelegateAnswerStrawPoll") {
+        await table.asChair("openStrawPoll", { agendaItemId: table.itemId, question: "Lunch?" });
+        await card.getByRole("heading", { name: "Lunch?" }).waitFor();
+      }
+      await route.continue();
+    });
+    await button(card, "No 0").click();
+    await phone.getByText(/^Your last answer to .*deadline.* was not counted/).waitFor();
+    await phone.unroute("**/graphql");
+  });
   await chair.getByRole("heading", { name: "Lunch?" }).waitFor();
   await mend("a straw poll was asked by mistake", chair, async () => {
     await button(chair, "Discard …").click();

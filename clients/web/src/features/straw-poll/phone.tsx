@@ -16,10 +16,12 @@ interface PhoneProps {
   readonly maySpeak: boolean;
   /** Leads to the straw poll. If it is set, the user is on another tab and sees only a bar. */
   readonly show: (() => void) | undefined;
+  /** Gets a message that names the question. */
+  readonly onRefused: (message: string) => void;
 }
 
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
-export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
+export default function Phone({ id, viewer, maySpeak, show, onRefused }: PhoneProps) {
   const { poll, error, store } = useStrawPoll(id);
   const asked = poll?.isOpen ? `${poll.isAskedAgain ? t("strawPoll.askedAgain") : ""} ${poll.question}`.trim() : null;
   useEffect(() => {
@@ -28,7 +30,7 @@ export default function Phone({ id, viewer, maySpeak, show }: PhoneProps) {
   if (!show && poll?.isDiscarded) return <Discarded poll={poll} />;
   if (!show)
     return poll ? (
-      <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} />
+      <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} onRefused={onRefused} />
     ) : (
       <Loading error={error} retry={store.reload} />
     );
@@ -52,12 +54,12 @@ function Discarded({ poll }: { readonly poll: StrawPoll }) {
   );
 }
 
-interface CardProps extends Pick<PhoneProps, "viewer" | "maySpeak"> {
+interface CardProps extends Pick<PhoneProps, "viewer" | "maySpeak" | "onRefused"> {
   readonly poll: StrawPoll;
   readonly store: StrawPollStore;
 }
 
-function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak }: CardProps) {
+function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak, onRefused }: CardProps) {
   const answer = useAction(DelegateAnswerStrawPollDocument);
   const heading = useId();
   const mayAnswer = maySpeak && seat !== undefined;
@@ -67,6 +69,7 @@ function Card({ poll, store, viewer: { delegation, roundTable, seat }, maySpeak 
   const send = (option: number): void =>
     void store.answer(delegation.id, option, async () => {
       const outcome = await answer.run({ input: { strawPollId: poll.id, option } });
+      if (outcome?.kind === "refused") onRefused(t("strawPoll.notCounted", { question: poll.question }));
       return outcome?.kind === "done";
     });
   return (

@@ -1,9 +1,12 @@
-import { lazy, Suspense } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
+import { Problem } from "../../parts/problem.js";
 import { isVoting, maySpeakForDelegation, type Viewer } from "../../features/delegation/viewer.js";
 
 const Phone = lazy(() => withMessages("strawPoll", import("../../features/straw-poll/phone.js")));
+
+const LOST_ANSWER_SHOWN_MS = 20_000;
 
 interface StrawPollProps {
   readonly id: string | undefined;
@@ -14,12 +17,29 @@ interface StrawPollProps {
 
 /** A straw poll, whose code is loaded when it is first shown. It waits during a ballot, which it would move. */
 export function StrawPoll({ id, viewer, show }: StrawPollProps) {
-  if (!id || isVoting(viewer.roundTable)) return null;
+  // An answer can be refused after its straw poll has left the screen.
+  const [lost, setLost] = useState<{ readonly id: string; readonly message: string } | null>(null);
+  useEffect(() => {
+    const timer = lost ? setTimeout(() => setLost(null), LOST_ANSWER_SHOWN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [lost]);
+  if (isVoting(viewer.roundTable)) return null;
   return (
-    <ErrorBoundary key={id}>
-      <Suspense>
-        <Phone id={id} viewer={viewer} maySpeak={maySpeakForDelegation(viewer)} show={show} />
-      </Suspense>
-    </ErrorBoundary>
+    <>
+      {id && (
+        <ErrorBoundary key={id}>
+          <Suspense>
+            <Phone
+              id={id}
+              viewer={viewer}
+              maySpeak={maySpeakForDelegation(viewer)}
+              show={show}
+              onRefused={(message) => setLost({ id, message })}
+            />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+      {lost?.id !== id && <Problem message={lost?.message} />}
+    </>
   );
 }
