@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import type { CombinedError } from "urql";
 import { HallBallotDocument, HallRoundTableDocument, HallTextDocument } from "../../api/generated/hall.js";
-import { ofBallot, ofText } from "../../live/event-subjects.js";
+import { ofBallot, ofText, ofType } from "../../live/event-subjects.js";
 import { TimesProvider, useApp, useFeed, useFeedState } from "../../parts/app-context.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
 import { locale, t } from "../../messages/messages.js";
@@ -81,7 +81,9 @@ function useHallContent(roundTable: HallRoundTable | null): {
     {
       pause: ballotId === null,
       changedBy: (event) =>
-        ofBallot(ballotId, CHANGES_BALLOT)(event) || (showsTurnout.current && ofBallot(ballotId, /^VoteCast/)(event)),
+        ofBallot(ballotId, CHANGES_BALLOT)(event) ||
+        ofType(/^Corrigendum/)(event) ||
+        (showsTurnout.current && ofBallot(ballotId, /^VoteCast/)(event)),
     },
   );
   const ballot = ballotQuery.data?.ballot;

@@ -12,6 +12,9 @@ import { Headline } from "./subject.js";
 
 const Corrigenda = lazy(() => withMessages("corrigenda", import("../../features/corrigenda/text-corrigenda.js")));
 
+const hasCorrigenda = ({ recommendation: text }: HallBallot): boolean =>
+  text.corrigenda.length + text.originCorrigenda.length > 0;
+
 interface ResultProps {
   readonly ballot: HallBallot;
   readonly roundTable: HallRoundTable;
@@ -51,7 +54,9 @@ export function ResultScene({ ballot, roundTable }: ResultProps) {
           {verdict}
         </p>
         <Counts ballot={ballot} decision={decision} />
-        <Suspense>{decision.outcome === "ADOPTED" && <Corrigenda textId={ballot.recommendation.id} />}</Suspense>
+        <Suspense>
+          {decision.outcome === "ADOPTED" && hasCorrigenda(ballot) && <Corrigenda textId={ballot.recommendation.id} />}
+        </Suspense>
       </div>
       {isByName && <Ring ballot={ballot} />}
     </div>
