@@ -116,9 +116,9 @@ describeInBrowser("the delegate page: tabs, layout and accessibility", () => {
     await page.getByRole("button", { name: "Propose the change" }).click();
     const amendment = page.locator(".amendment").filter({ hasText: "Zambia adds this." });
     await amendment.getByText("Your change was proposed.", { exact: false }).waitFor();
-    await amendment.getByRole("button", { name: "Withdraw the amendment" }).click();
-    await amendment.getByText("This cannot be undone", { exact: false }).waitFor();
-    await amendment.getByRole("button", { name: "Withdraw the amendment" }).click();
+    await amendment.getByRole("button", { name: "Withdraw …" }).click();
+    await page.getByRole("dialog").getByText("This cannot be undone", { exact: false }).waitFor();
+    await page.getByRole("dialog").getByRole("button", { name: "Withdraw the amendment" }).click();
     await amendment.getByText("withdrawn", { exact: false }).waitFor();
     await page.context().close();
   });

@@ -85,14 +85,14 @@ describeInBrowser("the drafting screens", () => {
     await otherStep(chair, "Rule “sxi” (A.2) not admissible …");
     await chair.getByRole("dialog").getByRole("textbox").fill("A typing error");
     await chair.getByRole("dialog").locator(".dialog-actions > :last-child").click();
-    await expectCount(chair.locator(".positions tbody tr"), 1);
+    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 1);
     await button(chair, "Enter a change said aloud").click();
     await chair.getByLabel("Paragraph 6 as it should read").fill(PARAGRAPHS[5]!.replace("six", "nnie"));
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Kenya");
     await button(chair, "Enter the change").click();
-    await expectCount(chair.locator(".positions tbody tr"), 2);
+    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 2);
     await undo(chair, "The change is entered for Kenya.");
-    await expectCount(chair.locator(".positions tbody tr"), 1);
+    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 1);
     await otherStep(chair, "Leave the drafting");
     await expectText(nextStep(chair), "Vote on amendment A.1");
     await undo(chair, "The screens no longer follow");
@@ -219,7 +219,7 @@ describeInBrowser("the drafting screens", () => {
     await room.amend("et", { kind: "DELETE", paragraphId: await idOf(2) });
     await room.focus(1);
     const chair = await openChair();
-    await expectCount(chair.locator(".positions tbody tr"), 6);
+    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 6);
     const shown = (await chair.locator(".drafted").innerText()).replaceAll("\u00a0", " ");
     for (const brackets of [
       "Connecting [all (Angola)] border posts",
