@@ -34,6 +34,7 @@ const WITHOUT_ROUND_TABLE = [
   "conferences",
   "nodes",
   "paragraphNumbering",
+  "wordingNotes",
 ];
 const roots = rootFields().filter((root) => root.field.args.length > 0);
 

@@ -94,6 +94,15 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     const { amendment } = await expectSuccess(scene.head.mutate("proposeAmendment", input, "amendment { id }"));
     return { amendmentId: amendment.id, locale: "FR" };
   },
+  correctStrawPoll: async (scene) => {
+    const words = { question: "When?", options: ["Now", "Later"] };
+    const opened = scene.roundTable.chair.mutate(
+      "openStrawPoll",
+      { ...(await atItem(scene)), ...words },
+      "strawPoll { id }",
+    );
+    return { strawPollId: (await expectSuccess(opened)).strawPoll.id, ...words };
+  },
   fileThemes: async ({ secretariat, conference }) => {
     const consultationId = await openConsultation(secretariat, conference.id);
     await expectSuccess(secretariat.mutate("closeConsultation", { consultationId }));
