@@ -91,10 +91,7 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
     >
       <form id="opening" className="form" onSubmit={(event) => void submit(event)}>
         {notice}
-        <div className="passage">
-          {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
-        </div>
-        <References text={text} amendmentId={amendmentId} />
+        <Subject text={text} amendmentId={amendmentId} />
         {previous && <p className="notice">{t("opening.round", { round: previous.round + 1 })}</p>}
         {isChanging && (
           <Terms
@@ -128,6 +125,18 @@ export function OpenBallotDialog({ text, amendmentId, mode: initialMode, onClose
         <Problem message={open.problem} />
       </form>
     </Dialog>
+  );
+}
+
+/** What the vote is about, with the references that it affects. */
+function Subject({ text, amendmentId }: Pick<OpenBallotDialogProps, "text" | "amendmentId">) {
+  return (
+    <>
+      <div className="passage">
+        {amendmentId ? <AmendedText text={text} amendmentId={amendmentId} /> : <p dir="auto">{text.title}</p>}
+      </div>
+      <References text={text} amendmentId={amendmentId} />
+    </>
   );
 }
 
