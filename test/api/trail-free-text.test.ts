@@ -243,6 +243,8 @@ describe("free text and the audit trail", () => {
     });
     await send(chair, "correctText", { recommendationId, expectedVersion: 2, title: TEXT });
     await send(chair, "undoTextCorrection", { recommendationId, version: 3 });
+    // The title has changed twice, so its translation must be checked again.
+    await send(secretariat!, "fileTranslation", { recommendationId, ...translation, expectedVersion: 4, paragraphs });
     await send(chair, "correctText", { recommendationId, expectedVersion: 4, paragraphId, text: TEXT });
     await send(chair, "undoTextCorrection", { recommendationId, version: 5 });
 
