@@ -114,4 +114,7 @@ it("finds the corrected words, and no longer those that they replace", async () 
     [],
     ["Answers"],
   ]);
+  await issueCorrigendum(plenary.chair, secretariat, textId, { locale: "ES", title: "Contestaciones" });
+  // Only the region's text still has the earlier title.
+  expect([await find("contestaciones"), await find("respuestas")]).toEqual([["Contestaciones"], ["Respuestas"]]);
 });

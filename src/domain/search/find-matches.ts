@@ -81,15 +81,23 @@ const FIND = `
     SELECT * FROM in_paragraph p
     WHERE NOT EXISTS (SELECT FROM corrected c WHERE (c.version_id, c.paragraph_id, c.locale) = (p.version_id, p.paragraph_id, p.locale))
     UNION ALL SELECT t.n, version_id, paragraph_id, locale FROM term t JOIN corrected ON search_vector(text, locale) @@ t.query),
+  corrected_title AS MATERIALIZED (
+    SELECT r.id, coalesce(min(c.text) FILTER (WHERE c.locale = s.original_locale), r.title) AS title,
+           r.title_translations || jsonb_object_agg(lower(c.locale), c.text) AS title_translations
+    FROM corrected c JOIN readable s USING (version_id) JOIN recommendation r ON r.id = s.id
+    WHERE c.paragraph_id IS NULL GROUP BY r.id),
+  in_shown_title AS (
+    SELECT n, id, title, title_translations FROM in_title JOIN readable USING (id) JOIN recommendation USING (id)
+    WHERE id NOT IN (SELECT id FROM corrected_title)
+    UNION ALL SELECT t.n, r.* FROM term t JOIN corrected_title r ON search_vector(${titles()}, NULL) @@ t.query),
   place AS (
     SELECT s.id, s.is_text, p.n, p.paragraph_id, p.locale, (p.locale = $6) IS TRUE AS is_wanted, p.locale = s.original_locale AS is_original,
            (SELECT position FROM recommendation_paragraph WHERE version_id = p.version_id AND paragraph_id = p.paragraph_id) AS position
     FROM in_words p JOIN readable s USING (version_id), LATERAL (SELECT s.version_id AS id) v
     WHERE s.is_text OR ${isConformed("p.locale")}
-    UNION ALL SELECT s.id, s.is_text, i.n, NULL, NULL, false, false, NULL
-    FROM in_title i JOIN readable s USING (id) JOIN term t USING (n), LATERAL (SELECT s.version_id AS id) v
-    WHERE s.is_text OR (
-      SELECT search_vector(${titles((tag) => isConformed(`'${tag.toUpperCase()}'`))}, NULL) @@ t.query FROM recommendation r WHERE r.id = s.id)),
+    UNION ALL SELECT s.id, s.is_text, r.n, NULL, NULL, false, false, NULL
+    FROM in_shown_title r JOIN readable s USING (id) JOIN term t USING (n), LATERAL (SELECT s.version_id AS id) v
+    WHERE s.is_text OR search_vector(${titles((tag) => isConformed(`'${tag.toUpperCase()}'`))}, NULL) @@ t.query),
 
   found AS (
     (SELECT DISTINCT ON (id) CASE WHEN is_text THEN 'TEXT' ELSE 'CONCLUSION' END AS kind, id, locale, paragraph_id FROM place
