@@ -9,7 +9,7 @@ import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { diffWords } from "../recommendation/word-diff.rules.js";
 import { admissionOf, viewerRoleIn } from "../round-table/admission.policy.js";
-import { confirmersOf, mayConfirm } from "../round-table/second-person.js";
+import { mayConfirm, staffOf } from "../round-table/second-person.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
 import { loadNumberedChanges } from "./corrigendum.loaders.js";
 import { Corrigendum, CorrigendumChange } from "./corrigendum.types.js";
@@ -65,7 +65,7 @@ export class CorrigendumResolver {
   })
   async lacksSecondPerson(@Root() one: Corrigendum, @Ctx() context: Context): Promise<boolean> {
     if (one.state !== CorrigendumState.PROPOSED) return false;
-    return (await context.reader.read((tx) => confirmersOf(tx, one.roundTableId, one))).length === 0;
+    return !(await context.load(staffOf, one.roundTableId)).some((person) => mayConfirm(person, one));
   }
 }
 

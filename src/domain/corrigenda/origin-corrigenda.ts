@@ -1,8 +1,11 @@
+import type { EntityManager } from "typeorm";
+import type { Reader } from "../../platform/database/database.js";
 import type { Context } from "../../platform/graphql/context.js";
-import type { Recommendation } from "../recommendation/recommendation.entity.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
+import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { correctedOriginsOf, findInCopy, isUncorrected } from "./copies.js";
-import { corrigendaOf, inForce } from "./corrigendum.loaders.js";
-import type { Corrigendum, OriginCorrigendum } from "./corrigendum.types.js";
+import { corrigendaOf, inForce, readCorrigenda } from "./corrigendum.loaders.js";
+import type { OriginCorrigendum } from "./corrigendum.types.js";
 import { readShownText } from "./shown-text.js";
 
 /** Returns the corrigenda of the origins of a text, except those that a corrigendum of its own repeats completely. */
@@ -12,23 +15,29 @@ export async function loadOriginCorrigenda(context: Context, text: Recommendatio
   const [own, ...ofOrigins] = await Promise.all([text.id, ...originIds].map((id) => context.load(corrigendaOf, id)));
   const repeated = new Set(inForce(own!).map(({ originId }) => originId));
   const corrigenda = inForce(ofOrigins.flat()).filter(({ id, isLeftBehind }) => isLeftBehind || !repeated.has(id));
-  const missing = await findMissing(
-    context,
-    text,
-    corrigenda.filter(({ isLeftBehind }) => isLeftBehind),
-  );
-  return corrigenda.map((corrigendum) => ({ corrigendum, isMissing: missing.includes(corrigendum) }));
+  const missingIds = corrigenda.some(({ isLeftBehind }) => isLeftBehind)
+    ? await context.load(missingIdsOf, text.id)
+    : [];
+  return corrigenda.map((corrigendum) => ({ corrigendum, isMissing: missingIds.includes(corrigendum.id) }));
 }
 
-async function findMissing(context: Context, text: Recommendation, left: Corrigendum[]): Promise<Corrigendum[]> {
-  if (left.length === 0) return [];
-  return context.reader.read(async (tx) => {
-    const copy = await readShownText(tx, text);
-    const missing: Corrigendum[] = [];
-    for (const one of left) {
-      const found = await findInCopy(tx, one, copy);
-      if (found.some((copied) => isUncorrected(copied, one, copy))) missing.push(one);
-    }
-    return missing;
+/** A loader, so that a request compares the words of each text only once. */
+function missingIdsOf(reader: Reader, textIds: readonly string[]): Promise<string[][]> {
+  return reader.read(async (tx) => {
+    const found: string[][] = [];
+    for (const id of textIds) found.push(await findMissingIds(tx, id));
+    return found;
   });
+}
+
+/** Returns the corrigenda that could not be carried into a text, and whose mistake it may still have. */
+async function findMissingIds(tx: EntityManager, id: string): Promise<string[]> {
+  const copy = await readShownText(tx, await tx.findOneByOrFail(Recommendation, { id }));
+  const missingIds: string[] = [];
+  for (const originId of (await findIn(tx, correctedOriginsOf, id))!)
+    for (const one of inForce(await readCorrigenda(tx, originId))) {
+      const changes = one.isLeftBehind ? await findInCopy(tx, one, copy) : [];
+      if (changes.some((change) => isUncorrected(change, one, copy))) missingIds.push(one.id);
+    }
+  return missingIds;
 }

@@ -1,5 +1,8 @@
 /** Annulments and corrigenda need the chair and the secretariat: one proposes, and another person confirms in the other office. */
 import type { EntityManager } from "typeorm";
+import type { Reader } from "../../platform/database/database.js";
+import { groupByKey } from "../../platform/graphql/context.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import { refuse } from "../../platform/kernel/refusal.js";
 import { AnnullingOffice } from "../ballot/procedure/procedure.enums.js";
 import {
@@ -40,18 +43,19 @@ export function requireSecondPerson(admission: Admission, proposal: Proposal, su
 
 /** Returns the participations that may confirm a proposal at a round table. */
 export async function confirmersOf(tx: EntityManager, roundTableId: string, proposal: Proposal): Promise<string[]> {
-  return (await staffOf(tx, roundTableId)).flatMap((one) => (mayConfirm(one, proposal) ? one.participationId : []));
+  return (await findIn(tx, staffOf, roundTableId))!.flatMap((one) =>
+    mayConfirm(one, proposal) ? one.participationId : [],
+  );
 }
 
 /** Returns the participations of the chairs of a round table and of the secretariat. */
 export async function presidingStaffOf(tx: EntityManager, roundTableId: string): Promise<string[]> {
-  return (await staffOf(tx, roundTableId)).flatMap((one) => (mayPreside(one) ? one.participationId : []));
+  return (await findIn(tx, staffOf, roundTableId))!.flatMap((one) => (mayPreside(one) ? one.participationId : []));
 }
 
-async function staffOf(tx: EntityManager, roundTableId: string): Promise<Admission[]> {
-  const rows: AdmissionRow[] = await tx.query(
-    admissionsOf("t.id = $1 AND p.api_token_id IS NULL AND (p.is_secretariat OR r.roles IS NOT NULL)"),
-    [roundTableId],
-  );
-  return rows.map(toAdmission);
+/** The admissions of the people who are staff at each round table. */
+export async function staffOf(reader: Reader, roundTableIds: readonly string[]): Promise<Admission[][]> {
+  const sql = admissionsOf("t.id = ANY($1) AND p.api_token_id IS NULL AND (p.is_secretariat OR r.roles IS NOT NULL)");
+  const rows: AdmissionRow[] = await reader.read((tx) => tx.query(sql, [roundTableIds]));
+  return groupByKey(roundTableIds, rows.map(toAdmission), ({ roundTableId }) => roundTableId);
 }
