@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { openBreakout, postIdea } from "../support/breakout.js";
+import { createTopic, openBreakout, postIdea, rankAndReport } from "../support/breakout.js";
 import type { Client } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -106,6 +106,20 @@ describe("the rates", () => {
       expect(await refused).toMatchObject(TOO_FREQUENT);
   });
 
+  it("count the reports of a chair", async () => {
+    const { chair, agendaItemId } = roundTable;
+    await setCount("ideas", 0);
+    const breakoutId = await openBreakout(chair, agendaItemId);
+    const topicId = await createTopic(chair, breakoutId, "Bordres");
+    await createTopic(chair, breakoutId, "Training");
+    const { rankingId } = await rankAndReport(chair, [head("gh")], breakoutId, [[topicId]]);
+    const report = () => chair.mutate("reportPriorities", { rankingId, replacesOutdated: true });
+    await setCount("ideas", rateOf("ideas"));
+    await expectSuccess(report());
+    await expectSuccess(chair.mutate("renameIdeaTopic", { topicId, locale: "EN", title: "Borders" }));
+    expect(await report()).toMatchObject(TOO_FREQUENT);
+  });
+
   it("count changed answers to straw polls", async () => {
     const { strawPoll } = await roundTable.chair.mutate(
       "openStrawPoll",
@@ -142,6 +156,19 @@ describe("the rates", () => {
     await setCount("floorRequests", rateOf("requests") - 1);
     await raiseAndWithdraw();
     expect(await head("tz").mutate("requestFloor", input)).toMatchObject(TOO_FREQUENT);
+  });
+
+  it("count the requests that a chair restores after a skip", async () => {
+    const { chair, agendaItemId } = roundTable;
+    const skipAndRestore = async (interventionId: string) => {
+      await expectSuccess(chair.mutate("skipSpeaker", { interventionId }));
+      return chair.mutate("restoreIntervention", { interventionId }, "intervention { id }");
+    };
+    await expectSuccess(chair.mutate("openSpeakersList", { agendaItemId }));
+    const request = await head("ng").mutate("requestFloor", { agendaItemId, kind: "STATEMENT" }, "intervention { id }");
+    const { intervention } = await expectSuccess(skipAndRestore(request.intervention.id));
+    await setCount("floorRequests", rateOf("requests"));
+    expect(await skipAndRestore(intervention.id)).toMatchObject(TOO_FREQUENT);
   });
 
   it("count the check-ins of each person, so that a colleague can still come and vote", async () => {

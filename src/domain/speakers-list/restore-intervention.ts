@@ -2,8 +2,11 @@ import { IsNull, MoreThan } from "typeorm";
 import type { Transaction } from "../../event-log/transactions.js";
 import { uuidv7 } from "../../platform/kernel/ids.js";
 import { refuse } from "../../platform/kernel/refusal.js";
+import { RATES } from "../quotas.rules.js";
 import { refuseState } from "../refusals.js";
+import type { Admission } from "../round-table/admission.policy.js";
 import { AgendaItem } from "../round-table/agenda-item.entity.js";
+import { limitRate } from "../round-table/limit-rate.js";
 import { FloorTaken } from "../round-table/round-table.errors.js";
 import { Seat } from "../round-table/seat.entity.js";
 import { requireRoomOnLists } from "./floor-request.service.js";
@@ -15,7 +18,11 @@ import { InterventionRestoredEvent } from "./speakers-list.events.js";
 const { QUEUED, CALLED, PAUSED, DONE, SKIPPED } = InterventionState;
 
 /** Takes back a call, a skip or the end of a speech. The round table must be locked for writing. */
-export async function restoreIntervention(tx: Transaction, intervention: Intervention): Promise<Intervention> {
+export async function restoreIntervention(
+  tx: Transaction,
+  admission: Admission,
+  intervention: Intervention,
+): Promise<Intervention> {
   const { id, roundTableId, agendaItemId, number, restoredNumber, kind, state } = intervention;
   if (state === QUEUED || state === PAUSED) return intervention;
   const successor = await tx.findOne(Intervention, {
@@ -32,6 +39,7 @@ export async function restoreIntervention(tx: Transaction, intervention: Interve
   requireUnderDiscussion(await tx.findOneByOrFail(AgendaItem, { id: agendaItemId }));
 
   if (state === CALLED) await tx.update(Intervention, { id }, { state: QUEUED, calledAt: null });
+  else await limitRate(tx, admission, "floorRequests", RATES.floorRequests);
   const restoredId = state === CALLED ? id : await insertSuccessor(tx, intervention);
   const restored = await tx.findOneByOrFail(Intervention, { id: restoredId });
   tx.publish(InterventionRestoredEvent, roundTableId, interventionPayload(restored));

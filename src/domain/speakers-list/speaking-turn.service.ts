@@ -109,7 +109,7 @@ export class SpeakingTurnService {
       const { row: intervention, roundTable, admission } = await lockRow(tx, viewer, Intervention, id, "write");
       requireChair(admission, "Restoring an intervention");
       requireOpen(roundTable);
-      return restoreIntervention(tx, intervention);
+      return restoreIntervention(tx, admission, intervention);
     });
   }
 
