@@ -4,10 +4,10 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { loadCorrectedParagraphs, loadCorrectedTitle } from "../corrigenda/corrigendum.loaders.js";
 import { Corrigendum } from "../corrigenda/corrigendum.types.js";
-import { Conformity } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById, textsOf, versionsOf } from "../recommendation/recommendation.loaders.js";
+import { recommendationById } from "../recommendation/recommendation.loaders.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
+import { loadAdoptedLanguage } from "./adopted-language.js";
 import { Conclusion, paragraphsIn } from "./conclusions.fields.js";
 import { ConclusionsItem, ConclusionsParagraph } from "./conclusions.types.js";
 import { loadConformedCorrigenda } from "./corrigendum-readers.js";
@@ -90,7 +90,8 @@ const loadText = async (context: Context, id: string): Promise<Recommendation> =
   (await context.load(recommendationById, id))!;
 
 async function correctedTitle(context: Context, id: string, wanted: Locale | null): Promise<string> {
-  const { text, locale, isConformed } = await loadLanguage(context, id, wanted);
+  const text = await loadText(context, id);
+  const { locale, isConformed } = await loadAdoptedLanguage(context, text, wanted);
   return loadCorrectedTitle(context, text, await loadConformedCorrigenda(context, text), isConformed ? locale : null);
 }
 
@@ -99,15 +100,8 @@ async function correctedParagraphs(
   id: string,
   wanted: Locale | null,
 ): Promise<ConclusionsParagraph[]> {
-  const { text, versionId, locale, isConformed } = await loadLanguage(context, id, wanted);
-  const corrigenda = await loadConformedCorrigenda(context, text);
-  return paragraphsIn(await loadCorrectedParagraphs(context, versionId, corrigenda), locale, isConformed);
-}
-
-async function loadLanguage(context: Context, id: string, wanted: Locale | null) {
   const text = await loadText(context, id);
-  const version = (await context.load(versionsOf, id)).find(({ number }) => number === text.currentVersion)!;
-  const locale = wanted ?? version.originalLocale;
-  const language = (await context.load(textsOf, version.id)).find((one) => one.locale === locale);
-  return { text, versionId: version.id, locale, isConformed: !!language && language.conformity !== Conformity.DRAFT };
+  const { version, locale, isConformed } = await loadAdoptedLanguage(context, text, wanted);
+  const corrigenda = await loadConformedCorrigenda(context, text);
+  return paragraphsIn(await loadCorrectedParagraphs(context, version.id, corrigenda), locale, isConformed);
 }

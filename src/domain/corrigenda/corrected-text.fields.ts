@@ -7,7 +7,7 @@ import { DraftingGroup } from "../drafting/groups/drafting-group.entity.js";
 import { Paragraph, VersionLanguage } from "../recommendation/paragraph.types.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
-import { recommendationById } from "../recommendation/recommendation.loaders.js";
+import { recommendationById, versionById } from "../recommendation/recommendation.loaders.js";
 import { admissionOf, mayPreside, viewerRoleIn } from "../round-table/admission.policy.js";
 import { CorrigendumState } from "./corrigendum.enums.js";
 import { corrigendaOf, loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "./corrigendum.loaders.js";
@@ -18,7 +18,6 @@ import { loadOriginCorrigenda } from "./origin-corrigenda.js";
 const LANGUAGE = { nullable: true, description: "The language; the original language if omitted." } as const;
 
 const groupAt = rowBy(DraftingGroup, "roundTableId");
-const versionById = rowBy(RecommendationVersion, "id");
 
 @Resolver(() => Recommendation)
 export class RecommendationCorrigendaResolver {

@@ -3,13 +3,14 @@ import type { Reader } from "../../platform/database/database.js";
 import { anyOf, queryPrepared } from "../../platform/database/prepared-statements.js";
 import { type Context, groupByKey, orderByKey } from "../../platform/graphql/context.js";
 import { type Locale, textIn } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { numbersOf, paragraphsOf, type PlacedParagraph, versionsOf } from "../recommendation/recommendation.loaders.js";
 import { isVotable } from "../recommendation/recommendation.rules.js";
 import { correctedTitles, correctedWords } from "./corrigendum.rules.js";
 import { Corrigendum, type CorrigendumChange } from "./corrigendum.types.js";
 
-/** An annulment writes a new version. The state of the text is not asked, because the audit trail does not prove it. */
+/** An annulment ends a corrigendum by writing a new version. The audit trail proves the version of a text, but not its state. */
 const IS_IN_FORCE = "o.state = 'ISSUED' AND v.number = r.current_version";
 const TABLES = `corrigendum c LEFT JOIN corrigendum_outcome o ON o.corrigendum_id = c.id
   JOIN recommendation r ON r.id = c.recommendation_id JOIN recommendation_version v ON v.id = c.version_id`;
@@ -44,7 +45,7 @@ export async function corrigendaOf(reader: Reader, ids: readonly string[]): Prom
 
 /** The same for one text, in a transaction. */
 export async function readCorrigenda(tx: EntityManager, recommendationId: string): Promise<Corrigendum[]> {
-  return (await corrigendaOf({ read: (work) => work(tx) }, [recommendationId]))[0]!;
+  return (await findIn(tx, corrigendaOf, recommendationId))!;
 }
 
 export const inForce = (all: readonly Corrigendum[]): Corrigendum[] => all.filter(({ isInForce }) => isInForce);

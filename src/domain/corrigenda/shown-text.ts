@@ -1,5 +1,6 @@
 import type { EntityManager } from "typeorm";
 import { languageTag, type Locale } from "../../platform/graphql/locale.js";
+import { findIn } from "../../platform/graphql/row-loaders.js";
 import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf } from "../recommendation/recommendation.loaders.js";
@@ -20,7 +21,7 @@ export async function readShownText(tx: EntityManager, text: Recommendation): Pr
     recommendationId: text.id,
     number: text.currentVersion,
   });
-  const [paragraphs] = await paragraphsOf({ read: (work) => work(tx) }, [version.id]);
+  const paragraphs = await findIn(tx, paragraphsOf, version.id);
   const texts = new Map(paragraphs!.map((one) => [one.paragraphId, one.texts]));
   const corrigenda = inForce(await readCorrigenda(tx, text.id));
   const titles = correctedTitles(text, version.originalLocale, corrigenda);

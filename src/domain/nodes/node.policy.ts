@@ -31,8 +31,7 @@ import { shownAmendmentById } from "../recommendation/amendments/amendment.loade
 import { sittingById } from "../programme/programme.loaders.js";
 import { commentById } from "../comments/comment.loaders.js";
 import { mayReadComment } from "../comments/comment.policy.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
-import { shownRecommendationById } from "../recommendation/recommendation.loaders.js";
+import { shownRecommendationById, versionById } from "../recommendation/recommendation.loaders.js";
 import { loadOwnDraft } from "../recommendation/writing/private-draft.loaders.js";
 import { viewerRoleIn, type ViewerRole } from "../round-table/admission.policy.js";
 import { Appointment, AppointmentRole } from "../round-table/appointment.entity.js";
@@ -110,7 +109,7 @@ export const findIn: Readonly<Record<NodeTable, Find>> = {
     return maySeeProposals(await viewerRoleIn(context, ballot!.roundTableId));
   }),
   recommendation: reachable(shownRecommendationById, isAdmitted),
-  recommendation_version: reachable(rowBy(RecommendationVersion, "id"), mayReadTextOf),
+  recommendation_version: reachable(versionById, mayReadTextOf),
   region: reachable(conferences.regionById, takesPart),
   reported_topic: reachable(breakouts.reportedTopicById, async (context, { reportId }) =>
     mayReadReport(context, (await context.load(breakouts.reportById, reportId))!),

@@ -21,6 +21,8 @@ export const recommendationsOfItem = rowsBy(Recommendation, "agendaItemId", {
   orderBy: "number",
 });
 
+export const versionById = rowBy(RecommendationVersion, "id");
+
 /** Returns all versions of each recommendation, oldest first. */
 export const versionsOf = rowsBy(RecommendationVersion, "recommendationId", { orderBy: "number" });
 

@@ -3,12 +3,13 @@ import { anyOf, queryPrepared } from "../../platform/database/prepared-statement
 import { type Context, groupByKey } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
-import { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
+import type { RecommendationVersion } from "../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../recommendation/recommendation.entity.js";
 import {
   paragraphsOf,
   type PlacedParagraph,
   shownRecommendationById,
+  versionById,
 } from "../recommendation/recommendation.loaders.js";
 import { StrawPoll, StrawPollAnswer } from "./straw-poll.entity.js";
 import { optionsOf } from "./straw-poll.rules.js";
@@ -42,8 +43,6 @@ export interface Subject {
   readonly version: RecommendationVersion;
   readonly paragraph: PlacedParagraph;
 }
-
-const versionById = rowBy(RecommendationVersion, "id");
 
 /** Returns the paragraph as it read when the chair asked; null if the poll has none, or if its text was removed. */
 export async function loadSubject(context: Context, { versionId, paragraphId }: StrawPoll): Promise<Subject | null> {

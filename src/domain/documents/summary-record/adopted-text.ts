@@ -1,15 +1,10 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { type Locale, textIn } from "../../../platform/graphql/locale.js";
+import { loadAdoptedLanguage } from "../../conclusions/adopted-language.js";
 import { loadCorrectedParagraphs, loadCorrectedTitle, loadCorrigenda } from "../../corrigenda/corrigendum.loaders.js";
 import { labelOf } from "../../recommendation/numbering.rules.js";
-import { Conformity } from "../../recommendation/recommendation-version.entity.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
-import {
-  paragraphsOf,
-  type PlacedParagraph,
-  textsOf,
-  versionsOf,
-} from "../../recommendation/recommendation.loaders.js";
+import { paragraphsOf, type PlacedParagraph } from "../../recommendation/recommendation.loaders.js";
 import { marksOf } from "../contents/corrigenda.js";
 import type { AdoptedText } from "./summary-record.types.js";
 
@@ -30,12 +25,14 @@ export async function loadCorrectedText(context: Context, text: Recommendation, 
   return adoptedText(locale, marks.length > 0 ? `${title} (${marks.join(", ")})` : title, paragraphs);
 }
 
-/** As in the conclusions, a translation counts only once it is checked. */
-async function loadLanguage(context: Context, adopted: Recommendation, wanted: Locale) {
-  const version = (await context.load(versionsOf, adopted.id)).find(({ number }) => number === adopted.currentVersion)!;
-  const translation = (await context.load(textsOf, version.id)).find((one) => one.locale === wanted);
-  const locale = translation && translation.conformity !== Conformity.DRAFT ? wanted : version.originalLocale;
-  return { versionId: version.id, locale };
+/** A translation that is not checked gives way to the original. */
+async function loadLanguage(
+  context: Context,
+  text: Recommendation,
+  wanted: Locale,
+): Promise<{ versionId: string; locale: Locale }> {
+  const { version, isConformed } = await loadAdoptedLanguage(context, text, wanted);
+  return { versionId: version.id, locale: isConformed ? wanted : version.originalLocale };
 }
 
 function adoptedText(locale: Locale, title: string, paragraphs: readonly PlacedParagraph[]): AdoptedText {
