@@ -82,7 +82,7 @@ describeInBrowser("corrections in a breakout", () => {
     await expectText(phone.locator(".unsent").last(), /ended before you posted this:\s+A second idea/);
     await expectCount(phone.locator(".participation"), 0);
     await expectUsable(phone, "an idea that was not sent");
-    await button(phone, "Delete these words for good").click();
+    await button(phone, "Delete these words").click();
     await expectCount(phone.locator(".unsent"), 0);
   });
 

@@ -248,7 +248,7 @@ describeInBrowser("a breakout on a phone", () => {
     await button(page, "Agenda").tap();
     await button(page.locator(".agenda > [aria-current]"), "Ideas and priorities").tap();
     await expectTexts(words(page), ["Offline posts"]);
-    await expectTexts(page.locator(".participation").locator("button, textarea"), ["Delete these words for good"]);
+    await expectTexts(page.locator(".participation").locator("button, textarea"), ["Delete these words"]);
   });
 
   it.each(["ar", "en", "fr", "es"] as const)("is accessible in %s", async (language) => {

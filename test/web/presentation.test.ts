@@ -162,7 +162,7 @@ describeInBrowser("a presentation", () => {
     await expectSuccess(plenary.chair.mutate("closeQuestions", { presentationId }));
     for (const words of ["Costly", "And when"]) {
       const unsent = phone!.getByRole("status").filter({ hasText: `This can no longer be sent:${words}` });
-      await unsent.getByRole("button", { name: "Close" }).click();
+      await unsent.getByRole("button", { name: "Delete these words" }).click();
       await unsent.waitFor({ state: "detached" });
     }
     await expectSuccess(plenary.chair.mutate("openQuestions", { presentationId }));

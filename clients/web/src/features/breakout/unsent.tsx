@@ -1,4 +1,5 @@
 import { t } from "../../messages/messages.js";
+import { UnsentWords } from "../../parts/unsent-words.js";
 import { useDraft, useIsWriting } from "../../parts/use-draft.js";
 import type { Breakout } from "./breakout-state.js";
 import { ideaDraft, ticksDraft } from "./draft-names.js";
@@ -51,16 +52,5 @@ export function UnsentIdeas({ participant: { breakout, mayPost } }: { readonly p
 
 function UnsentIdea({ name, why }: { readonly name: string; readonly why: string }) {
   const { input, remove } = useIdeaDraft(name);
-  if (input.body === "") return null;
-  return (
-    <div className="notice is-warning unsent" role="status">
-      <p>{why}</p>
-      <p className="unsent-words" dir="auto">
-        {input.body}
-      </p>
-      <button type="button" className="button is-small" onClick={remove}>
-        {t("breakout.unsent.discard")}
-      </button>
-    </div>
-  );
+  return input.body !== "" && <UnsentWords text={input.body} why={why} onDiscard={remove} />;
 }

@@ -115,7 +115,7 @@ export function UnsavedWords({ consultationId, question, part }: Omit<PartFormPr
       </p>
       <p>
         <button type="button" className="button is-small" onClick={field.remove}>
-          {t("consultation.discard")}
+          {t("page.deleteWords")}
         </button>
       </p>
     </div>
