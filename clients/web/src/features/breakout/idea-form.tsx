@@ -4,10 +4,11 @@ import type { IdeaKind, Locale } from "../../api/generated/types.js";
 import { locale, LOCALES, t } from "../../messages/messages.js";
 import { enumLabel, useAction } from "../../parts/action.js";
 import { Problem } from "../../parts/problem.js";
+import { writtenIn } from "../../parts/written-in.js";
 import { type DraftField, useDraft } from "../../parts/use-draft.js";
 import type { Idea } from "./breakout-state.js";
 import { ideaDraft } from "./draft-names.js";
-import { Kind, writtenIn } from "./idea-parts.js";
+import { Kind } from "./idea-parts.js";
 
 const MAX_LENGTH = 500;
 const KINDS: readonly IdeaKind[] = ["CHALLENGE", "GOOD_PRACTICE", "REQUEST"];

@@ -1,9 +1,10 @@
 import "./breakout.css";
 import "./ranking.css";
 import { type ReactNode, useEffect, useState } from "react";
-import type { IdeaKind, Locale } from "../../api/generated/types.js";
+import type { IdeaKind } from "../../api/generated/types.js";
 import { locale, t } from "../../messages/messages.js";
 import { titleIn } from "../../parts/topic-title.js";
+import { writtenIn } from "../../parts/written-in.js";
 import type { Idea, Topic } from "./breakout-state.js";
 
 /** How long an idea is marked as new, in milliseconds. */
@@ -34,12 +35,6 @@ export function Kind({ kind }: { readonly kind: IdeaKind }) {
     </span>
   );
 }
-
-/** The attributes of a text in this language. */
-export const writtenIn = (language: Locale): { readonly lang: string; readonly dir: "rtl" | "ltr" } => ({
-  lang: language.toLowerCase(),
-  dir: language === "AR" ? "rtl" : "ltr",
-});
 
 export function TopicTitle({ topic }: { readonly topic: Topic }) {
   const { title, locale: language } = titleIn(topic, locale());

@@ -16,7 +16,7 @@ import { useBoard } from "./board-context.js";
 import type { Topic } from "./breakout-state.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { titleOf } from "../../parts/topic-title.js";
-import { writtenIn } from "./idea-parts.js";
+import { writtenIn } from "../../parts/written-in.js";
 import { WordingsDialog } from "./wordings-dialog.js";
 
 /** How many ideas the dialog that splits a topic draws at first, and how many more on request. */

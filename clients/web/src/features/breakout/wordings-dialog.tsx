@@ -6,7 +6,7 @@ import { useDraft } from "../../parts/use-draft.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { writingLanguage } from "../chair/writing-language.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
-import { writtenIn } from "./idea-parts.js";
+import { writtenIn } from "../../parts/written-in.js";
 
 interface WordingsDialogProps extends Closable {
   readonly title: string;

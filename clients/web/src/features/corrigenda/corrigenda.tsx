@@ -4,6 +4,7 @@ import type { CorrigendumFieldsFragment } from "../../api/generated/types.js";
 import { t } from "../../messages/messages.js";
 import { enumLabel } from "../../parts/action.js";
 import { Pieces } from "../../parts/text/pieces.js";
+import { writtenIn } from "../../parts/written-in.js";
 import { aroundChanges } from "./around-changes.js";
 
 /** Like all symbols, it is the same in every language. */
@@ -34,7 +35,7 @@ export function Corrigendum({ corrigendum: { locale, reason, changes }, name, is
         {changes.map(({ paragraphId, paragraphNumber, pieces }) => (
           <li key={paragraphId ?? ""}>
             <span className="quiet">{nameOfPlace(paragraphId, paragraphNumber)}</span>
-            <p lang={locale.toLowerCase()} dir={locale === "AR" ? "rtl" : "ltr"}>
+            <p {...writtenIn(locale)}>
               <Pieces pieces={aroundChanges(pieces)} />
             </p>
           </li>

@@ -6,10 +6,12 @@ import { enumLabel, useAction } from "../../parts/action.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
 import { LimitedTextarea } from "../../parts/limited-field.js";
 import { Loading } from "../../parts/loading.js";
+import { Select } from "../../parts/select.js";
 import { compare } from "../../parts/text/compare.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { useDraft } from "../../parts/use-draft.js";
 import { useQuery } from "../../parts/use-query.js";
+import { writtenIn } from "../../parts/written-in.js";
 import { aroundChanges } from "./around-changes.js";
 import { nameOfPlace } from "./corrigenda.js";
 
@@ -87,13 +89,11 @@ export function CorrigendumDialog({ textId, language, onClose }: CorrigendumDial
       {languages.length > 1 && (
         <label>
           {t("corrigenda.language")}
-          <select value={locale} onChange={({ target }) => choose(target.value as Locale)}>
-            {languages.map((one) => (
-              <option key={one} value={one}>
-                {enumLabel("language", one)}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={locale}
+            options={languages.map((value) => ({ value, label: enumLabel("language", value) }))}
+            onChoose={(value) => choose(value as Locale)}
+          />
         </label>
       )}
       {places.map((place) => (
@@ -130,7 +130,7 @@ interface WordsProps {
 /** Below changed words stands how they differ from the present ones, which another corrigendum may have changed meanwhile. */
 function Words({ place, locale, text, write }: WordsProps) {
   const { paragraphId, number, present } = place;
-  const language = { lang: locale.toLowerCase(), dir: locale === "AR" ? "rtl" : "ltr" } as const;
+  const language = writtenIn(locale);
   return (
     <div className="corrigendum-words">
       <label>
