@@ -102,7 +102,7 @@ export class IdeaService {
       const edited = newOwnerId ? await replaceIdea(tx, breakout, idea, newOwnerId) : idea;
       await writeWording(tx, edited.id, number, wording, admission);
       if (!newOwnerId) tx.publish(IdeaEditedEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId: idea.id });
-      // A hidden name has changed for nobody. A notice of an earlier edit would go with the replaced idea.
+      // Supporters cannot see the change of a hidden name. But if the words were ever edited, they need that notice for the new idea.
       if (number > 1 || !breakout.hidesNames) await notifySupporters(tx, admission, edited);
       return edited;
     });

@@ -21,7 +21,7 @@ export function followQuote(quotation: Quotation, current: string, compare: () =
   return index === null ? null : [...current.slice(0, index)].length;
 }
 
-/** Returns an index into the string, like all functions below. */
+/** From here on, positions are string indexes, not code points. */
 function nearestStart({ wording, quote, near }: Quotation): number | null {
   const index = [...wording].slice(0, near).join("").length;
   const [before, after] = [wording.lastIndexOf(quote, index), wording.indexOf(quote, index)];

@@ -57,7 +57,7 @@ export async function carryToCopy(
 }
 
 async function takesChanges(tx: Transaction, copy: Recommendation, { locale }: Corrigendum): Promise<boolean> {
-  // A proposal rests on the words as they are.
+  // A proposed corrigendum quotes the present words, so they must not change before it is confirmed.
   if (isAdopted(copy))
     return !(await readCorrigenda(tx, copy.id)).some(
       (one) => one.state === CorrigendumState.PROPOSED && one.locale === locale,

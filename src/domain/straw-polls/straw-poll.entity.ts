@@ -53,7 +53,7 @@ export class StrawPoll {
   @Column({ type: "text", nullable: true })
   correctedQuestion!: string | null;
 
-  /** Counts only with `correctedQuestion`. Null for the standard options. */
+  /** Ignored unless `correctedQuestion` is set. Null for the standard options. */
   @Column({ type: "text", array: true, nullable: true })
   correctedOptions!: string[] | null;
 

@@ -23,7 +23,7 @@ export function OpenRankingDialog({ onClose }: Closable) {
   const { breakout, groups } = useBoard();
   const open = useAction(BoardOpenRankingDocument);
   const { length } = breakout.topics;
-  // If everybody can name every topic, the ranking says nothing. With the last number, the earlier choices fit.
+  // If everybody can name every topic, the ranking says nothing. A repeated one keeps its number, so that earlier choices fit.
   const usual = Math.min(breakout.ranking?.priorityCount ?? Math.min(USUAL_PRIORITIES, length - 1), length);
   const [count, setCount] = useState(String(Math.max(1, usual)));
   const ungrouped = groups.get(null)!.length;

@@ -13,14 +13,14 @@ export const changesText = (id: string | null) =>
   );
 
 /** These events do not say which text they are about. */
-const isRare = ofType(/^(DraftingGroup|Annulment)/);
+const mayChangeAnyText = ofType(/^(DraftingGroup|Annulment)/);
 
 /** Loads a text with its amendments, and keeps it up to date. */
 export function useText(id: string | null) {
   const { data, ...rest } = useRoundTableQuery(
     FacilitatorTextDocument,
     { id: id ?? "", locale: locale() },
-    { changedBy: (event) => changesText(id)(event) || isRare(event), pause: id === null },
+    { changedBy: (event) => changesText(id)(event) || mayChangeAnyText(event), pause: id === null },
   );
   return { text: id === null ? null : (data?.recommendation ?? null), ...rest };
 }

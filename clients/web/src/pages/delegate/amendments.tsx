@@ -31,7 +31,7 @@ export function Amendments({ text, viewer, proposedId }: AmendmentsProps) {
   }, [hasArrived, proposedId]);
   const rank = new Map(text.votingOrder.map((one) => [one.amendment.id, one.rank]));
   const rankOf = ({ id }: Amendment): number => rank.get(id) ?? Number.MAX_SAFE_INTEGER;
-  // A replaced amendment was a slip, perhaps in the name of its proposer.
+  // A replaced amendment is left out, because it has the wrong words or names the wrong delegation.
   const amendments = text.amendments.filter(({ replacement }) => !replacement).sort((a, b) => rankOf(a) - rankOf(b));
   return (
     <section className="panel stack" aria-labelledby="amendments">

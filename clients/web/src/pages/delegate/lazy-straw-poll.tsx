@@ -17,7 +17,7 @@ interface StrawPollProps {
 
 /** A straw poll, whose code is loaded when it is first shown. It waits during a ballot, which it would move. */
 export function StrawPoll({ id, viewer, show }: StrawPollProps) {
-  // An answer can be refused after its straw poll has left the screen.
+  // The message is kept here, because an answer can be refused after its straw poll has left the screen.
   const [lost, setLost] = useState<{ readonly id: string; readonly message: string } | null>(null);
   useEffect(() => {
     const timer = lost ? setTimeout(() => setLost(null), LOST_ANSWER_SHOWN_MS) : undefined;

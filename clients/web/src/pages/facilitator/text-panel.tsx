@@ -37,7 +37,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
         {error && <RemoveText id={id} />}
       </section>
     );
-  // A replaced amendment was a slip, perhaps in the name of its proposer.
+  // A replaced amendment is left out, because it has the wrong words or names the wrong delegation.
   const settled = text.amendments.filter((one) => !isOpen(one) && !one.replacement);
   const toConfirm = text.ballots.filter(({ annulment }) => annulment?.mayConfirm);
   const lastBallot = text.ballots.findLast(
