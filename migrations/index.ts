@@ -97,6 +97,7 @@ import { CorrectStrawPolls1764000311200 } from "./1764000311200-CorrectStrawPoll
 import { MoveRecommendations1764000312000 } from "./1764000312000-MoveRecommendations.js";
 import { RestoreInterventions1764000312100 } from "./1764000312100-RestoreInterventions.js";
 import { CreateCorrigendum1764000313000 } from "./1764000313000-CreateCorrigendum.js";
+import { LeadDiscussion1764000320000 } from "./1764000320000-LeadDiscussion.js";
 
 /** All migrations in their order. The SQL of a released migration must not be changed. */
 export const MIGRATIONS = [
@@ -199,4 +200,5 @@ export const MIGRATIONS = [
   MoveRecommendations1764000312000,
   RestoreInterventions1764000312100,
   CreateCorrigendum1764000313000,
+  LeadDiscussion1764000320000,
 ];

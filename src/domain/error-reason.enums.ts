@@ -168,6 +168,7 @@ export const REASONS = {
   IDEA_MOVED: "Somebody has moved the idea meanwhile.",
   IDEAS_POSTED: "After the first idea, names can no longer be hidden or shown.",
   NAMES_SETTING_CHANGED: "The chair has hidden or shown the names since the author saw the form.",
+  NO_TIMER: "The breakout has no timer.",
   OWN_IDEA: "A delegation cannot support its own idea.",
   RANKING_CLOSED: "The ranking is closed.",
   RANKING_OPEN: "A ranking is open. It must be closed first.",

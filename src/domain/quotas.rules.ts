@@ -63,7 +63,7 @@ export const RATE_MINUTES = 10;
 export const RATES = {
   /** Of a delegation: new texts, versions, amendments and sponsorships together. */
   drafting: 300,
-  /** Of a delegation: ideas, their changes, support that is taken back, topics, rankings and priorities together. */
+  /** Of a delegation: ideas, their changes, support that is taken back, topics, rankings, priorities, showing and timers together. */
   ideas: 300,
   strawPollAnswers: 100,
   /** Of a delegation, or of a member of staff who notes them. */

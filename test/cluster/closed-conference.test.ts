@@ -37,6 +37,7 @@ const AFTER_TRAIL = {
     openPoll openQuestions openSpeakersList reissueAccessCode removeEmblem reopenAgendaItem reopenAnswer
     reopenComment reopenQuestion requestBilateralMeeting restoreVotingRights revisePrivateDraft revokeAccessCodes
     saveSummaryNote setContact setExternalId setOrganisationName setQuestionAside sponsorRecommendation takeUpAgendaItem
+    showInBreakout stopBreakoutTimer
     revokeEarlierAccessCodes unlinkIdentity withdrawBilateralRequest withdrawSponsorship`).concat(ENDINGS),
   /** With the reason TRAIL_CLOSED. */
   refused: names(`
@@ -49,7 +50,7 @@ const AFTER_TRAIL = {
     agreeAmendment answerStrawPoll arrangeConclusions askQuestion callAttendance callSpeaker callTheRoll checkOut
     closeAgendaItem closeBreakout closePoll closeQuestions closeRanking closeSpeakersList closeStrawPoll
     correctAmendment correctText undoTextCorrection
-    correctStrawPoll discardStrawPoll
+    correctStrawPoll discardStrawPoll setBreakoutTimer
     confirmAnnulment createIdeaTopic decideCredentials declareDecision deferAgendaItem deleteIdeaTopic
     draftRecommendation editComment editIdea extendConsultation fileAmendmentTranslation fileTranslation
     focusParagraph formDraftingGroup forwardRecommendation handOverChair makeAnnouncement markParagraph
@@ -61,7 +62,7 @@ const AFTER_TRAIL = {
     withdrawRequest`),
   /** Another check refuses them first, such as that for an open ballot. If you can, give a new one what it needs instead. */
   notReached: names(`
-    askToJoin removeAgendaItem
+    askToJoin extendBreakoutTimer removeAgendaItem
     acceptAmendment admitToBallot answerBilateralRequest answerPoll callNextDelegation cancelBallot castSecretVote
     castVote changeAction changeAgenda changeProgramme changeVote closeBallot closeConference confirmReadIn
     continueAsSecretariat correctReferences createPriorityRow createWebhook deletePoll deletePriorityRow

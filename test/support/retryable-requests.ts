@@ -123,6 +123,8 @@ async function gatherIdeas(send: Send, { chair, head, agendaItemId, plenary }: S
     );
     await send(chair, "createIdeaTopic", { breakoutId, title, locale, ideaIds: [idea.id] }, "topic { id }");
   }
+  await send(chair, "setBreakoutTimer", { breakoutId, seconds: 300 });
+  await send(chair, "extendBreakoutTimer", { breakoutId, seconds: 60 });
   await send(chair, "openRanking", { breakoutId, priorityCount: 1 }, "ranking { id }");
   await send(chair, "createPriorityRow", { roundTableId: plenary.roundTableId, title: PASTED, locale });
 }

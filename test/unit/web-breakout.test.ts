@@ -43,6 +43,18 @@ const groupsOf = (breakout: Breakout): Record<string, string> =>
     [...ideasByTopic(breakout)].map(([id, ideas]) => [id ?? "none", ideas.map((one) => one.id).join("")]),
   );
 
+describe("what the chair has put on the screens", () => {
+  it("is what was loaded, and then what the last event says", () => {
+    const timerEndsAt = "2026-05-04T10:00:00.000Z";
+    const first = breakoutOf({ ...settings, ...own, topics: [], shownIdea: { id: "1" }, timerEndsAt } as any, []);
+    expect(first).toMatchObject({ shown: { kind: "IDEA", id: "1" }, timerEndsAt });
+    const show = (shownTopicId: string | null) => event("ShownInBreakout", { shownIdeaId: null, shownTopicId });
+    expect(after(first, show("A"))).toMatchObject({ shown: { kind: "TOPIC", id: "A" }, timerEndsAt });
+    const stop = event("BreakoutTimerChanged", { timerEndsAt: null });
+    expect(after(first, show("A"), show(null), stop)).toMatchObject({ shown: null, timerEndsAt: null });
+  });
+});
+
 describe("the ideas of a breakout", () => {
   it("are ours or supported by us as the query says", () => {
     expect([[...loaded.ours], [...loaded.supported]]).toEqual([["1"], ["2"]]);

@@ -66,6 +66,10 @@ describe("the examples of the playground, run in order", () => {
         create,
         "RenameIdeaTopic",
         "MoveIdea",
+        "ShowInBreakout",
+        "SetBreakoutTimer",
+        "ExtendBreakoutTimer",
+        "StopBreakoutTimer",
         "OpenRanking",
       ])
         await succeed(CHAIR, name);

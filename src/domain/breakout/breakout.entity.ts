@@ -59,4 +59,19 @@ export class Breakout {
   /** Includes withdrawn ideas. */
   @Column({ type: "integer", default: 0 })
   postedCount!: number;
+
+  /** At most one of the two is set. They have no foreign keys, because ideas and topics refer to this table. */
+  @Column({ type: "uuid", nullable: true })
+  shownIdeaId!: string | null;
+
+  @Column({ type: "uuid", nullable: true })
+  shownTopicId!: string | null;
+
+  @Field(() => Date, {
+    nullable: true,
+    description:
+      "When the time for ideas, or for an open ranking, is up; null if the chair has set no timer. Compare it with `serverTime`. Nothing closes then, and the value stays until the chair stops the timer, a ranking opens or closes, or the breakout closes.",
+  })
+  @Column({ type: "timestamptz", nullable: true })
+  timerEndsAt!: Date | null;
 }

@@ -46,6 +46,36 @@ export class BreakoutChangedEvent extends BreakoutEvent<Settings> {}
 @roundTableEvent("BREAKOUT_CLOSED", actorForEveryone, "A breakout takes no more ideas.")
 export class BreakoutClosedEvent extends BreakoutEvent {}
 
+/** Only staff see who acted: it can be the author of the shown idea, who withdraws it under a hidden name. */
+@roundTableEvent(
+  "SHOWN_IN_BREAKOUT",
+  actorForStaff,
+  "Another idea or topic is on all screens, or none. The event also comes if that follows from another change, such as a withdrawal or a merge.",
+)
+export class ShownInBreakoutEvent extends BreakoutEvent<{ shownIdeaId: string | null; shownTopicId: string | null }> {
+  @Field(() => ID, { nullable: true, description: "The id of the idea that is shown; null if none is." })
+  get shownIdeaId(): string | null {
+    return this.payload.shownIdeaId;
+  }
+
+  @Field(() => ID, { nullable: true, description: "The id of the topic that is shown; null if none is." })
+  get shownTopicId(): string | null {
+    return this.payload.shownTopicId;
+  }
+}
+
+@roundTableEvent(
+  "BREAKOUT_TIMER_CHANGED",
+  actorForEveryone,
+  "The timer of a breakout was set, extended or stopped, also by a ranking or by the close. No event comes when the time is up.",
+)
+export class BreakoutTimerChangedEvent extends BreakoutEvent<{ timerEndsAt: string | null }> {
+  @Field(() => Date, { nullable: true, description: "When the time is up; null if the timer was stopped." })
+  get timerEndsAt(): Date | null {
+    return this.payload.timerEndsAt === null ? null : new Date(this.payload.timerEndsAt);
+  }
+}
+
 /** The payload never has the text, which can be withdrawn. An idea shows a delegation at most, so only staff see who wrote it. */
 @eventInterface("An event about one idea.")
 abstract class IdeaEvent<More extends Payload = NoPayload> extends BreakoutEvent<{ ideaId: string } & More> {

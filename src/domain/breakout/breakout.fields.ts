@@ -108,6 +108,21 @@ export class BreakoutResolver {
   }
 
   @shareable
+  @FieldResolver(() => Idea, { nullable: true, description: "The idea that the chair shows on all screens, or null." })
+  shownIdea(@Root() { shownIdeaId }: Breakout, @Ctx() context: Context): Promise<Idea | null> | null {
+    return shownIdeaId === null ? null : context.load(load.shownIdeaById, shownIdeaId);
+  }
+
+  @shareable
+  @FieldResolver(() => IdeaTopic, {
+    nullable: true,
+    description: "The topic that the chair shows on all screens, or null.",
+  })
+  shownTopic(@Root() { shownTopicId }: Breakout, @Ctx() context: Context): Promise<IdeaTopic | null> | null {
+    return shownTopicId === null ? null : context.load(load.topicById, shownTopicId);
+  }
+
+  @shareable
   @FieldResolver(() => PriorityReport, {
     nullable: true,
     description: "The latest report to the plenary; null if there is none.",

@@ -11,6 +11,7 @@ import { BreakoutChangedEvent, BreakoutClosedEvent, BreakoutOpenedEvent } from "
 import type { BreakoutSettingsInput, ChangeBreakoutInput, OpenBreakoutInput } from "./breakout.inputs.js";
 import { keysOf, lockBreakout, lockBreakoutRow } from "./lock-breakout.js";
 import { closeOpenRanking } from "./ranking.service.js";
+import { clearScreens } from "./screens.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /** What the chair does with a breakout as a whole. Each method is safe to repeat. */
@@ -60,6 +61,7 @@ export async function closeBreakoutsOf(tx: Transaction, roundTableId: string): P
 export async function pauseBreakoutOf(tx: Transaction, agendaItemId: string): Promise<void> {
   const breakout = await tx.findOneBy(Breakout, { agendaItemId, isOpen: true });
   if (!breakout) return;
+  await clearScreens(tx, breakout);
   await tx.update(Breakout, { id: breakout.id }, { isOpen: false, resumesWithItem: true });
   tx.publish(BreakoutClosedEvent, breakout.roundTableId, keysOf(breakout));
 }
@@ -77,6 +79,7 @@ async function openBreakout(tx: Transaction, breakout: Breakout, input: Breakout
 }
 
 async function closeBreakout(tx: Transaction, breakout: Breakout): Promise<void> {
+  await clearScreens(tx, breakout);
   await closeOpenRanking(tx, breakout);
   await tx.update(Breakout, { id: breakout.id }, { isOpen: false, resumesWithItem: false });
   if (breakout.isOpen) tx.publish(BreakoutClosedEvent, breakout.roundTableId, keysOf(breakout));

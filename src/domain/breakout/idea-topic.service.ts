@@ -19,6 +19,7 @@ import type { CreateIdeaTopicInput, MoveIdeaInput, RenameIdeaTopicInput } from "
 import { Idea } from "./idea.entity.js";
 import { type BreakoutAccess, keysOf, lockBreakout, lockPart } from "./lock-breakout.js";
 import { removePriority } from "./ranking.service.js";
+import { show } from "./screens.js";
 import { MAX_TITLE_LENGTH, withTitle, writtenTitle } from "./titles.js";
 
 /**
@@ -98,6 +99,7 @@ export class IdeaTopicService {
       if (into.id === (topic.mergedIntoId ?? topic.id)) return into;
       requireNotRemoved(topic);
 
+      if (access.breakout.shownTopicId === topic.id) await show(tx, access.breakout, { topicId: into.id });
       const ids = [into.id, topic.id];
       await tx.query("UPDATE idea SET topic_id = $1 WHERE topic_id = $2", ids);
       await tx.query(
@@ -116,6 +118,7 @@ export class IdeaTopicService {
       requireGrouping(access);
       if (topic.isRemoved) return access.breakout;
 
+      if (access.breakout.shownTopicId === topic.id) await show(tx, access.breakout, {});
       await removePriority(tx, access, topic.id);
       await tx.update(Idea, { topicId: topic.id }, { topicId: null });
       await tx.update(IdeaTopic, { id: topic.id }, { isRemoved: true });
@@ -138,7 +141,7 @@ function requireGrouping({ admission, roundTable }: BreakoutAccess): void {
 }
 
 /** Returns the topic of this breakout that the id stands for now. */
-async function findTopic(tx: Transaction, breakout: Breakout, id: string): Promise<IdeaTopic> {
+export async function findTopic(tx: Transaction, breakout: Breakout, id: string): Promise<IdeaTopic> {
   const topic = await findIn(tx, topicById, requireId(id));
   if (topic?.breakoutId !== breakout.id) return refuse(new NotFound());
   return topic.mergedIntoId ? (await findIn(tx, topicById, topic.mergedIntoId))! : topic;
@@ -150,7 +153,7 @@ async function placeOf(tx: Transaction, breakout: Breakout, id: string | null | 
   return topic && !topic.isRemoved ? topic.id : null;
 }
 
-function requireNotRemoved(topic: IdeaTopic): IdeaTopic {
+export function requireNotRemoved(topic: IdeaTopic): IdeaTopic {
   if (topic.isRemoved) refuseState("TOPIC_REMOVED", "REMOVED", "The topic was deleted or merged meanwhile.", [topic]);
   return topic;
 }

@@ -31,6 +31,7 @@ import { isStaff, memberDelegationOf, requireStaff } from "./breakout.policy.js"
 import { Idea, IdeaSupport, type IdeaWording } from "./idea.entity.js";
 import type { EditIdeaInput, PostIdeaInput } from "./idea.inputs.js";
 import { keysOf, lockBreakout, lockPart, requireOpenBreakout } from "./lock-breakout.js";
+import { show } from "./screens.js";
 
 const MAX_BODY_LENGTH = 500;
 
@@ -123,6 +124,7 @@ export class IdeaService {
 }
 
 export async function withdrawIdea(tx: Transaction, breakout: Breakout, ideaId: string): Promise<void> {
+  if (breakout.shownIdeaId === ideaId) await show(tx, breakout, {});
   await tx.query("UPDATE idea SET withdrawn_at = clock_timestamp(), topic_id = NULL WHERE id = $1", [ideaId]);
   tx.publish(IdeaWithdrawnEvent, breakout.roundTableId, { ...keysOf(breakout), ideaId });
 }
@@ -150,6 +152,7 @@ async function replaceIdea(tx: Transaction, breakout: Breakout, idea: Idea, dele
   if (topicId) tx.publish(IdeaMovedEvent, roundTableId, { ...keys, ideaId: id, topicId });
   const changes = supports.map((support) => ({ ...support, isSupported: true }));
   if (changes.length > 0) tx.publish(IdeaSupportChangedEvent, roundTableId, { ...keys, changes });
+  if (breakout.shownIdeaId === idea.id) await show(tx, breakout, { ideaId: id });
   return tx.findOneByOrFail(Idea, { id });
 }
 

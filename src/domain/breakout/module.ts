@@ -10,6 +10,8 @@ import {
 } from "./breakout.fields.js";
 import { BreakoutMutations } from "./breakout.mutations.js";
 import { BreakoutService, closeBreakoutsOf, pauseBreakoutOf, resumeBreakoutOf } from "./breakout.service.js";
+import { DiscussionMutations } from "./discussion.mutations.js";
+import { DiscussionService } from "./discussion.service.js";
 import { IdeaReadingMutations } from "./idea-reading.mutations.js";
 import { IdeaReadingService } from "./idea-reading.service.js";
 import { IdeaSupportService } from "./idea-support.service.js";
@@ -63,6 +65,7 @@ export const breakoutModule: DomainModule = {
   create: ({ transactions }) => ({
     resolvers: [
       new BreakoutMutations(new BreakoutService(transactions)),
+      new DiscussionMutations(new DiscussionService(transactions)),
       new IdeaMutations(new IdeaService(transactions), new IdeaSupportService(transactions)),
       new IdeaTopicMutations(new IdeaTopicService(transactions)),
       new RankingMutations(new RankingService(transactions), new PriorityReportService(transactions)),

@@ -20,6 +20,7 @@ import { type BreakoutAccess, keysOf, lockBreakout, lockPart, requireOpenBreakou
 import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import type { NamePrioritiesInput, OpenRankingInput } from "./ranking.inputs.js";
 import { currentTopicIds, rankTopics } from "./ranking.rules.js";
+import { clearScreens } from "./screens.js";
 
 const MAX_PRIORITIES = 10;
 
@@ -46,6 +47,7 @@ export class RankingService {
         refuseState("TOO_FEW_TOPICS", "EMPTY", "A ranking needs at least two topics. Group the ideas first.");
       await limitRate(tx, admission, "ideas", RATES.ideas);
 
+      await clearScreens(tx, breakout);
       await tx.insert(Ranking, { id, roundTableId, breakoutId, number: (latest?.number ?? 0) + 1, priorityCount });
       tx.publish(RankingOpenedEvent, roundTableId, { ...keysOf(breakout), rankingId: id, priorityCount });
       return tx.findOneByOrFail(Ranking, { id });
@@ -95,6 +97,7 @@ export async function closeOpenRanking(tx: Transaction, breakout: Breakout): Pro
     (await findIn(tx, topicsWithRemoved, breakout.id))!,
     answers.map(({ topicIds }) => topicIds),
   );
+  await clearScreens(tx, breakout);
   await tx.update(Ranking, { id }, { result, expectedAtClose: await findIn(tx, expectedCounts, id) });
   tx.publish(RankingClosedEvent, breakout.roundTableId, {
     ...keysOf(breakout),

@@ -38,6 +38,11 @@ const atItem: Preparation = async ({ roundTable }) => ({ agendaItemId: roundTabl
 const inBreakout: Preparation = async ({ roundTable: { chair, agendaItemId } }) => ({
   breakoutId: await openBreakout(chair, agendaItemId),
 });
+const withTimer: Preparation = async (scene) => {
+  const values = await inBreakout(scene);
+  await scene.roundTable.chair.mutate("setBreakoutTimer", { ...values, seconds: 60 });
+  return values;
+};
 const onOpenBallot: Preparation = async (scene) => {
   const { recommendationId } = await ownText(scene);
   return { ballotId: await openBallot(scene.roundTable, { recommendationId }) };
@@ -82,6 +87,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
   draftRecommendation: atItem,
   enrolDelegates: async () => ({ country: "ZM", function: "ADVISER", dryRun: false }),
   extendBallot: onOpenBallot,
+  extendBreakoutTimer: withTimer,
   extendTime: async ({ head, secretariat, roundTable: { agendaItemId } }) => {
     await expectSuccess(secretariat.mutate("openSpeakersList", { agendaItemId }));
     const request = { agendaItemId, kind: "STATEMENT" };
@@ -129,6 +135,7 @@ const PREPARATIONS: Readonly<Record<string, Preparation>> = {
     kind: "SEPARATE_VOTE",
   }),
   openRanking: inBreakout,
+  setBreakoutTimer: inBreakout,
   openStrawPoll: async (scene) => ({ ...(await atItem(scene)), question: "When?", options: ["Now", "Later"] }),
   prepareConsultation: async () => ({ expectedVersion: 0, closesAt: daysAhead(1), questions: [QUESTION] }),
   preparePoll: async ({ presentationId }) => ({ presentationId, kind: "CHOICE", options: ["Yes", "No"] }),

@@ -36,6 +36,12 @@ export interface Choice {
   readonly hasLostTopic?: boolean;
 }
 
+/** What the chair shows on all screens. Its idea or topic can be missing for a moment, while events catch up. */
+export interface Shown {
+  readonly kind: "IDEA" | "TOPIC";
+  readonly id: string;
+}
+
 /** A breakout as one viewer knows it. */
 export interface Breakout {
   readonly id: string;
@@ -49,6 +55,9 @@ export interface Breakout {
   /** The topics that events have removed, each with the topic that it was merged into, or null if it was deleted. */
   readonly removed: ReadonlyMap<string, string | null>;
   readonly ranking: Ranking | null;
+  readonly shown: Shown | null;
+  /** By the server's clock. It stays when the time is up. */
+  readonly timerEndsAt: string | null;
   /** The ids of the ideas of the viewer's delegation. With hidden names, events do not add to them. */
   readonly ours: ReadonlySet<string>;
   /** The same for the ideas that it supports. */
@@ -78,6 +87,8 @@ export function breakoutOf(loaded: LoadedBreakout, ideas: readonly LoadedIdea[])
     topics,
     removed: new Map(),
     ranking,
+    shown: shownOf(loaded.shownIdea?.id, loaded.shownTopic?.id),
+    timerEndsAt: loaded.timerEndsAt,
     ours: new Set(loaded.ourIdeaIds),
     supported: new Set(loaded.supportedIdeaIds),
     answer: ranking && topicIds ? { rankingId: ranking.id, topicIds, ...lossIn(ranking) } : null,
@@ -107,6 +118,8 @@ export function withEvents(breakout: Breakout, events: readonly BreakoutEvent[],
   for (const event of events) {
     if ("ideaId" in event) applyIdea(copy, event, reader);
     if (event.__typename === "IdeaSupportChangedEvent") applySupport(copy, event, reader);
+    if ("shownIdeaId" in event) copy.shown = shownOf(event.shownIdeaId, event.shownTopicId);
+    if ("timerEndsAt" in event) copy.timerEndsAt = event.timerEndsAt;
     if ("topic" in event) applyTopic(copy, event);
     if ("ranking" in event) applyRanking(copy, event, reader);
     if ("breakout" in event && "isOpen" in event.breakout) copy.isOpen = event.breakout.isOpen;
@@ -191,6 +204,9 @@ const settingsOf = ({ isOpen, hidesNames, AR, EN, ES, FR }: BreakoutSettingsFrag
   hidesNames,
   question: { AR, EN, ES, FR },
 });
+
+const shownOf = (ideaId: string | null | undefined, topicId: string | null | undefined): Shown | null =>
+  ideaId ? { kind: "IDEA", id: ideaId } : topicId ? { kind: "TOPIC", id: topicId } : null;
 
 const lossIn = ({ hasOurChoiceLostTopic }: OurChoice) => hasOurChoiceLostTopic && { hasLostTopic: true };
 
