@@ -11,7 +11,7 @@ export function trackedTexts(row: Row, wording: Wording): RowText[] {
   const deleted = revisionBy([...row.deletedBy, ...row.movedBy, ...row.alternatives.flatMap(({ by }) => by)]);
   const parts = row.pieces.flatMap(({ text, options }): TrackedPart[] => [
     { text, inserted, deleted: revisionBy(options.flatMap(({ by }) => by)) ?? deleted },
-    ...options.map((option) => ({ text: option.text, inserted: revisionBy(option.by) })),
+    ...withGaps(options.map((option) => ({ text: option.text, inserted: revisionBy(option.by) }))),
   ]);
   if (row.isAgreed) parts.push({ text: ` (${isolate(wording.text("negotiating.agreed"), row.language)})` });
   const label = labelOf(row);
@@ -22,4 +22,13 @@ export function trackedTexts(row: Row, wording: Wording): RowText[] {
       return { label, text, tracked: { ...revision, parts: [{ ...revision, text }] } };
     }),
   ];
+}
+
+/** Sets competing wordings apart. The space is both inserted and deleted, so it remains with none of them. */
+function withGaps(wordings: readonly TrackedPart[]): TrackedPart[] {
+  const shown = wordings.filter(({ text }) => text !== "");
+  return shown.flatMap((part, index) => {
+    const touches = index > 0 && /\S$/.test(shown[index - 1]!.text.slice(-1)) && /^\S/.test(part.text);
+    return touches ? [{ text: " ", inserted: part.inserted, deleted: part.inserted }, part] : [part];
+  });
 }
