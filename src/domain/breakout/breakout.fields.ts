@@ -172,6 +172,15 @@ export class IdeaTopicResolver {
   }
 
   @shareable
+  @FieldResolver(() => IdeaTopic, {
+    nullable: true,
+    description: "The topic that has its ideas since a merge; null if it was not merged.",
+  })
+  mergedInto(@Root() { mergedIntoId }: IdeaTopic, @Ctx() context: Context): Promise<IdeaTopic | null> | null {
+    return mergedIntoId === null ? null : context.load(load.topicById, mergedIntoId);
+  }
+
+  @shareable
   @FieldResolver(() => Int, { description: "The number of ideas in the topic." })
   ideaCount(@Root() topic: IdeaTopic, @Ctx() context: Context): Promise<number> {
     return context.load(load.topicSizes, topic.id);

@@ -1,4 +1,4 @@
-import { Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
+import { Ctx, FieldResolver, ID, Int, Resolver, Root } from "type-graphql";
 import { type Context, joinKey } from "../../platform/graphql/context.js";
 import { Locale } from "../../platform/graphql/locale.js";
 import { shareable } from "../../platform/graphql/sharing.js";
@@ -93,6 +93,16 @@ export class IdeaResolver {
     if ((await this.breakout(idea, context)).hidesNames) return null;
     const supports = await context.load(load.supportsOf, idea.id);
     return Promise.all(supports.map(async ({ delegationId }) => (await context.load(delegationById, delegationId))!));
+  }
+
+  @shareable
+  @FieldResolver(() => [ID], {
+    nullable: true,
+    description: "The ids of `supporters`; null where that is null. They do not count towards the limit of rows.",
+  })
+  async supporterIds(@Root() idea: Idea, @Ctx() context: Context): Promise<string[] | null> {
+    if ((await this.breakout(idea, context)).hidesNames) return null;
+    return (await context.load(load.supportsOf, idea.id)).map(({ delegationId }) => delegationId);
   }
 
   @FieldResolver(() => Boolean, { description: "Whether it is an idea of the viewer's delegation." })

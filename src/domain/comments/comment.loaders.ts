@@ -23,6 +23,10 @@ export const firstComments = (reader: Reader, keys: readonly CommentPageKey[]): 
 export const lastComments = (reader: Reader, keys: readonly CommentPageKey[]): Promise<Comment[][]> =>
   commentPages(reader, keys, "DESC");
 
+/** They stand for a missing cursor. With `IS NULL OR`, the index could not skip the earlier pages. */
+const LOWEST_ID = "00000000-0000-0000-0000-000000000000";
+const HIGHEST_ID = "ffffffff-ffff-ffff-ffff-ffffffffffff";
+
 async function commentPages(
   reader: Reader,
   keys: readonly CommentPageKey[],
@@ -36,8 +40,7 @@ async function commentPages(
        CROSS JOIN LATERAL (
          SELECT id FROM comment
          WHERE recommendation_id = k.recommendation_id
-           AND (k.after IS NULL OR id > k.after)
-           AND (k.before IS NULL OR id < k.before)
+           AND id > coalesce(k.after, '${LOWEST_ID}') AND id < coalesce(k.before, '${HIGHEST_ID}')
            AND (NOT k.public_only OR audience = 'PUBLIC')
          ORDER BY id ${direction} LIMIT k.page_size
        ) c

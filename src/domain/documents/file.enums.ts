@@ -9,6 +9,8 @@ export enum FileKind {
   CONSULTATION = "CONSULTATION",
   PRIORITIES = "PRIORITIES",
   NEGOTIATING_TEXT = "NEGOTIATING_TEXT",
+  BREAKOUT_REPORT = "BREAKOUT_REPORT",
+  COMMENTS = "COMMENTS",
 }
 registerEnumType(FileKind, {
   name: "FileKind",
@@ -24,6 +26,11 @@ registerEnumType(FileKind, {
     NEGOTIATING_TEXT: {
       description: "A text with its open amendments: as PDF with brackets, and as DOCX with tracked changes.",
     },
+    BREAKOUT_REPORT: {
+      description:
+        "The question, topics, ideas, support and ranking of a breakout. Hidden names are left out for staff too.",
+    },
+    COMMENTS: { description: "The comments on a text, in threads and by paragraph." },
   },
 });
 

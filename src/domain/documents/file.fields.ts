@@ -4,7 +4,9 @@ import { Locale } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { Ballot } from "../ballot/ballot.entity.js";
+import { Breakout } from "../breakout/breakout.entity.js";
 import { reportsTo } from "../breakout/breakout.loaders.js";
+import { commentCounts, publicCommentCounts } from "../comments/comment.loaders.js";
 import { Conference } from "../conference/conference.entity.js";
 import { participationIn } from "../conference/conference.loaders.js";
 import { Consultation } from "../consultation/consultation.entity.js";
@@ -12,6 +14,7 @@ import { maySeeConclusions } from "../conclusions/conclusions.fields.js";
 import { documentOf } from "../conclusions/conclusions.loaders.js";
 import { provisionalConclusionsFor } from "../conclusions/provisional.fields.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
+import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { RoundTable } from "../round-table/round-table.entity.js";
 import { formatsOf, pathSegment } from "./available-files.js";
 import { FileFormat, FileKind } from "./file.enums.js";
@@ -95,6 +98,29 @@ export class RecommendationFilesResolver {
   @FieldResolver(() => [DocumentFile], { description: "The negotiating text as files." })
   files(@Root() { id }: Recommendation, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
     return filesOf([FileKind.NEGOTIATING_TEXT], id, locale);
+  }
+
+  @shareable
+  @FieldResolver(() => [DocumentFile], {
+    description: "The comments as files; empty while `comments` has none for the viewer.",
+  })
+  async commentFiles(
+    @Root() { id, roundTableId }: Recommendation,
+    @Args(() => FilesArgs) { locale }: FilesArgs,
+    @Ctx() context: Context,
+  ): Promise<DocumentFile[]> {
+    const role = await viewerRoleIn(context, roundTableId);
+    const count = await context.load(!role || role === "OBSERVER" ? publicCommentCounts : commentCounts, id);
+    return filesOf(count > 0 ? [FileKind.COMMENTS] : [], id, locale);
+  }
+}
+
+@Resolver(() => Breakout)
+export class BreakoutFilesResolver {
+  @shareable
+  @FieldResolver(() => [DocumentFile], { description: "The report with topics, ideas, support and ranking as files." })
+  files(@Root() { id }: Breakout, @Args(() => FilesArgs) { locale }: FilesArgs): DocumentFile[] {
+    return filesOf([FileKind.BREAKOUT_REPORT], id, locale);
   }
 }
 

@@ -13,6 +13,8 @@ import { Semaphore } from "../../platform/kernel/semaphore.js";
 import { formatsOf, pathSegment, PDF_FONTS, PDF_MISSING } from "./available-files.js";
 import { readAttendance } from "./contents/attendance.js";
 import { readBallotResult } from "./contents/ballot-result.js";
+import { readBreakoutReport } from "./contents/breakout-report.js";
+import { readComments } from "./contents/comments.js";
 import { readConclusions } from "./contents/conclusions.js";
 import { readConsultation } from "./contents/consultation.js";
 import { readFollowUp } from "./contents/follow-up.js";
@@ -34,6 +36,8 @@ const CONTENTS: Record<FileKind, (query: Query, locale: Locale) => Promise<Docum
   CONSULTATION: readConsultation,
   PRIORITIES: readPriorities,
   NEGOTIATING_TEXT: readNegotiatingText,
+  BREAKOUT_REPORT: readBreakoutReport,
+  COMMENTS: readComments,
 };
 
 const MEDIA_TYPES: Record<FileFormat, string> = {

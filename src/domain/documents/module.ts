@@ -2,6 +2,7 @@ import type { DomainModule } from "../domain-module.js";
 import { RecordedSeatResolver, RoundTableAttendanceResolver } from "./attendance/attendance-record.fields.js";
 import {
   BallotFilesResolver,
+  BreakoutFilesResolver,
   ConferenceFilesResolver,
   ConsultationFilesResolver,
   RecommendationFilesResolver,
@@ -38,6 +39,7 @@ export const documentsModule: DomainModule = {
         new RoundTableFilesResolver(),
         new BallotFilesResolver(),
         new RecommendationFilesResolver(),
+        new BreakoutFilesResolver(),
         new ConsultationFilesResolver(),
         new RoundTableAttendanceResolver(),
         new RecordedSeatResolver(),

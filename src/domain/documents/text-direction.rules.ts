@@ -20,6 +20,13 @@ export function isolate(value: string, language: string): string {
   return `${isReversed ? "\u2067" : "\u2066"}${withoutIsolates(value)}\u2069`;
 }
 
+/** An isolate ends with its line, so each line of a cell needs its own. */
+export const isolateLines = (text: string, language: string): string =>
+  text
+    .split("\n")
+    .map((line) => isolate(line, language))
+    .join("\n");
+
 export const withoutIsolates = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
 
 /**

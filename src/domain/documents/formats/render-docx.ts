@@ -11,7 +11,7 @@ import {
   TextRun,
 } from "docx";
 import type { Pages, Revision, Revisions, TableBlock, TextBlock, TrackedPart } from "../document.js";
-import { isolate, isRightToLeft } from "../text-direction.rules.js";
+import { isolateLines, isRightToLeft } from "../text-direction.rules.js";
 import { mastheadTable, pageMargins, TEXT_WIDTH } from "./docx-masthead.js";
 import { runOptions, runs } from "./docx-runs.js";
 import { printable } from "./printable.rules.js";
@@ -162,7 +162,7 @@ function tabStops(text: string, left: number): number[] {
 function table({ widths, header, rows }: TableBlock, language: string): Table {
   const bidirectional = language === "ar";
   const cell = (text: string, bold: boolean): TableCell => {
-    const children = runs(isolate(text, language), bidirectional, { bold, size: 19 });
+    const children = runs(isolateLines(text, language), bidirectional, { bold, size: 19 });
     return new TableCell({
       children: [new Paragraph({ bidirectional, spacing: { before: 50, after: 50 }, children })],
     });

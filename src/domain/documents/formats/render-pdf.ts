@@ -1,5 +1,5 @@
 import type { Block, Masthead, Pages, TextBlock } from "../document.js";
-import { isolate, isRightToLeft } from "../text-direction.rules.js";
+import { isolate, isolateLines, isRightToLeft } from "../text-direction.rules.js";
 import { compiler, replacingBoxes, SET_FONTS } from "./pdf-fonts.js";
 import { splitLines, withGaps } from "./pdf-lines.rules.js";
 import { placeEmblem } from "./place-emblem.rules.js";
@@ -69,7 +69,7 @@ function prepare(block: Block, language: string, show: (text: string) => string)
     const cells = (row: readonly string[]): object[] =>
       row.map((text, column) => {
         const width = (TEXT_WIDTH * block.widths[column]!) / 100 - 2 * CELL.inset;
-        return { width, lines: splitLines(isolate(show(text), language), width / CELL.size) };
+        return { width, lines: splitLines(isolateLines(show(text), language), width / CELL.size) };
       });
     return { ...block, header: block.header ? cells(block.header) : null, rows: block.rows.flatMap(cells) };
   }

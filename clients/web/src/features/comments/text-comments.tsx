@@ -2,6 +2,7 @@ import { useSyncExternalStore } from "react";
 import { t } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
 import { Loading } from "../../parts/loading.js";
+import { CommentDownloads } from "../files/lazy-downloads.js";
 import { paragraphDraft, ParagraphForm, TextForm } from "./comment-forms.js";
 import { useDiscussion } from "./discussion.js";
 import { Threads } from "./thread.js";
@@ -37,6 +38,7 @@ export function TextComments({ className }: { readonly className: string }) {
         <ParagraphForm key={paragraphId} paragraphId={paragraphId} label={t("comments.onRemoved")} />
       ))}
       <TextForm />
+      {threads.size > 0 && <CommentDownloads id={textId} />}
     </section>
   );
 }

@@ -7,7 +7,11 @@ import { MissingPage } from "../../features/frame/missing-page.js";
 import { PageStrip } from "../../features/frame/page-strip.js";
 import { useQuery } from "../../parts/use-query.js";
 import { Downloads } from "../../features/files/downloads.js";
+import { Discussions } from "./discussions.js";
 import { Masthead } from "./masthead.js";
+
+/** The ideas and comments of each round table are a query of their own. With more round tables, they wait for a click. */
+const OPEN_TABLES = 10;
 
 /** The files of a conference in the language of the page. */
 export default function FilesPage({ id }: { readonly id: string }) {
@@ -43,6 +47,7 @@ export default function FilesPage({ id }: { readonly id: string }) {
             <Downloads kind="SUMMARY_RECORD" files={roundTable.files} />
             <Downloads kind="ATTENDANCE" files={roundTable.files} />
             <Downloads kind="PRIORITIES" files={roundTable.files} />
+            <Discussions roundTableId={roundTable.id} startsOpen={conference.roundTables.length <= OPEN_TABLES} />
             <p>
               <Link href={`/conference/${id}/record/${roundTable.id}`}>{t("files.openRecord")}</Link>
             </p>
