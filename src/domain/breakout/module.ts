@@ -38,6 +38,7 @@ import { Ranking, RankingAnswer } from "./ranking.entity.js";
 import { RankedTopicResolver, RankingResolver } from "./ranking.fields.js";
 import { RankingMutations } from "./ranking.mutations.js";
 import { RankingService } from "./ranking.service.js";
+import { ReportableRankingResolver } from "./reportable.fields.js";
 import { AgendaItemUnreadResolver, UnreadIdeasResolver } from "./unread-ideas.fields.js";
 
 /** With hidden names, only staff learn who posted an idea. Other regions learn only the report. */
@@ -81,6 +82,7 @@ export const breakoutModule: DomainModule = {
       new IdeaTopicResolver(),
       new RecommendationTopicResolver(),
       new RankingResolver(),
+      new ReportableRankingResolver(),
       new RankedTopicResolver(),
       new RoundTablePrioritiesResolver(),
       new PriorityReportResolver(),

@@ -2,12 +2,11 @@ import { Arg, Ctx, Field, FieldResolver, ID, Int, ObjectType, Resolver, Root } f
 import type { Context } from "../../platform/graphql/context.js";
 import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
-import { rowBy } from "../../platform/graphql/row-loaders.js";
 import { shareable } from "../../platform/graphql/sharing.js";
 import { isItemOver } from "../round-table/access.js";
 import { admissionOf, mayPreside } from "../round-table/admission.policy.js";
-import { RoundTable, RoundTableKind } from "../round-table/round-table.entity.js";
-import { agendaOf, roundTableById } from "../round-table/round-table.loaders.js";
+import { RoundTableKind } from "../round-table/round-table.entity.js";
+import { agendaOf, openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
 import { VersionLanguage } from "../recommendation/paragraph.types.js";
 import { Recommendation, RecommendationState } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf } from "../recommendation/recommendation.loaders.js";
@@ -27,14 +26,12 @@ class ForwardingTarget {
   title!: string;
 }
 
-const plenaryOf = rowBy(RoundTable, "conferenceId", { where: "kind = 'PLENARY'" });
-
 @Resolver(() => Recommendation)
 export class ForwardingTargetsResolver {
   @FieldResolver(() => [ForwardingTarget], {
     nullable: true,
     description:
-      "The items of the plenary that are not closed or deferred, in order. Null unless a region has adopted the text and the viewer may forward it.",
+      "The items of the plenary that are not closed or deferred, in order; none once the plenary is over. Null unless a region has adopted the text and the viewer may forward it.",
   })
   async forwardingTargets(
     @Root() { roundTableId, state }: Recommendation,
@@ -49,7 +46,7 @@ export class ForwardingTargetsResolver {
     const admission = await admissionOf(context, roundTableId);
     const { kind, conferenceId } = (await context.load(roundTableById, roundTableId))!;
     if (!admission || !mayPreside(admission) || kind === RoundTableKind.PLENARY) return null;
-    const plenary = await context.load(plenaryOf, conferenceId);
+    const plenary = await context.load(openPlenaryOf, conferenceId);
     const items = plenary ? await context.load(agendaOf, plenary.id) : [];
     return items
       .filter((item) => !isItemOver(item))

@@ -1,6 +1,7 @@
 import { Arg, Ctx, FieldResolver, Int, Resolver, Root } from "type-graphql";
 import type { Context } from "../../platform/graphql/context.js";
 import { rejectArgument } from "../../platform/graphql/input.js";
+import { Locale, textIn } from "../../platform/graphql/locale.js";
 import { Paragraph } from "../recommendation/paragraph.types.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
 import { paragraphsOf, recommendationById } from "../recommendation/recommendation.loaders.js";
@@ -36,6 +37,18 @@ export class RecommendationLineageResolver {
   @FieldResolver(() => Lineage, { description: "All ancestors and descendants." })
   lineage(@Root() { id }: Recommendation, @Ctx() context: Context): Promise<Lineage> {
     return lineageFor(context, id);
+  }
+}
+
+@Resolver(() => LineageStep)
+export class LineageStepResolver {
+  @FieldResolver(() => String, { description: "The title of its round table." })
+  bodyTitle(
+    @Root() step: LineageStep,
+    @Arg("locale", () => Locale, { nullable: true, description: "The language; the original if omitted." })
+    locale: Locale | null,
+  ): string {
+    return textIn(locale, step.bodyTitle, step.bodyTitleTranslations);
   }
 }
 
@@ -117,9 +130,9 @@ async function toLineageStep(
   row: StepRow,
   isAdmitted: (id: string) => boolean,
 ): Promise<LineageStep> {
-  const { symbol, title, bodyTitle, bodyKind, relation, depth, at } = row;
+  const { symbol, title, bodyTitle, bodyTitleTranslations, bodyKind, relation, depth, at } = row;
   const recommendation = isAdmitted(row.roundTableId)
     ? await context.load(recommendationById, row.recommendationId)
     : null;
-  return { symbol, title, bodyTitle, bodyKind, relation, depth, at, recommendation };
+  return { symbol, title, bodyTitle, bodyTitleTranslations, bodyKind, relation, depth, at, recommendation };
 }

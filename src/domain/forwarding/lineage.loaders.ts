@@ -1,5 +1,6 @@
 import type { Reader } from "../../platform/database/database.js";
 import { groupByKey } from "../../platform/graphql/context.js";
+import type { Translations } from "../../platform/graphql/locale.js";
 import type { RoundTableKind } from "../round-table/round-table.entity.js";
 import { numbersOf } from "../recommendation/recommendation.loaders.js";
 import type { LineageRelation } from "./lineage.enums.js";
@@ -12,6 +13,7 @@ export interface StepRow {
   readonly title: string;
   readonly roundTableId: string;
   readonly bodyTitle: string;
+  readonly bodyTitleTranslations: Translations;
   readonly bodyKind: RoundTableKind;
   readonly viaRoundTableId: string;
   readonly relation: LineageRelation;
@@ -30,7 +32,7 @@ interface ParagraphStepRow extends StepRow {
 }
 
 const STEP = `s.root, r.id AS "recommendationId", r.symbol, r.title, t.id AS "roundTableId", t.title AS "bodyTitle", t.kind AS "bodyKind",
-  via.round_table_id AS "viaRoundTableId", s.relation, s.depth, s.at`;
+  t.title_translations AS "bodyTitleTranslations", via.round_table_id AS "viaRoundTableId", s.relation, s.depth, s.at`;
 
 // The links have no cycles (lineage.entity.ts), so both recursions end.
 const LINEAGE = `

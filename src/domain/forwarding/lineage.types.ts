@@ -1,4 +1,5 @@
 import { Field, Int, ObjectType } from "type-graphql";
+import type { Translations } from "../../platform/graphql/locale.js";
 import { guard, inherited } from "../../platform/graphql/policy.js";
 import { Paragraph } from "../recommendation/paragraph.types.js";
 import { Recommendation } from "../recommendation/recommendation.entity.js";
@@ -15,8 +16,8 @@ export class LineageStep {
   symbol!: string;
   @Field(() => String, { description: "The title." })
   title!: string;
-  @Field(() => String, { description: "The title of its round table." })
   bodyTitle!: string;
+  bodyTitleTranslations!: Translations;
   @Field(() => RoundTableKind, { description: "The kind of its round table." })
   bodyKind!: RoundTableKind;
   @Field(() => LineageRelation, {

@@ -4,7 +4,7 @@ import { ForwardingTargetsResolver, MergeKeysResolver } from "./forwarding.field
 import { ForwardingMutations } from "./forwarding.mutations.js";
 import { ForwardingService } from "./forwarding.service.js";
 import { ParagraphOrigin, RecommendationOrigin } from "./lineage.entity.js";
-import { ParagraphLineageResolver, RecommendationLineageResolver } from "./lineage.fields.js";
+import { LineageStepResolver, ParagraphLineageResolver, RecommendationLineageResolver } from "./lineage.fields.js";
 import { MergeService } from "./merge.service.js";
 import { RecommendationMove } from "./move.entity.js";
 import { MoveService } from "./move.service.js";
@@ -21,6 +21,7 @@ export const forwardingModule: DomainModule = {
         new MoveService(transactions, hooks.onTextMove),
       ),
       new RecommendationLineageResolver(),
+      new LineageStepResolver(),
       new ParagraphLineageResolver(),
       new ForwardingTargetsResolver(),
       new MergeKeysResolver(),

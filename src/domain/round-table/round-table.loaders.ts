@@ -14,6 +14,11 @@ import { Seat } from "./seat.entity.js";
 
 export const roundTableById = rowBy(RoundTable, "id");
 
+/** The plenary of a conference, unless it is over. */
+export const openPlenaryOf = rowBy(RoundTable, "conferenceId", {
+  where: "kind = 'PLENARY' AND state NOT IN ('CLOSED', 'CANCELLED')",
+});
+
 /** The round tables of each conference to which each account is admitted. A key contains both ids. */
 async function roundTablesByAccount(reader: Reader, keys: readonly string[]): Promise<RoundTable[][]> {
   return reader.read(async (tx) => {

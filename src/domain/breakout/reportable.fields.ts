@@ -1,0 +1,28 @@
+import { Ctx, FieldResolver, Resolver, Root } from "type-graphql";
+import type { Context } from "../../platform/graphql/context.js";
+import { shareable } from "../../platform/graphql/sharing.js";
+import { QUOTAS } from "../quotas.rules.js";
+import { openPlenaryOf, roundTableById } from "../round-table/round-table.loaders.js";
+import { latestRankingOf, reportsTo } from "./breakout.loaders.js";
+import { Ranking } from "./ranking.entity.js";
+
+@Resolver(() => Ranking)
+export class ReportableRankingResolver {
+  @shareable
+  @FieldResolver(() => Boolean, {
+    description:
+      "Whether the plenary can take a report of it: it is the latest ranking and closed, the conference has a plenary that is not over, and the round table has not used up its reports.",
+  })
+  async canBeReported(
+    @Root() { id, result, breakoutId, roundTableId }: Ranking,
+    @Ctx() context: Context,
+  ): Promise<boolean> {
+    if (!result || (await context.load(latestRankingOf, breakoutId))?.id !== id) return false;
+    const { conferenceId } = (await context.load(roundTableById, roundTableId))!;
+    const plenary = await context.load(openPlenaryOf, conferenceId);
+    if (!plenary || plenary.id === roundTableId) return false;
+    const reports = await context.load(reportsTo, plenary.id);
+    const others = reports.filter((one) => one.roundTableId === roundTableId && one.breakoutId !== breakoutId);
+    return others.length < QUOTAS.reportsOfRoundTable;
+  }
+}
