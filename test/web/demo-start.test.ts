@@ -29,6 +29,34 @@ async function open(url: string, width = 1440): Promise<Page> {
   return page;
 }
 
+/** Presses the next step, and the filled button of its dialog. Like a chair, it first lets the room answer. */
+async function pressFilledButton(page: Page, before: readonly string[]): Promise<string> {
+  const button = page.locator('.track .is-main[aria-disabled="false"]');
+  const dialog = page.locator("dialog[open]");
+  const problem = page.locator(".problem:not(:empty)");
+  const label = await button.innerText();
+  if (label.startsWith("Close")) await page.waitForTimeout(7_000);
+  const same = button.filter({ hasText: label });
+  // A vote can end by itself meanwhile.
+  if ((await same.count()) === 0) return pressFilledButton(page, before);
+  await same.click();
+  await eventually(
+    `an effect of "${label}" after ${before.join(", ")}`,
+    async () => {
+      if ((await problem.count()) > 0) return true;
+      if ((await dialog.count()) === 0) return (await page.locator(".track .is-main").allInnerTexts())[0] !== label;
+      await dialog
+        .locator(".is-main")
+        .click({ timeout: 1_000 })
+        .catch(() => undefined);
+      return false;
+    },
+    60_000,
+  );
+  expect(await problem.allInnerTexts()).toEqual([]);
+  return label;
+}
+
 describeInBrowser("the demo", () => {
   beforeAll(async () => void (browser = await launchBrowser()));
   afterEach(async () => {
@@ -115,6 +143,32 @@ describeInBrowser("the demo", () => {
           expect(sent.join()).toContain(roundTableId);
         });
         expect(server.output()).not.toContain("live meeting of the demo had errors");
+      },
+      2 * PATIENCE,
+    );
+
+    it(
+      "leads a facilitator who presses only the filled button through ideas, ranking, brackets and the vote",
+      async () => {
+        const page = await open(`${origin}/en`, 1366);
+        await page.locator(".start-roles").getByRole("button", { name: "Facilitator" }).click();
+        const route = [
+          /^Ask for priorities/,
+          /^Close the ranking/,
+          /^End the breakout/,
+          /^Go through the text/,
+          /^Take up paragraph/,
+          /^Agree on/,
+          /^Mark paragraph/,
+          /^Vote on the text/,
+          /^Announce the result/,
+          /^Send it to the plenary/,
+        ];
+        const pressed: string[] = [];
+        for (const goal of route)
+          do pressed.push(await pressFilledButton(page, pressed));
+          while (!goal.test(pressed.at(-1)!));
+        expect(pressed.filter((label) => /^(New topic|Draft from|Vote on amendment)/.test(label))).toEqual([]);
       },
       2 * PATIENCE,
     );

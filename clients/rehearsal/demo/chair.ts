@@ -1,3 +1,4 @@
+import type { Translations } from "../regions.js";
 import { QUESTION } from "../script-breakout.js";
 import { action, type Action, ideasOfStory, otherLanguages, type Scene } from "./scene.js";
 import { FURTHER_IDEAS } from "./script.js";
@@ -21,12 +22,16 @@ const PATIENCE = 30;
 
 /** Returns what is done also for a visitor who chairs, so that the page has a next step for every item. */
 export function* preparations(scene: Scene): Steps {
-  const { simulation, chair, item, state } = scene;
+  const { item, state } = scene;
   if (!item || state !== "OPEN") return;
   const { id: agendaItemId, speakersList, breakout, recommendations } = item;
   if (!speakersList.isOpen && speakersList.interventions.length === 0)
     yield { ...step(scene, "OpenSpeakersList", { agendaItemId }, 0), isUrgent: true };
-  if (breakout || recommendations.length > 0) return;
+  if (!breakout && recommendations.length === 0) yield breakoutOpening(scene, agendaItemId);
+}
+
+function breakoutOpening(scene: Scene, agendaItemId: string): Step {
+  const { simulation, chair } = scene;
   const opening = step(scene, "OpenBreakout", { agendaItemId, question: QUESTION.en, locale: "EN" }, 0);
   const run = async (): Promise<unknown> => {
     const opened = (await opening.run()) as { breakout: { id: string } } | null;
@@ -34,13 +39,26 @@ export function* preparations(scene: Scene): Steps {
       await simulation.mutate(chair, "ChangeBreakout", { breakoutId: opened!.breakout.id, question, locale });
     return opened;
   };
-  yield { ...opening, run, isUrgent: true };
+  return { ...opening, run, isUrgent: true };
 }
 
-/** Returns what is done only for a visitor who chairs: the ideas are grouped, as a rapporteur would do. */
+/** Returns what a rapporteur would do for a visitor who chairs: name the topics, group the ideas, and prepare the next item. */
 export function* assistance(scene: Scene): Steps {
-  const breakout = scene.item?.breakout;
-  if (scene.state === "OPEN" && breakout?.isOpen && !breakout.ranking) yield* groupingSteps(scene, breakout);
+  const { state, item, agendaItems, story } = scene;
+  if (state !== "OPEN") return;
+  const breakout = item?.breakout;
+  if (breakout?.isOpen && breakout.topics.length === 0) {
+    const run = async (): Promise<boolean> => {
+      for (const { title } of story.topics) await createTopic(scene, breakout.id, title);
+      return true;
+    };
+    yield { name: "CreateIdeaTopic", key: `topics ${breakout.id}`, run, after: 0, isUrgent: true };
+  }
+  const next = agendaItems
+    .slice(agendaItems.findIndex(({ id }) => id === item?.id) + 1)
+    .find((one) => one.state === "PENDING");
+  if (next) yield breakoutOpening(scene, next.id);
+  if (breakout?.isOpen) yield* groupingSteps(scene, breakout);
 }
 
 /** Returns the steps that fit the state, the best one first. The later ones are for the case that the server refuses it. */
@@ -110,17 +128,24 @@ function* groupingSteps(scene: Scene, { id: breakoutId, ideas, topics }: Breakou
     const titles =
       ideasOfStory(scene).find(({ author }) => author.delegationId === delegation?.id)?.topic ?? FURTHER_IDEAS;
     const run = async (): Promise<unknown> => {
-      let topicId = topics.find(({ title }) => title === titles.en)?.id;
-      if (!topicId) {
-        const input = { breakoutId, title: titles.en, locale: "EN" };
-        topicId = (await simulation.mutate<{ topic: { id: string } }>(chair, "CreateIdeaTopic", input))?.topic.id;
-        for (const [locale, title] of topicId ? otherLanguages(titles, "EN") : [])
-          await simulation.mutate(chair, "RenameIdeaTopic", { topicId, title, locale });
-      }
+      const topicId =
+        topics.find(({ title }) => title === titles.en)?.id ?? (await createTopic(scene, breakoutId, titles));
       return topicId ? simulation.mutate(chair, "MoveIdea", { ideaId, topicId }) : null;
     };
     yield { name: "MoveIdea", key: `group ${ideaId}`, run, after: 0.6, isUrgent: loose.length > 3 };
   }
+}
+
+async function createTopic(
+  { simulation, chair }: Scene,
+  breakoutId: string,
+  titles: Translations,
+): Promise<string | undefined> {
+  const input = { breakoutId, title: titles.en, locale: "EN" };
+  const topicId = (await simulation.mutate<{ topic: { id: string } }>(chair, "CreateIdeaTopic", input))?.topic.id;
+  for (const [locale, title] of topicId ? otherLanguages(titles, "EN") : [])
+    await simulation.mutate(chair, "RenameIdeaTopic", { topicId, title, locale });
+  return topicId;
 }
 
 function* textSteps(scene: Scene, text: Text): Steps {

@@ -7,8 +7,10 @@ import { type Breakout, nodesOf } from "./state.js";
 export function breakoutActivities(scene: Scene): Activity[] {
   const breakout = scene.item?.breakout;
   if (!breakout?.isOpen) return [];
+  // Without topics, the first idea would make "New topic" the next step of a visitor.
+  const awaitsTopics = scene.isChairedByVisitor && breakout.topics.length < 2 && breakout.ideas.edges.length === 0;
   return [
-    { name: "ideas", seconds: 1.4, actions: breakout.ranking ? [] : postIdeas(scene, breakout) },
+    { name: "ideas", seconds: 1.4, actions: breakout.ranking || awaitsTopics ? [] : postIdeas(scene, breakout) },
     { name: "support for ideas", seconds: 0.3, actions: supportIdeas(scene, breakout) },
     { name: "priorities", seconds: 6 / scene.cast.length, actions: namePriorities(scene, breakout) },
   ];

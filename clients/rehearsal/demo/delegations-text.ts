@@ -15,10 +15,12 @@ export function textActivities(scene: Scene): Activity[] {
   const texts = item.recommendations.filter(isUndecided);
   const own = texts.find(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId);
   const isUntouched = own?.currentVersion.number === 1 && own.ballots.length === 0;
-  const writing = isUntouched ? [...postRemarks(scene, own), ...proposeChanges(scene, own)] : [];
+  const [remarks, changes] = isUntouched ? [postRemarks(scene, own), proposeChanges(scene, own)] : [[], []];
+  const [early, writing] = scene.isChairedByVisitor ? [changes, remarks] : [[], [...remarks, ...changes]];
   return [
     { name: "proposal", seconds: 1, actions: proposeText(scene, item) },
     { name: "sponsors", seconds: 0.7, actions: texts.flatMap((text) => sponsor(scene, text)) },
+    { name: "early changes", seconds: 0.1, actions: early },
     { name: "writing", seconds: 1.6, actions: writing },
     { name: "replies", seconds: 1, actions: item.recommendations.flatMap((text) => answerComments(scene, text)) },
     { name: "positions", seconds: 4 / cast.length, actions: texts.flatMap((text) => takePositions(scene, text)) },
@@ -33,10 +35,11 @@ export function opponentsOf(scene: Scene, { id, proposedBy }: Amendment): Set<Me
   return new Set(others.slice(0, Math.round(others.length * share)));
 }
 
-/** The text follows the ranking, or the breakout if the chair ends it without one. */
+/** The text follows the ranking, or the breakout if the chair ends it without one. A visitor who chairs finds it waiting then. */
 function proposeText(scene: Scene, { id: agendaItemId, breakout, recommendations }: Item): Action[] {
   const { simulation, story, locale, cast } = scene;
-  const isDue = breakout && (!breakout.isOpen || breakout.ranking?.isOpen === false);
+  const ranking = breakout?.ranking;
+  const isDue = breakout && (!breakout.isOpen || (ranking && (!ranking.isOpen || scene.isChairedByVisitor)));
   if (!isDue || recommendations.some(({ proposedBy }) => proposedBy.id === cast[0]!.delegationId)) return [];
   const wordings = story.paragraphs.map((paragraph, index) => withWords(paragraph, FIRST_WORDS[index]!));
   const run = async (): Promise<unknown> => {

@@ -21,6 +21,8 @@ export interface Scene extends State {
   readonly speechCount: number;
   /** The delegation of a visitor who follows this round table now. */
   readonly visitorId: string | null;
+  /** Whether a visitor chairs it. Each step is then prepared early, because the visitor may press the next one at once. */
+  readonly isChairedByVisitor: boolean;
 }
 
 export interface Member {

@@ -136,8 +136,7 @@ export class Sitting {
   }
 
   private nextStep(scene: Scene): Step | undefined {
-    const isChairedByVisitor = this.setting.audience().visitors.includes(this.chair.ref);
-    const steps = [...preparations(scene), ...(isChairedByVisitor ? assistance(scene) : chairSteps(scene))];
+    const steps = [...preparations(scene), ...(scene.isChairedByVisitor ? assistance(scene) : chairSteps(scene))];
     return steps.find(({ key }) => !this.tried.has(key));
   }
 
@@ -170,6 +169,7 @@ export class Sitting {
       cast: SeededRandom.forPart(1, state.item?.id ?? "").shuffled(this.members),
       speechCount,
       visitorId: isVisited ? (this.delegationIds.get(VISITORS_DELEGATION) ?? null) : null,
+      isChairedByVisitor: visitors.includes(this.chair.ref),
     };
   }
 }
