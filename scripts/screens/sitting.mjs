@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { takeBreakout } from "./breakout.mjs";
 import { takeStrawPoll } from "./straw-poll.mjs";
 import { takePlayground } from "./docs.mjs";
@@ -87,8 +86,11 @@ async function takeDiscussion(camera, sitting) {
   await camera.take("delegate-4-floor", delegate);
   await camera.take("hall-3-speaker", hall);
   await camera.take("facilitator-2-discussion", facilitator);
-  await camera.take("facilitator-3-opening", { ...facilitator, act: (page) => page.click(".track .is-main") });
-  await camera.take("facilitator-6-refusal", { ...facilitator, act: voteOnTextTooEarly });
+  await camera.take("facilitator-3-opening", {
+    ...facilitator,
+    act: (page) => page.click(".track .is-main + .button"),
+  });
+  await camera.take("facilitator-6-other-steps", { ...facilitator, act: (page) => page.click(".other-steps summary") });
   await camera.take("delegate-1-now", { ...delegate, code: "demo-delegate-ke" });
   await camera.take("delegate-3-amend", { ...delegate, code: "demo-delegate-ke", act: changeParagraph });
   await asChair("endSpeech", { interventionId: intervention.id });
@@ -118,19 +120,6 @@ async function proposeAmendments(sitting, { id: recommendationId, currentVersion
     text: "Asks the General Secretariat to advise on connections for posts and ports with an unreliable network.",
   });
   sitting.question = { recommendationId, amendmentId, nextAmendmentId };
-}
-
-/**
- * Finds the step by its label, because the entries of the menu have no class of their own.
- * @param {import("playwright-core").Page} page
- * @param {string} language
- */
-async function voteOnTextTooEarly(page, language) {
-  const messages = new URL(`../../clients/web/messages/facilitator/${language}.json`, import.meta.url);
-  const name = JSON.parse(readFileSync(messages, "utf8"))["other.voteOn"];
-  await page.click(".other-steps summary");
-  await page.getByRole("button", { name }).click();
-  await page.locator("dialog .objects button").last().click();
 }
 
 /** Begins an amendment to the second operative paragraph. */

@@ -26,7 +26,7 @@ const breakout = (ideaCount: number, topicCount: number, ranking: "OPEN" | "CLOS
   breakout: {
     ideaCount,
     topicCount,
-    ranking: ranking && { isOpen: ranking === "OPEN", isReported: ranking === "REPORTED" },
+    ranking: ranking && { isOpen: ranking === "OPEN", isReported: ranking === "REPORTED", canBeReported: true },
   },
 });
 
@@ -77,6 +77,24 @@ describe("the next step of the facilitator", () => {
     ["a text is shown instead of its board", { breakout: "HIDDEN", question: "TEXT" }, "backToBoard", 1],
     ["that text is decided", { breakout: "HIDDEN", hasNextItem: true }, "backToBoard", 1],
     ["that text is voted on", { breakout: "HIDDEN", ...ballot("OPEN") }, "closeVote", 2],
+    ["a straw poll is open", { hasStrawPoll: true, ...breakout(9, 2, "OPEN") }, "closeStrawPoll", 2],
+    ["a vote covers it", { hasStrawPoll: true, ...ballot("OPEN") }, "closeVote", 2],
+    ["a poll of the presentation is open", { hasPoll: true, hasCurrentItem: true }, "closePoll", 2],
+    ["the priorities cover a text", { showsPriorities: true, question: "TEXT" }, "hidePriorities", 2],
+    ["they cover nothing", { showsPriorities: true, hasCurrentItem: true }, "finishItem", 1],
+    ["a later item is shown", { otherItem: "PENDING", question: "TEXT", hasCurrentItem: true }, "goToItem", 1],
+    ["a finished one is shown", { otherItem: "CLOSED", question: "TEXT", hasCurrentItem: true }, "backToItem", 1],
+    [
+      "no plenary can take the report",
+      {
+        breakout: { ideaCount: 9, topicCount: 2, ranking: { isOpen: false, isReported: false, canBeReported: false } },
+      },
+      "endBreakout",
+      2,
+    ],
+    ["amendments can be agreed", { question: "AMENDMENT", mayGoThrough: true }, "goThrough", 1],
+    ["there are none to agree", { question: "TEXT", mayGoThrough: true }, "voteOnText", 1],
+    ["the item has another text", { hasNextText: true, hasCurrentItem: true }, "nextText", 1],
     ["the vote had no quorum or was a tie", { question: "AGAIN" }, "voteAgain", 1],
     ["amendments are left", { question: "AMENDMENT" }, "voteOnAmendment", 1],
     ["no amendments are left", { question: "TEXT", hasNextItem: true }, "voteOnText", 1],

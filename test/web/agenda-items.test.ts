@@ -1,7 +1,14 @@
 import { afterAll, afterEach, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { AFRICAN_COUNTRIES, DemoRoundTable } from "./demo-round-table.js";
-import { describeInBrowser, expectText, openEnvironment, type TestEnvironment } from "./environment.js";
+import {
+  describeInBrowser,
+  expectAccessible,
+  expectText,
+  expectTexts,
+  openEnvironment,
+  type TestEnvironment,
+} from "./environment.js";
 
 describeInBrowser("going through the agenda", () => {
   let environment: TestEnvironment;
@@ -62,6 +69,43 @@ describeInBrowser("going through the agenda", () => {
     expect((await box.boundingBox())!.width).toBeGreaterThanOrEqual(15);
     await box.click();
     await page.getByRole("checkbox", { name: "Zimbabwe", checked: true }).waitFor();
+    await page.context().close();
+  });
+
+  it("lets the chair choose an item with a click, go to it and back, and names what a close would leave", async () => {
+    await act("takeUpAgendaItem", 1);
+    const page = await visit("demo-facilitator-africa");
+    const next = page.locator(".track .is-main");
+    await page.locator(".agenda").getByRole("button", { name: "Third" }).click();
+    await expectText(page.getByRole("main"), "The round table discusses item 1.");
+    await expectText(next, "Go to item 3");
+    await next.click();
+    await expectText(next, "Finish item 3");
+    await page.getByRole("button", { name: "Undo" }).click();
+    await expectText(next, "Vote on the text");
+
+    await page.getByText("Other steps").click();
+    await expectTexts(page.locator(".other-steps [role=group] > p"), ["Now", "Text", "Agenda", "Sitting"]);
+    await expectAccessible(page, "the other steps");
+    await page.getByRole("group", { name: "Sitting" }).getByRole("button", { name: "Close the sitting …" }).click();
+    await expectText(page.getByRole("dialog"), /3 items are not finished:\s*1 First\s*2 Second\s*3 Third/);
+    await expectText(page.getByRole("dialog"), /texts are not decided:\s*On the first item\s*On the second item/);
+    await page.context().close();
+  });
+
+  it("stays with an adopted text, and leads on to the next text of the item", async () => {
+    await act("takeUpAgendaItem", 2);
+    await roundTable.propose((await items())[1]!.id, "ke", "Another text");
+    const page = await visit("demo-facilitator-africa");
+    const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+    await page.getByText("Other steps").click();
+    await press("Adopt without a vote …");
+    for (const name of ["Ask for consensus", "No objection: adopt …", "No objection: adopt", "Announce the result"])
+      await press(name);
+    await expectText(page.locator(".track .is-main"), "Send it to the plenary");
+    await expectText(page.locator("#text-title"), "On the second item");
+    await press("Next text");
+    await expectText(page.locator("#text-title"), "Another text");
     await page.context().close();
   });
 

@@ -50,8 +50,9 @@ describeInBrowser("the drafting screens", () => {
     await room.nextText();
     await room.replace("ml", 6, "Urges", "Invites");
     const chair = await openChair();
-    await expectText(nextStep(chair), "Vote on amendment A.1");
-    await otherStep(chair, "Go through the text paragraph by paragraph");
+    await button(nextStep(chair), "Vote on amendment A.1").waitFor();
+    await expectText(nextStep(chair).locator(".is-main"), "Go through the text");
+    await takeStep(chair, "Go through the text");
     await takeStep(chair, "Take up paragraph 1");
     await expectText(nextStep(chair), "Mark paragraph 1 as agreed");
     await button(chair.getByRole("main"), "Take up paragraph 6").click();
@@ -63,12 +64,14 @@ describeInBrowser("the drafting screens", () => {
     await chair.getByText("Paragraph 1 is open again.").waitFor();
     await button(chair.getByRole("main"), "Take up paragraph 6").click();
 
+    await expectText(chair.locator(".positions .silent"), /^33 have taken no position/);
     await button(chair, "Note a position").click();
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Nige");
     await chair.getByText("Several names begin like this.").waitFor();
     await chair.keyboard.type("r");
     await chair.keyboard.press("Enter");
     await expectText(nextStep(chair), "Vote on “Invites”");
+    await expectText(chair.locator(".positions .silent"), /^32 have taken no position/);
     await undo(chair, "Noted: Niger opposes “Invites”.");
     await takeStep(chair, "Agree on “Invites”");
     await undo(chair, "Agreed: “Invites”.");
@@ -82,17 +85,22 @@ describeInBrowser("the drafting screens", () => {
     await button(chair, /^Download as DOCX/).click();
     expect((await download).suggestedFilename()).toMatch(/\.docx$/);
     await room.replace("gh", 6, "six", "sxi");
-    await otherStep(chair, "Rule “sxi” (A.2) not admissible …");
+    const second = chair.locator(".positions tbody", { hasText: "sxi" });
+    await button(second, "Agree").click();
+    await undo(chair, "Agreed: “sxi”.");
+    await button(second, "Vote …").click();
+    await button(chair.getByRole("dialog", { name: "Open the vote on amendment A.2?" }), "Cancel").click();
+    await button(second, "Not admissible …").click();
     await chair.getByRole("dialog").getByRole("textbox").fill("A typing error");
     await chair.getByRole("dialog").locator(".dialog-actions > :last-child").click();
-    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 1);
+    await expectCount(chair.locator(".positions tbody"), 1);
     await button(chair, "Enter a change said aloud").click();
     await chair.getByLabel("Paragraph 6 as it should read").fill(PARAGRAPHS[5]!.replace("six", "nnie"));
     await chair.getByRole("dialog").getByLabel("Delegation", { exact: true }).fill("Kenya");
     await button(chair, "Enter the change").click();
-    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 2);
+    await expectCount(chair.locator(".positions tbody"), 2);
     await undo(chair, "The change is entered for Kenya.");
-    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 1);
+    await expectCount(chair.locator(".positions tbody"), 1);
     await otherStep(chair, "Leave the drafting");
     await expectText(nextStep(chair), "Vote on amendment A.1");
     await undo(chair, "The screens no longer follow");
@@ -114,8 +122,8 @@ describeInBrowser("the drafting screens", () => {
       return room.table.asChair("callAttendance", { roundTableId, entries });
     };
     await record(false);
-    await expectText(nextStep(chair), "No quorum to agree: 24 present, 25 needed");
-    await expectCount(chair.locator("button", { hasText: "Agree on" }), 0);
+    await expectText(nextStep(chair), "Waiting for the quorum: 24 present, 25 needed.");
+    await expectCount(chair.locator("button", { hasText: /^(Agree|Vote)/ }), 0);
     await record(true);
     await takeStep(chair, /^Agree on/);
     await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
@@ -204,6 +212,18 @@ describeInBrowser("the drafting screens", () => {
     await button(chair, "Close the straw poll").click();
     await button(chair, "Close it now").click();
     await expectText(nextStep(chair), "Mark paragraph 6 as agreed");
+
+    await room.replace("ml", 6, "Urges", "Invites");
+    await expectText(nextStep(chair), "Agree on “Invites”");
+    await button(chair, /^Ask the room.*6/).click();
+    await button(chair, "Ask now").click();
+    await expectText(phone.locator(".straw-poll"), "Which wording do you prefer?");
+    await button(phone.locator(".straw-poll"), /^Invites/).click();
+    await expectValue(() => chair.locator(".straw-label").allInnerTexts(), ["Urges", "Invites"]);
+    await expectCount(chair.locator("button", { hasText: /^Agree/ }), 0);
+    await takeStep(chair, "Close the straw poll");
+    await button(chair, "Close it now").click();
+    await expectText(nextStep(chair), "Agree on “Invites”");
   });
 
   it("show brackets of all kinds, also in Arabic", async () => {
@@ -219,7 +239,7 @@ describeInBrowser("the drafting screens", () => {
     await room.amend("et", { kind: "DELETE", paragraphId: await idOf(2) });
     await room.focus(1);
     const chair = await openChair();
-    await expectCount(chair.locator(".positions tbody tr:not(.proposer)"), 6);
+    await expectCount(chair.locator(".positions tbody"), 6);
     const shown = (await chair.locator(".drafted").innerText()).replaceAll("\u00a0", " ");
     for (const brackets of [
       "Connecting [all (Angola)] border posts",

@@ -185,26 +185,25 @@ describeInBrowser("motions", () => {
     const code = conference.codes.get("facilitator-africa")!;
     const { page } = await environment.visit(code, `/table/${id}`, { width: 1440 });
     const dialog = page.getByRole("dialog", { name: "No delegation may vote" });
-    await page.getByRole("button", { name: "Motion …" }).click();
-    await dialog.waitFor();
-    await expectAccessible(page, "no delegation may vote");
-    await page.keyboard.press("Escape");
-    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await expectText(page.locator(".track"), "No delegation may vote.");
+    expect(await page.locator(".track button").allInnerTexts()).toEqual(["What is missing?"]);
+    await page.getByRole("button", { name: "What is missing?" }).click();
     await expectText(dialog, "Credentials are pending for Kenya and Zambia.");
-    const open = page.getByRole("button", { name: "Open the vote", exact: true });
-    expect(await open.count()).toBe(0);
+    await expectAccessible(page, "no delegation may vote");
 
     expect(await dialog.getByRole("link").count()).toBe(0);
     const { page: desk } = await environment.visit(conference.codes.get("secretariat")!, `/table/${id}`, {
       width: 1440,
     });
-    await desk.getByRole("button", { name: "Vote on the text" }).click();
+    await desk.getByRole("button", { name: "What is missing?" }).click();
     await desk.getByRole("dialog").getByRole("link", { name: "Delegations" }).click();
     await desk.getByRole("button", { name: "Accept credentials" }).first().waitFor();
 
     const secretariat = await conference.as("secretariat");
     await secretariat.mutate("acceptCredentials", { delegationIds: pending.map((one) => one.id), reason: "In order." });
-    await open.click();
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await page.getByRole("button", { name: "Vote on the text" }).click();
+    await page.getByRole("button", { name: "Open the vote", exact: true }).click();
     await page.locator(".timing .countdown").waitFor();
   });
 });

@@ -23,6 +23,7 @@ import type takingPart from "../../messages/takingPart/en.json";
 import type lobby from "../../messages/lobby/en.json";
 import type mail from "../../messages/mail/en.json";
 import type notices from "../../messages/notices/en.json";
+import type otherSteps from "../../messages/otherSteps/en.json";
 import type planning from "../../messages/planning/en.json";
 import type presentation from "../../messages/presentation/en.json";
 import type priorities from "../../messages/priorities/en.json";
@@ -80,6 +81,7 @@ export type Part =
   | "corrections"
   | "corrigenda"
   | "notices"
+  | "otherSteps"
   | "planning"
   | "presentation"
   | "priorities"
@@ -121,6 +123,7 @@ export type Key = keyof (typeof shell &
   typeof corrections &
   typeof corrigenda &
   typeof notices &
+  typeof otherSteps &
   typeof planning &
   typeof presentation &
   typeof priorities &

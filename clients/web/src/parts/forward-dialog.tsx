@@ -13,7 +13,7 @@ interface ForwardDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks under which item of the plenary an adopted text belongs. None is chosen at first, because this cannot be undone. */
+/** Asks under which item of the plenary an adopted text belongs. It suggests only the sole item, or the one with the same title. */
 export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
   const [{ data, error }, execute] = useQuery({
     query: ForwardingTargetsDocument,
@@ -22,8 +22,11 @@ export function ForwardDialog({ text, onClose }: ForwardDialogProps) {
   });
   const reload = (): void => execute({ requestPolicy: "network-only" });
   const forward = useAction(WebForwardRecommendationDocument);
-  const [chosen, choose] = useState<string | null>(null);
+  const [picked, choose] = useState<string | null>(null);
   const items = data?.recommendation?.forwardingTargets?.map((one) => ({ ...one, id: one.agendaItemId }));
+  const fitting =
+    items?.length === 1 ? items : items?.filter(({ title }) => title === data?.recommendation?.agendaItem.title);
+  const chosen = picked ?? (fitting?.length === 1 ? fitting[0]!.id : null);
   const isChosen = items?.some(({ id }) => id === chosen);
   const run = async (): Promise<void> => {
     const input = { recommendationId: text.id, agendaItemId: chosen, idempotencyKey: forward.key() };

@@ -46,7 +46,8 @@ function Track({ page, step, place }: WithPageParts & { readonly step: BreakoutS
   const isEnd = step === "endBreakout";
   const label = t(isEnd ? "board.end" : `board.step.${step}`);
   const labels = [t("board.step.askForPriorities"), t("board.closeRanking"), t("board.step.reportPriorities")];
-  const done = isEnd ? [t("board.rank.reported")] : [t("board.rank.asked"), t("breakout.rank.closed")];
+  const last = useBoard().breakout.ranking?.isReported ? "board.rank.reported" : "breakout.rank.closed";
+  const done = isEnd ? [t(last)] : [t("board.rank.asked"), t("breakout.rank.closed")];
   return labels.map((other, index) => (
     <li key={index} data-now={index + 1 === place || undefined}>
       {index + 1 < place && (
@@ -111,13 +112,13 @@ function useEnd(): () => Promise<void> {
 
 /** With these, the chair skips or repeats steps. */
 function useOtherSteps(): readonly OtherStep[] {
-  const { ranking } = useBoard().breakout;
+  const { ranking, topics } = useBoard().breakout;
   const openDialog = useDialogs();
   const end = useEnd();
   const opening = (StepDialog: ComponentType<Closable>) => () => openDialog((close) => <StepDialog onClose={close} />);
   return [
     [
-      !ranking?.isOpen,
+      !ranking?.isOpen && topics.length >= 2,
       ranking ? t("board.rank.again") : `${t("board.step.askForPriorities")} …`,
       opening(OpenRankingDialog),
     ],

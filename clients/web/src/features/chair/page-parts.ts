@@ -1,6 +1,7 @@
 import type { ComponentType, ReactNode } from "react";
 import type { StepButton } from "../../parts/step-button.js";
 import type { BreakoutSituation, BreakoutStep } from "./next-step.js";
+import type { Obstacle } from "./questions.js";
 import type { RoundTable } from "./round-table-context.js";
 import type { Ballot, OtherStep, TextDetails } from "./types.js";
 
@@ -13,6 +14,7 @@ export interface PageParts {
   readonly Agenda: ComponentType<{ readonly roundTable: RoundTable; readonly onChoose: () => void }>;
   readonly Delegations: ComponentType<{ readonly roundTable: RoundTable }>;
   readonly Header: ComponentType<{ readonly roundTable: RoundTable; readonly children?: ReactNode }>;
+  readonly Obstacle: ComponentType<ObstacleProps>;
   readonly OtherSteps: ComponentType<OtherStepsProps>;
   readonly Speakers: ComponentType<{ readonly roundTable: RoundTable }>;
   readonly StepButton: typeof StepButton;
@@ -24,13 +26,15 @@ export interface PageParts {
 export interface StepsProps {
   readonly roundTable: RoundTable;
   /** Given by the board of an open breakout, which brings the code and the messages of its steps. */
-  readonly breakout?: {
-    readonly situation: BreakoutSituation;
-    readonly track: (step: BreakoutStep, place: number) => ReactNode;
-    readonly otherSteps: readonly OtherStep[];
-  };
+  readonly breakout?:
+    | {
+        readonly situation: BreakoutSituation;
+        readonly track: (step: BreakoutStep, place: number) => ReactNode;
+        readonly otherSteps: readonly OtherStep[];
+      }
+    | undefined;
   /** Whether the board could not be downloaded. The steps are then those of an item without a breakout. */
-  readonly lacksBoard?: boolean;
+  readonly lacksBoard?: boolean | undefined;
 }
 
 export interface OtherStepsProps {
@@ -38,10 +42,15 @@ export interface OtherStepsProps {
   /** The ballot that is open or not announced yet. */
   readonly ballot: Ballot | null;
   readonly text: TextDetails | null;
-  /** Steps that stand above the usual ones. */
+  /** Steps of the screen that is shown, which stand first. */
   readonly first: readonly OtherStep[];
   /** The steps of the breakout, if its board is shown. */
   readonly ofBoard: readonly OtherStep[] | undefined;
+}
+
+export interface ObstacleProps {
+  readonly obstacle: Obstacle;
+  readonly text: TextDetails | null;
 }
 
 export interface VoteDialogProps {

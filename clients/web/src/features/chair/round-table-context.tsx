@@ -1,44 +1,30 @@
 import { createContext, type ReactNode, use, useEffect, useMemo, useRef, useState } from "react";
 import { FacilitatorRoundTableDocument } from "../../api/generated/facilitator.js";
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
-import type { BallotState, FacilitatorRoundTableQuery, PrivateDraftsQuery } from "../../api/generated/types.js";
+import type { PrivateDraftsQuery } from "../../api/generated/types.js";
 import { TimesProvider, useFeedState } from "../../parts/app-context.js";
 import { sortByName } from "../../parts/names.js";
 import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useRoundTableData } from "../../parts/use-round-table-data.js";
-import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { LazyMissingPage } from "../frame/lazy-missing-page.js";
 import { LoadingPage } from "../../parts/page-loading.js";
+import { type Shown, whatIsShown } from "./shown.js";
+import type { RoundTable, Seat, Text } from "./types.js";
 
-export type RoundTable = NonNullable<FacilitatorRoundTableQuery["roundTable"]>;
-export type Item = RoundTable["agendaItems"][number];
-export type Text = Item["recommendations"][number];
-export type Seat = RoundTable["seats"][number];
+export type { Item, RoundTable, Seat, Text } from "./types.js";
 
 const DECIDED: readonly string[] = ["ADOPTED", "NOT_ADOPTED", "FORWARDED", "ENDORSED", "DEFERRED"];
 
 /** Whether the round table has decided on the text. */
 export const isDecided = ({ state }: Pick<Text, "state">): boolean => DECIDED.includes(state);
 
-interface RoundTableContextValue {
+interface RoundTableContextValue extends Shown {
   readonly roundTable: RoundTable;
   readonly seats: ReadonlyMap<string, Seat>;
-  /** The ballot that is open, or else the one whose result is not announced yet. */
-  readonly liveBallotId: string | null;
-  /** Whether a ballot is open, so that no other can be opened. */
-  readonly isVoting: boolean;
   /** Whether the user may preside. Rapporteurs and other staff see this page without its controls. */
   readonly mayPreside: boolean;
-  /** The text that the round table works on. The chair can choose another text of the item under discussion. */
-  readonly currentTextId: string | null;
-  /** The text that is shown: the current one, unless the user has chosen another. */
-  readonly textId: string | null;
-  /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
-  readonly boardItem: Item | undefined;
-  /** The text that the room goes through paragraph by paragraph, unless a ballot or something that the user has chosen is shown. */
-  readonly draftedId: string | undefined;
-  /** Takes the id of a text or of a breakout. Null returns to what the round table works on. */
+  /** Takes the id of a text, of a breakout or of an item. Null returns to what the round table works on. */
   readonly chooseText: (id: string | null) => void;
 }
 
@@ -60,8 +46,6 @@ export function useRoundTable(): RoundTableContextValue & StaffDrafts {
   if (!roundTable) throw new Error("useRoundTable() needs a RoundTableProvider.");
   return roundTable;
 }
-
-const TAKES_VOTES: readonly BallotState[] = ["OPEN", "LOCKING"];
 
 /** Provides the round table from the cache, with the ballot and the text that are shown. */
 export function RoundTableProvider({
@@ -131,43 +115,11 @@ function contextValue(
   chosen: string | null,
   chooseText: (id: string | null) => void,
 ): RoundTableContextValue {
-  const texts = roundTable.agendaItems.flatMap(({ recommendations }) => recommendations);
-  const ballots = texts
-    .flatMap((text) => text.ballots.map((ballot) => ({ ...ballot, textId: text.id })))
-    .toSorted((a, b) => (a.openedAt < b.openedAt ? -1 : 1));
-  const voting = ballots.find(({ state }) => TAKES_VOTES.includes(state));
-  const waiting = ballots.findLast(({ state }) => state === "CLOSED");
-  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
-  const focused = focusedText(roundTable);
-  const currentTextId =
-    (voting ?? waiting)?.textId ?? (chosenHere ?? focused ?? (item && textToDecide(item, roundTable.kind)))?.id ?? null;
-  const chosenText = texts.find(({ id }) => id === chosen);
-  const chosenBoard = roundTable.agendaItems.find(({ breakout }) => breakout?.id === chosen);
-  const isElsewhere = voting ?? waiting ?? chosenBoard ?? (chosenText !== focused && chosenText);
   return {
+    ...whatIsShown(roundTable, chosen),
     roundTable,
     seats: new Map(roundTable.seats.map((seat) => [seat.delegation.id, seat])),
-    liveBallotId: (voting ?? waiting)?.id ?? null,
-    isVoting: voting !== undefined,
     mayPreside: roundTable.myAdmission.mayPreside,
-    currentTextId,
-    textId: chosenText?.id ?? currentTextId ?? item?.recommendations[0]?.id ?? null,
-    boardItem:
-      voting || waiting || chosenText
-        ? undefined
-        : (chosenBoard ?? (item?.breakout?.isOpen && !focused ? item : undefined)),
-    draftedId: isElsewhere ? undefined : focused?.id,
     chooseText,
   };
-}
-
-/** The first text that is not decided, or else one that can still go to the plenary or have another round. */
-function textToDecide({ recommendations }: Item, kind: RoundTable["kind"]): Text | undefined {
-  return (
-    recommendations.find(({ state }) => state === "UNDER_CONSIDERATION") ??
-    recommendations.find(({ state }) => state === "PROPOSED") ??
-    (kind === "REGIONAL" ? recommendations.find(({ state }) => state === "ADOPTED") : undefined) ??
-    recommendations.find(({ state }) => state === "NOT_ADOPTED")
-  );
 }

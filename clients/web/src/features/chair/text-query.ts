@@ -2,9 +2,9 @@ import { FacilitatorTextDocument } from "../../api/generated/facilitator.js";
 import { ofText, ofType } from "../../live/event-subjects.js";
 import { locale } from "../../messages/messages.js";
 import { useRoundTableQuery } from "../../parts/use-round-table-query.js";
-import type { TextDetails } from "./types.js";
 
 export { decidedAmendments, isOpen, openAmendments, numberOf } from "../../parts/text/voting-order.js";
+export { ballotToRepeat } from "./questions.js";
 
 export const changesText = (id: string | null) =>
   ofText(
@@ -23,16 +23,4 @@ export function useText(id: string | null) {
     { changedBy: (event) => changesText(id)(event) || mayChangeAnyText(event), pause: id === null },
   );
   return { text: id === null ? null : (data?.recommendation ?? null), ...rest };
-}
-
-/** The last ballot on the text or the amendment, if the rules allow another round or it had no quorum. */
-export function ballotToRepeat(
-  text: TextDetails,
-  amendmentId: string | null,
-): TextDetails["ballots"][number] | undefined {
-  const last = text.ballots.findLast(
-    ({ amendment, motion, state }) => !motion && (amendment?.id ?? null) === amendmentId && state !== "CANCELLED",
-  );
-  if (last?.isAgreement) return undefined;
-  return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
 }

@@ -2,15 +2,15 @@ import { useState } from "react";
 import { t } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
-import { NotAdmissibleDialog } from "../chair/not-admissible-dialog.js";
 import { ReturnDialog } from "../drafting-group/lazy-groups.js";
 import type { WithPageParts } from "../chair/page-parts.js";
+import { obstacleToBallot } from "../chair/questions.js";
 import { useRoundTable } from "../chair/round-table-context.js";
-import { numberOf, openAmendments, useText } from "../chair/text-query.js";
+import { openAmendments, useText } from "../chair/text-query.js";
 import type { OtherStep, TextDetails } from "../chair/types.js";
 import { LastChange } from "../chair/undo.js";
 import type { Desk } from "./chair-context.js";
-import { type DraftingStep, draftingStep, mayAgree, PLACES } from "./drafting-step.js";
+import { type DraftingStep, draftingStep, isInterrupted, obstacleToDrafting, PLACES } from "./drafting-step.js";
 import { nameOfChange, numberIn } from "./labels.js";
 import { useChairActions } from "./use-chair-actions.js";
 
@@ -25,8 +25,7 @@ export function DraftingSteps({ id, desk, page }: DraftingStepsProps) {
   const { roundTable, mayPreside } = useRoundTable();
   const { text } = useText(mayPreside ? id : null);
   const first = useOtherSteps(id, desk);
-  if (!mayPreside || (roundTable.presidingOfficer === null && roundTable.myAdmission.mayTakeChair))
-    return <page.Steps roundTable={roundTable} />;
+  if (!mayPreside || isInterrupted(roundTable)) return <page.Steps roundTable={roundTable} />;
   return (
     <footer className="steps" aria-label={t("steps.title")}>
       <page.OtherSteps roundTable={roundTable} ballot={null} text={text} first={first} ofBoard={undefined} />
@@ -45,7 +44,7 @@ interface TrackProps extends WithPageParts {
 function Track({ desk, text, page }: TrackProps) {
   const actions = useChairActions();
   const openDialog = useDialogs();
-  const { quorum } = useRoundTable().roundTable;
+  const { roundTable } = useRoundTable();
   const [isBusy, setBusy] = useState(false);
   const { focus } = desk.outline;
   const step = draftingStep(desk.outline);
@@ -68,15 +67,11 @@ function Track({ desk, text, page }: TrackProps) {
     setBusy(false);
   };
   const number = focus ? numberIn(focus) : "";
-  const lacksQuorum = step.kind === "agree" && !quorum.isMet;
+  const obstacle = obstacleToDrafting(step, roundTable, text);
   return [1, 2, 3].map((one) => (
     <li key={one} data-now={one === place || undefined}>
-      {one === place && lacksQuorum && (
-        <p className="drafting-no-quorum" role="status">
-          {t("drafting.noQuorum", { present: quorum.presentCount, required: quorum.requiredCount })}
-        </p>
-      )}
-      {one === place && !lacksQuorum && (
+      {one === place && obstacle && <page.Obstacle obstacle={obstacle} text={text} />}
+      {one === place && !obstacle && (
         <page.StepButton
           key={`${step.kind} ${amendmentId}`}
           label={givesBack ? `${t("drafting.giveBack")} …` : labelOf(step, (amendment?.contradictions.length ?? 0) > 0)}
@@ -98,7 +93,8 @@ function Track({ desk, text, page }: TrackProps) {
 /** A text that nobody wants to change need not be read paragraph by paragraph. */
 function VoteAtOnce({ text, page }: WithPageParts & { readonly text: TextDetails }) {
   const openDialog = useDialogs();
-  if (text.copyFor || openAmendments(text).length > 0) return null;
+  const { roundTable } = useRoundTable();
+  if (text.copyFor || openAmendments(text).length > 0 || obstacleToBallot(roundTable, text, "TEXT")) return null;
   const vote = (): void => openDialog((close) => <page.VoteDialog text={text} amendmentId={null} onClose={close} />);
   return <page.StepButton isPlain label={t("drafting.voteAtOnce")} onPress={vote} />;
 }
@@ -110,30 +106,12 @@ function labelOf(step: DraftingStep, isContradicted: boolean): string {
   return t(`drafting.step.${kind}`, { change: nameOfChange(step.change) });
 }
 
-/** With these, the chair agrees changes in another order or rules them out, undoes an agreement later, or leaves. */
+/** With these, the chair undoes an agreement later, or leaves. */
 function useOtherSteps(id: string, desk: Desk | null): readonly OtherStep[] {
-  const { agree, undoAgreement, leave } = useChairActions();
-  const { quorum } = useRoundTable().roundTable;
-  const openDialog = useDialogs();
-  const focus = desk?.outline.focus;
-  const leaving: OtherStep = [true, t("drafting.leave"), () => leave(id, focus?.id ?? null)];
-  if (!desk) return [leaving];
-  const step = draftingStep(desk.outline);
-  const undoable = desk.outline.text.undoableAgreement;
-  const onChanges = (focus?.changes ?? []).flatMap((change): OtherStep[] => {
-    const { amendment } = change;
-    const isNext = step.kind === "agree" && step.change === change;
-    // The number tells two changes of one delegation apart.
-    const name = { change: `${nameOfChange(change)} (${numberOf(amendment)})` };
-    const ruleOut = (): void => openDialog((close) => <NotAdmissibleDialog amendment={amendment} onClose={close} />);
-    return [
-      [quorum.isMet && mayAgree(change) && !isNext, t("drafting.step.agree", name), () => agree(desk, change)],
-      [amendment.state !== "PUT_TO_VOTE", t("drafting.ruleOut", name), ruleOut],
-    ];
-  });
+  const { undoAgreement, leave } = useChairActions();
+  const undoable = desk?.outline.text.undoableAgreement;
   return [
-    ...onChanges,
-    [undoable !== null, t("drafting.undoAgreement"), () => undoAgreement(desk, undoable!.id)],
-    leaving,
+    [Boolean(undoable), t("drafting.undoAgreement"), () => undoAgreement(desk!, undoable!.id)],
+    [true, t("drafting.leave"), () => leave(id, desk?.outline.focus?.id ?? null)],
   ];
 }

@@ -17,7 +17,7 @@ import { useDesk } from "./chair-context.js";
 import { Positions } from "./chair-positions.js";
 import { QuotedBrackets, TextDiscussion } from "./commented-text.js";
 import { draftingStep } from "./drafting-step.js";
-import { numberIn } from "./labels.js";
+import { numberIn, optionsOf } from "./labels.js";
 import { type Passage, wordingOf } from "./outline.js";
 import { PositionDialog } from "./position-dialog.js";
 import { useChairActions } from "./use-chair-actions.js";
@@ -59,7 +59,7 @@ export function ChairText({ page }: WithPageParts) {
         <page.StrawPolls />
         {details && <DraftingGroups text={details} mayPreside={mayPreside} />}
       </div>
-      <Commented className="drafted">{(isBeside) => <Passages isBeside={isBeside} />}</Commented>
+      <Commented className="drafted">{(isBeside) => <Passages isBeside={isBeside} page={page} />}</Commented>
       <TextComments className="stack" />
     </TextDiscussion>
   );
@@ -72,7 +72,7 @@ export function showPassage(id: string): HTMLElement | null {
   return element;
 }
 
-function Passages({ isBeside }: { readonly isBeside: boolean }) {
+function Passages({ isBeside, page }: WithPageParts & { readonly isBeside: boolean }) {
   const desk = useDesk();
   const { text, passages, focus, amendments } = desk.outline;
   const { mayPreside } = useRoundTable();
@@ -81,7 +81,7 @@ function Passages({ isBeside }: { readonly isBeside: boolean }) {
     <Fragment key={passage.id}>
       <div className="drafted-passage" id={`passage-${passage.id}`} tabIndex={-1}>
         {passage === focus ? (
-          <InFocus passage={passage} />
+          <InFocus passage={passage} page={page} />
         ) : (
           <>
             <QuotedBrackets passage={passage} open={amendments} />
@@ -112,7 +112,7 @@ function Passages({ isBeside }: { readonly isBeside: boolean }) {
   ));
 }
 
-function InFocus({ passage }: { readonly passage: Passage }) {
+function InFocus({ passage, page }: WithPageParts & { readonly passage: Passage }) {
   const desk = useDesk();
   const { text, amendments } = desk.outline;
   const { mayPreside } = useRoundTable();
@@ -139,7 +139,7 @@ function InFocus({ passage }: { readonly passage: Passage }) {
         </header>
         <QuotedBrackets passage={passage} open={amendments} hasLabel={false} />
         <Corrected text={text} paragraphId={id} />
-        {changes.length > 0 && <Positions changes={changes} next={next} />}
+        {changes.length > 0 && <Positions changes={changes} next={next} page={page} />}
         <footer>
           <button type="button" className="button is-small" onClick={() => enter(false)}>
             <Icon name="speaker" /> {t("drafting.aloud.title")}
@@ -158,7 +158,13 @@ function InFocus({ passage }: { readonly passage: Passage }) {
             </button>
           )}
           <CorrectButton text={text} paragraphId={id} number={numberIn(passage)} />
-          <AskAboutParagraph text={text} paragraphId={id} number={own.paragraph!.number} wording={wordingOf(own)} />
+          <AskAboutParagraph
+            text={text}
+            paragraphId={id}
+            number={own.paragraph!.number}
+            wording={wordingOf(own)}
+            brackets={optionsOf(own)}
+          />
         </footer>
       </section>
     </>

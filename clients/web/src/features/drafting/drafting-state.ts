@@ -25,3 +25,16 @@ export function stanceOf({ supporterIds, opponentIds }: Amendment, delegationId:
   if (opponentIds.includes(delegationId)) return "OPPOSE";
   return supporterIds.includes(delegationId) ? "SUPPORT" : null;
 }
+
+interface Seat {
+  readonly isPresent: boolean;
+  readonly delegation: { readonly id: string; readonly kind: string };
+}
+
+/** Returns the ids of the present members that neither support nor oppose an amendment. */
+export function withoutPosition({ supporterIds, opponentIds }: Amendment, seats: readonly Seat[]): string[] {
+  const answered = new Set([...supporterIds, ...opponentIds]);
+  return seats.flatMap(({ isPresent, delegation: { id, kind } }) =>
+    isPresent && kind === "MEMBER" && !answered.has(id) ? id : [],
+  );
+}

@@ -1,3 +1,5 @@
+import { type Obstacle, obstacleToBallot } from "../chair/questions.js";
+import type { RoundTable, TextDetails } from "../chair/types.js";
 import type { Change, Outline, Passage } from "./outline.js";
 
 export type DraftingStep =
@@ -19,6 +21,23 @@ export function draftingStep({ passages, focus }: Outline): DraftingStep {
   const open = passages.filter(({ isAgreed }) => !isAgreed);
   const passage = open.find(({ index }) => index > (focus?.index ?? -1)) ?? open[0];
   return passage ? { kind: "takeUp", passage } : { kind: "voteOnText" };
+}
+
+/** Whether a step of the sitting comes first: somebody must take the chair, or a straw poll covers the brackets. */
+export const isInterrupted = ({ openStrawPoll, presidingOfficer, myAdmission }: RoundTable): boolean =>
+  openStrawPoll !== null || (presidingOfficer === null && myAdmission.mayTakeChair);
+
+/** Returns why the server would refuse a step. `text` is null while it loads. */
+export function obstacleToDrafting(
+  { kind }: Pick<DraftingStep, "kind">,
+  roundTable: RoundTable,
+  text: TextDetails | null,
+): Obstacle | null {
+  // A drafting group gives its copy back without a vote.
+  if (kind === "mark" || kind === "takeUp" || (kind === "voteOnText" && text?.copyFor)) return null;
+  const obstacle = text && obstacleToBallot(roundTable, text, kind === "voteOnText" ? "TEXT" : "AMENDMENT");
+  // An agreement needs the quorum under all rules.
+  return obstacle ?? (kind === "agree" && !roundTable.quorum.isMet ? "quorum" : null);
 }
 
 /** `canBeAgreed` is as old as the last query, and the opponents are current. */

@@ -2,7 +2,7 @@ import { list } from "../../messages/formats.js";
 import { type Key, t, type Values } from "../../messages/messages.js";
 import { nameOf } from "../../parts/names.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import type { Amendment } from "./drafting-state.js";
+import type { Amendment, Bracketed } from "./drafting-state.js";
 import { type Change, type Edit, type Passage, wordingOf } from "./outline.js";
 
 /** The most characters of a wording that a button quotes, and that a row of positions shows. */
@@ -50,6 +50,18 @@ function describe({ kind, before, after }: Edit): readonly [words: string, note:
   const note = kind === "words" ? "" : t(`drafting.edit.${kind}`);
   const instead = words && old ? t("drafting.edit.instead", { words: old }) : "";
   return [shown, [note, instead].filter(Boolean).join(" · ") || (words && t("drafting.edit.inserted"))];
+}
+
+/** The limits of a straw poll. */
+const MAX_OPTIONS = 6;
+const FITS_OPTION = 90;
+
+/** Returns the wordings of each bracket in a paragraph, the present one first, as far as a straw poll can offer them. */
+export function optionsOf({ pieces }: Bracketed): string[][] {
+  const label = (words: string): string => shortened(words.trim(), FITS_OPTION) || t("drafting.noWords");
+  return pieces
+    .map(({ text, options }) => [text, ...options.map((option) => option.text)].map(label))
+    .filter((all) => all.length > 1 && all.length <= MAX_OPTIONS && new Set(all).size === all.length);
 }
 
 /** Returns the names of the delegations that proposed these amendments, each once. */

@@ -11,17 +11,19 @@ interface AskAboutParagraphProps {
   /** Null in the preamble. */
   readonly number: string | null;
   readonly wording: string;
+  /** The competing wordings of each bracket. */
+  readonly brackets?: readonly (readonly string[])[];
 }
 
 /** The button beside a paragraph with which the chair asks the room about it. */
-export function AskAboutParagraph({ text, paragraphId, number, wording }: AskAboutParagraphProps) {
+export function AskAboutParagraph({ text, paragraphId, number, wording, brackets = [] }: AskAboutParagraphProps) {
   const { roundTable, mayPreside, liveBallotId } = useRoundTable();
   const openDialog = useDialogs();
   const item = roundTable.agendaItems.find(({ recommendations }) => recommendations.some(({ id }) => id === text.id));
   const isOver = item?.state === "CLOSED" || item?.state === "DEFERRED";
   if (!item || isOver || !mayPreside || liveBallotId || roundTable.state !== "OPEN") return null;
   const input = { recommendationId: text.id, expectedVersion: text.currentVersion.number, paragraphId };
-  const paragraph = { input, number, text: wording };
+  const paragraph = { input, number, text: wording, brackets };
   return (
     <button
       type="button"

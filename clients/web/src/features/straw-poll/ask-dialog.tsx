@@ -12,15 +12,18 @@ import { Wording } from "./parts.js";
 interface AskDialogProps {
   readonly agendaItemId: string;
   /** The paragraph as the chair sees it; omitted for a question about the item. */
-  readonly paragraph?: {
-    readonly input: StrawPollParagraphInput;
-    readonly number: string | null;
-    readonly text: string;
-  };
+  readonly paragraph?:
+    | undefined
+    | {
+        readonly input: StrawPollParagraphInput;
+        readonly number: string | null;
+        readonly text: string;
+        readonly brackets: readonly (readonly string[])[];
+      };
   readonly onClose: () => void;
 }
 
-/** Asks the room. The standard question needs no typing. */
+/** Asks the room. The standard question needs no typing, nor does the choice between the wordings of a bracket. */
 export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialogProps) {
   const { roundTable } = useRoundTable();
   const open = useAction(FacilitatorOpenStrawPollDocument);
@@ -29,9 +32,10 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
   const question = useDraft(`straw question ${subject}`);
   const options = useDraft(`straw options ${subject}`);
   const [isOwn, setOwn] = useState(question.text !== "" || options.text !== "");
+  const [bracket, setBracket] = useState(paragraph?.brackets[0]);
   const [replaces] = useState(roundTable.openStrawPoll !== null);
   const button = useRef<HTMLButtonElement>(null);
-  // Enter asks the standard question. This effect runs after that of the dialog, which puts the focus on the first field.
+  // Enter asks at once. This effect runs after that of the dialog, which puts the focus on the first field.
   useEffect(() => button.current?.focus(), []);
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
@@ -39,6 +43,7 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
       agendaItemId,
       idempotencyKey: open.key(),
       paragraph: paragraph?.input ?? null,
+      ...(bracket && { question: t("strawPoll.bracket"), options: [...bracket], locale: locale() }),
       ...(isOwn && { question: question.text, options: optionsIn(options), locale: locale() }),
     };
     if ((await open.run({ input }))?.kind !== "done") return;
@@ -63,13 +68,7 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
       <form id={form} className="straw-form" onSubmit={(event) => void submit(event)}>
         <p className="small straw-kind">{t("strawPoll.kind")}</p>
         {paragraph && <Wording number={paragraph.number} text={paragraph.text} />}
-        {!isOwn && (
-          <p>
-            <strong>{t(paragraph ? "strawPoll.standard.paragraph" : "strawPoll.standard.item")}</strong>
-            <br />
-            {t("strawPoll.standard.options")}
-          </p>
-        )}
+        {!isOwn && <ReadyQuestions paragraph={paragraph} chosen={bracket} onChoose={setBracket} />}
         <label className="tick">
           <input type="checkbox" checked={isOwn} onChange={({ target }) => setOwn(target.checked)} />
           {t("strawPoll.own")}
@@ -79,6 +78,35 @@ export default function AskDialog({ agendaItemId, paragraph, onClose }: AskDialo
         <Problem message={open.problem} />
       </form>
     </Dialog>
+  );
+}
+
+interface ReadyQuestionsProps extends Pick<AskDialogProps, "paragraph"> {
+  /** The wordings of a bracket; undefined for the standard question. */
+  readonly chosen: readonly string[] | undefined;
+  readonly onChoose: (bracket: readonly string[] | undefined) => void;
+}
+
+function ReadyQuestions({ paragraph, chosen, onChoose }: ReadyQuestionsProps) {
+  const standard = t(paragraph ? "strawPoll.standard.paragraph" : "strawPoll.standard.item");
+  const wordsOf = (bracket: readonly string[] | undefined) => (
+    <span>
+      <strong>{bracket ? t("strawPoll.bracket") : standard}</strong>
+      <br />
+      {bracket ? <bdi>{bracket.join(" · ")}</bdi> : t("strawPoll.standard.options")}
+    </span>
+  );
+  if (!paragraph?.brackets.length) return <p>{wordsOf(undefined)}</p>;
+  return (
+    <fieldset>
+      <legend>{t("strawPoll.question")}</legend>
+      {[...paragraph.brackets, undefined].map((bracket, index) => (
+        <label key={index} className="radio">
+          <input type="radio" name="ready" checked={bracket === chosen} onChange={() => onChoose(bracket)} />
+          {wordsOf(bracket)}
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

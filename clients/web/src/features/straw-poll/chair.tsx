@@ -5,6 +5,7 @@ import { useAction } from "../../parts/action.js";
 import { useDialogs } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
 import { Problem } from "../../parts/problem.js";
+import { StepButton } from "../../parts/step-button.js";
 import { useStrawPollId } from "../../parts/use-straw-poll-id.js";
 import { useRoundTable } from "../chair/round-table-context.js";
 import { Answers } from "./answers.js";
@@ -53,11 +54,32 @@ export default function Chair() {
   );
 }
 
+/** The chair's next step while a straw poll is open. It asks first if somebody has not answered. */
+export function CloseStep() {
+  const { openStrawPoll } = useRoundTable().roundTable;
+  return openStrawPoll && <CloseButton id={openStrawPoll.id} key={openStrawPoll.id} />;
+}
+
+function CloseButton({ id }: { readonly id: string }) {
+  const { seats } = useRoundTable().roundTable;
+  const { poll } = useStrawPoll(id);
+  const close = useAction(FacilitatorCloseStrawPollDocument);
+  const openDialog = useDialogs();
+  const closeOrAsk = (): void => {
+    if (poll!.answers.size >= askedAmong(seats, poll!).length) void close.run({ input: { strawPollId: id } });
+    else openDialog((onClose) => <CloseDialog poll={poll!} onClose={onClose} />);
+  };
+  return (
+    <>
+      <StepButton label={t("strawPoll.close")} isBusy={!poll || close.isBusy} onPress={closeOrAsk} />
+      <Problem message={close.problem} />
+    </>
+  );
+}
+
 function Panel({ id, hide }: { readonly id: string; readonly hide: () => void }) {
   const { roundTable, mayPreside } = useRoundTable();
   const { poll, error, store } = useStrawPoll(id);
-  const close = useAction(FacilitatorCloseStrawPollDocument);
-  const openDialog = useDialogs();
   const heading = useId();
   const panel = useRef<HTMLElement>(null);
   const isLoaded = poll !== undefined;
@@ -67,31 +89,20 @@ function Panel({ id, hide }: { readonly id: string; readonly hide: () => void })
       panel.current?.scrollIntoView({ block: "nearest" });
   }, [isLoaded, mayPreside]);
   if (!poll) return <Loading error={error} retry={store.reload} />;
-  const closeOrAsk = (): void => {
-    if (poll.answers.size >= askedAmong(roundTable.seats, poll).length) void close.run({ input: { strawPollId: id } });
-    else openDialog((onClose) => <CloseDialog poll={poll} onClose={onClose} />);
-  };
   return (
     <section className="straw-poll straw-panel" aria-labelledby={heading} ref={panel}>
       <Question poll={poll} headingId={heading} />
       {/* Above the names, whose growing lists would move it. */}
       {(mayPreside || !poll.isOpen) && (
         <p className="straw-steps">
-          <button
-            type="button"
-            className="button is-small"
-            aria-disabled={close.isBusy}
-            onClick={({ detail }) => {
-              if (poll.isOpen) closeOrAsk();
-              else if (detail < 2) hide(); // not the second half of a double click
-            }}
-          >
-            {t(poll.isOpen ? "strawPoll.close" : "strawPoll.hide")}
-          </button>
           <CorrectionButtons poll={poll} />
+          {!poll.isOpen && (
+            <button type="button" className="button is-small" onClick={hide}>
+              {t("strawPoll.hide")}
+            </button>
+          )}
         </p>
       )}
-      <Problem message={close.problem} />
       {!poll.isDiscarded && <Answers poll={poll} seats={roundTable.seats} />}
     </section>
   );

@@ -1,17 +1,15 @@
 import { useEffect, useRef } from "react";
 import { Link } from "wouter";
 import { enumLabel } from "../../parts/action.js";
-import { useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { UnreadCount } from "../../features/unread/unread-count.js";
 import { t } from "../../messages/messages.js";
-import { ChooseItemDialog } from "./lazy-dialogs.js";
 import { isDecided, type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import { decidedAmendments, openAmendments, numberOf, useText } from "../../features/chair/text-query.js";
 
 /**
- * The agenda with the texts of the item under discussion. Choosing a text changes only what this page shows; choosing it again
- * returns to the text that comes next.
+ * The agenda with the texts of the item under discussion. Choosing an item or a text changes only what this page shows and
+ * offers; choosing it again returns to what comes next.
  */
 export function Agenda({
   roundTable,
@@ -81,24 +79,21 @@ function ItemRow({ item, hasBegun }: { readonly item: Item; readonly hasBegun: b
   );
 }
 
-/** The title; a button if it leads to texts that are not listed, or lets the chair go to another item. */
+/** The title; a button if it leads to texts that are not listed, or if the chair can choose the item. */
 function ItemTitle({ item, isShown }: { readonly item: Item; readonly isShown: boolean }) {
-  const { chooseText, mayPreside, liveBallotId, roundTable, textId } = useRoundTable();
-  const openDialog = useDialogs();
+  const { chooseText, mayPreside, liveBallotId, roundTable, otherItem } = useRoundTable();
+  const isCurrent = item.state === "UNDER_DISCUSSION";
+  const canGo = mayPreside && (roundTable.state === "OPEN" || roundTable.state === "SCHEDULED") && !liveBallotId;
   const first = item.recommendations[0];
-  const canGo = mayPreside && roundTable.state === "OPEN" && !liveBallotId;
-  // Leads back to the item under discussion from the text of another one.
-  if (item.state === "UNDER_DISCUSSION" && textId !== null && item.recommendations.every(({ id }) => id !== textId))
-    return (
-      <button type="button" className="item-button" dir="auto" onClick={() => chooseText(null)}>
-        {item.title}
-      </button>
-    );
-  if (isShown || (!first && !canGo)) return <span dir="auto">{item.title}</span>;
-  const choose = (): void =>
-    first ? chooseText(first.id) : openDialog((close) => <ChooseItemDialog roundTable={roundTable} onClose={close} />);
+  if (isCurrent ? !otherItem : first ? isShown : !canGo) return <span dir="auto">{item.title}</span>;
   return (
-    <button type="button" className="item-button" dir="auto" onClick={choose}>
+    <button
+      type="button"
+      className="item-button"
+      dir="auto"
+      aria-current={item === otherItem || undefined}
+      onClick={() => chooseText(isCurrent || (item === otherItem && !first) ? null : (first ?? item).id)}
+    >
       {item.title}
     </button>
   );

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { missingLanguages } from "../../features/chair/questions.js";
 import { FacilitatorBallotRulesDocument, FacilitatorTextDocument } from "../../api/generated/facilitator.js";
 import type { BallotMode, ChairRulesFragment as RuleSet, TallyVisibility } from "../../api/generated/types.js";
 import { useApp } from "../../parts/app-context.js";
@@ -170,9 +171,7 @@ export function ApplicableRules({ text: shown, mode, majority, visibility, minut
   const rule = ruleSet.majorities.find(({ name }) => name === majority);
   const entitled = seats.filter(({ delegation }) => delegation.mayVote);
   const present = entitled.filter(({ isPresent }) => isPresent).length;
-  const missing = text.currentVersion.languages.filter(
-    ({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED",
-  );
+  const missing = missingLanguages(text);
   const lines = [
     rest.isNewAmendment && t("opening.admissible"),
     t("opening.entitled", { entitled: entitled.length, present }),

@@ -11,6 +11,8 @@ import { Contradictions, OtherAmendments } from "./amendment-effects.js";
 import { ChangeTitle } from "./change-title.js";
 import { VoteDialog } from "./vote-dialog.js";
 import { References } from "./lazy-references.js";
+import { isUndecided, obstacleToBallot } from "../../features/chair/questions.js";
+import { currentItem } from "../../features/chair/shown.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { ballotToRepeat, isOpen, numberOf } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
@@ -58,20 +60,27 @@ export function Change({ text, amendment, isNext = false }: ChangeProps) {
 }
 
 function ChangeActions({ text, amendment }: Pick<ChangeProps, "text" | "amendment">) {
-  const { roundTable, isVoting, mayPreside } = useRoundTable();
+  const { roundTable, isVoting, liveBallotId, mayPreside } = useRoundTable();
   const openDialog = useDialogs();
   // A vote also rules that the amendment is admissible. Without a vote, the sponsors can accept it only after this ruling.
   const rule = useAction(FacilitatorRuleOnAmendmentDocument);
   if (roundTable.state !== "OPEN" || isVoting) return null;
   const corrections = isOpen(amendment) && <AmendmentButtons amendment={amendment} textId={text.id} isStaff />;
   if (!mayPreside) return corrections;
-  const previous = amendment.state === "REJECTED" ? ballotToRepeat(text, amendment.id) : undefined;
+  const isDiscussed = text.agendaItem.id === currentItem(roundTable)?.id;
+  const mayVote = isDiscussed && !liveBallotId && isUndecided(text) && !obstacleToBallot(roundTable, text, "AMENDMENT");
+  const previous = mayVote && amendment.state === "REJECTED" && ballotToRepeat(text, amendment.id)?.allowsAnotherRound;
   const vote = (): void => openDialog((close) => <VoteDialog text={text} amendmentId={amendment.id} onClose={close} />);
   return (
     <>
       {isOpen(amendment) && amendment.contradictions.length > 0 && (
         <button type="button" className="button is-small" onClick={vote}>
           {t("amendment.decide")}
+        </button>
+      )}
+      {mayVote && isOpen(amendment) && amendment.contradictions.length === 0 && (
+        <button type="button" className="button is-small" onClick={vote}>
+          {t("text.putToVote")}
         </button>
       )}
       {previous && (

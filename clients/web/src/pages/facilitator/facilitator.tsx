@@ -8,25 +8,19 @@ import { Dialogs, useDialogs } from "../../parts/dialog.js";
 import { useDownloadProblem } from "../../parts/download-notice.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { Icon, type IconName } from "../../parts/icon.js";
-import { Problem } from "../../parts/problem.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { LoadingPage } from "../../parts/page-loading.js";
 import { Agenda } from "./agenda.js";
 import { Announcements } from "./announcements.js";
 import { BallotPanel } from "./ballot-panel.js";
-import { useGoToItem } from "./use-go-to-item.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { JoiningPart, JoiningProvider, useIsGathering } from "./lazy-joining.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
+import { ElsewhereNotice, OtherItem } from "./other-item.js";
 import { PAGE_PARTS } from "./page-parts.js";
-import {
-  type Item,
-  type RoundTable,
-  RoundTableProvider,
-  useRoundTable,
-} from "../../features/chair/round-table-context.js";
+import { type RoundTable, RoundTableProvider, useRoundTable } from "../../features/chair/round-table-context.js";
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "../../features/chair/undo.js";
@@ -167,38 +161,9 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
   );
 }
 
-interface OtherItemProps {
-  readonly roundTable: RoundTable;
-  readonly textId: string;
-  readonly current: Item;
-}
-
-/** Says that the shown text is not the one that is discussed. The chair can go to its item. */
-function OtherItem({ roundTable, textId, current }: OtherItemProps) {
-  const { chooseText, mayPreside } = useRoundTable();
-  const { go, isBusy, problem } = useGoToItem();
-  const item = roundTable.agendaItems.find(({ recommendations }) => recommendations.some(({ id }) => id === textId));
-  return (
-    <div className="notice">
-      <p>{t("text.elsewhere", { number: current.position })}</p>
-      <p className="row-of-buttons">
-        <button type="button" className="button is-small" onClick={() => chooseText(null)}>
-          {t("text.back", { number: current.position })}
-        </button>
-        {mayPreside && roundTable.state === "OPEN" && item && (
-          <button type="button" className="button is-small" disabled={isBusy} onClick={() => void go(item)}>
-            {t("text.goTo", { number: item.position })}
-          </button>
-        )}
-      </p>
-      <Problem message={problem} />
-    </div>
-  );
-}
-
 /** The open ballot, the chosen text, or what to check before the sitting. */
 function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
-  const { liveBallotId, textId, currentTextId, mayPreside, draftId } = useRoundTable();
+  const { liveBallotId, textId, currentTextId, mayPreside, draftId, otherItem } = useRoundTable();
   const openDialog = useDialogs();
   const isGathering = useIsGathering();
   // While people vote, another text is shown only below the ballot.
@@ -219,13 +184,12 @@ function Matter({ roundTable }: { readonly roundTable: RoundTable }) {
   const current = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
   const arrangeIn = roundTable.conference.myParticipation?.isSecretariat ? roundTable.conference.id : undefined;
   const table = current?.showsPriorityTable && <PriorityTable heading="h1" arrangeIn={arrangeIn} />;
+  if (otherItem && !textId && roundTable.state !== "SCHEDULED") return <OtherItem item={otherItem} />;
   if (textId)
     return (
       <>
         {!isReadingOn && table}
-        {current && current.recommendations.every(({ id }) => id !== textId) && (
-          <OtherItem roundTable={roundTable} textId={textId} current={current} />
-        )}
+        {otherItem && <ElsewhereNotice />}
         <TextPanel id={textId} key={textId} />
       </>
     );

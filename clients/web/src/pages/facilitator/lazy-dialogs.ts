@@ -3,14 +3,13 @@ import { lazy } from "react";
 import { withMessages } from "../../messages/messages.js";
 import { loadBallotDialog, loadDecideDialog } from "./lazy-vote-dialogs.js";
 
-const loadChooseDialogs = () => import("./choose-dialogs.js");
+const loadItemDialog = () => import("./choose-item-dialog.js");
 const loadForwardDialog = () => import("../../parts/forward-dialog.js");
-const loadSittingDialogs = () => import("./sitting-dialogs.js");
+const loadSittingDialogs = () => withMessages("otherSteps", import("./sitting-dialogs.js"));
 const loadHallDialog = () => import("./hall-screen-dialog.js");
 const loadPresenceDialog = () => import("./all-present-dialog.js");
 
-export const ChooseItemDialog = lazy(async () => ({ default: (await loadChooseDialogs()).ChooseItemDialog }));
-export const ChooseQuestionDialog = lazy(async () => ({ default: (await loadChooseDialogs()).ChooseQuestionDialog }));
+export const ChooseItemDialog = lazy(async () => ({ default: (await loadItemDialog()).ChooseItemDialog }));
 export const ForwardDialog = lazy(async () => ({ default: (await loadForwardDialog()).ForwardDialog }));
 export const SuspendDialog = lazy(async () => ({ default: (await loadSittingDialogs()).SuspendDialog }));
 export const EndTodayDialog = lazy(async () => ({ default: (await loadSittingDialogs()).EndTodayDialog }));
@@ -24,6 +23,9 @@ export const MotionDialog = lazy(() =>
 export const FormGroupDialog = lazy(() =>
   withMessages("groups", import("../../features/drafting-group/form-dialog.js")),
 );
+export const ClosePollDialog = lazy(() =>
+  withMessages("presentation", import("../../features/presentation/close-poll-dialog.js")),
+);
 export const AskForIdeasDialog = lazy(() => withMessages("breakout", import("../../features/breakout/ask-dialog.js")));
 
 /** Returns a function that cancels the loading. */
@@ -32,7 +34,7 @@ export function preloadDialogs(): () => void {
     () =>
       void Promise.all([
         loadBallotDialog(),
-        loadChooseDialogs(),
+        loadItemDialog(),
         loadDecideDialog(),
         loadForwardDialog(),
         loadSittingDialogs(),

@@ -1,6 +1,7 @@
 import { lazy } from "react";
+import { isWithGroup } from "../../features/chair/questions.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
-import type { OtherStep, TextDetails } from "../../features/chair/types.js";
+import type { TextDetails } from "../../features/chair/types.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { useDialogs } from "../../parts/dialog.js";
 
@@ -8,25 +9,21 @@ const MoveTextDialog = lazy(() => withMessages("planning", import("./move-text-d
 
 const MOVABLE: readonly string[] = ["DRAFT", "PROPOSED", "UNDER_CONSIDERATION"];
 
-/** The step that moves an undecided text to another agenda item. */
-export function useMoveStep(text: TextDetails | null): OtherStep {
+/** The button that moves an undecided text to another agenda item. */
+export function MoveText({ text }: { readonly text: TextDetails }) {
   const { roundTable, mayPreside, liveBallotId } = useRoundTable();
   const openDialog = useDialogs();
   const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
-  return [
-    mayPreside && !isOver && !liveBallotId && text !== null && !text.copyFor && MOVABLE.includes(text.state),
-    t("text.move"),
-    () => openDialog((close) => <MoveTextDialog id={text!.id} onClose={close} />),
-  ];
-}
-
-export function MoveText({ text }: { readonly text: TextDetails }) {
-  const [isPossible, label, run] = useMoveStep(text);
-  if (!isPossible) return null;
+  if (!mayPreside || isOver || liveBallotId || text.copyFor || isWithGroup(text) || !MOVABLE.includes(text.state))
+    return null;
   return (
     <p>
-      <button type="button" className="button is-small" onClick={() => void run()}>
-        {label}
+      <button
+        type="button"
+        className="button is-small"
+        onClick={() => openDialog((close) => <MoveTextDialog id={text.id} onClose={close} />)}
+      >
+        {t("text.move")}
       </button>
     </p>
   );

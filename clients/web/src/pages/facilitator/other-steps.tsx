@@ -1,223 +1,143 @@
+import { useId } from "react";
 import { useLocation } from "wouter";
 import {
   FacilitatorCloseBreakoutDocument,
   FacilitatorDeferAgendaItemDocument,
-  FacilitatorFocusParagraphDocument,
   FacilitatorReopenAgendaItemDocument,
   FacilitatorShowPriorityTableDocument,
   FacilitatorTakeChairDocument,
 } from "../../api/generated/facilitator-actions.js";
 import type { OtherStepsProps } from "../../features/chair/page-parts.js";
-import { useAction } from "../../parts/action.js";
-import { Dialog, useDialogs } from "../../parts/dialog.js";
-import { Menu } from "../../parts/menu.js";
-import { Problem } from "../../parts/problem.js";
-import { t } from "../../messages/messages.js";
-import {
-  AskForIdeasDialog,
-  AllPresentDialog,
-  CancelBallotDialog,
-  ChooseItemDialog,
-  ChooseQuestionDialog,
-  CloseSittingDialog,
-  HallScreenDialog,
-  EndTodayDialog,
-  FormGroupDialog,
-  MotionDialog,
-  SuspendDialog,
-} from "./lazy-dialogs.js";
-import { JoiningDialog } from "./lazy-joining.js";
-import { useJoining } from "../../features/joining/use-joining.js";
-import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
-import { useMoveStep } from "./move-text.js";
-import { ReadInDialog } from "./read-ins.js";
-import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
-import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
+import { possibleSteps } from "../../features/chair/possible-steps.js";
+import { type Item, type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
+import { currentItem } from "../../features/chair/shown.js";
 import type { OtherStep, TextDetails } from "../../features/chair/types.js";
 import { useReportChange } from "../../features/chair/undo.js";
+import { useJoining } from "../../features/joining/use-joining.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { Dialog } from "../../parts/dialog.js";
+import { Menu } from "../../parts/menu.js";
+import { Problem } from "../../parts/problem.js";
+import * as dialogs from "./lazy-dialogs.js";
+import { JoiningDialog } from "./lazy-joining.js";
+import { OpenBallotDialog } from "./lazy-vote-dialogs.js";
+import { ReadInDialog } from "./read-ins.js";
+import { ShortcutsDialog, useShortcuts } from "./shortcuts.js";
+import { useGoingThrough } from "./use-going-through.js";
 import { useNextItem } from "./use-next-item.js";
-import { useWritingSteps } from "./writing-steps.js";
+import { useOpening } from "./use-opening.js";
+import { useWritingSteps } from "./use-writing-steps.js";
 
-/** Everything that the chair can do beside the next step. */
+type Possible = ReturnType<typeof possibleSteps>;
+type Groups = Partial<Record<"now" | "text" | "agenda" | "sitting", readonly OtherStep[]>>;
+
+/** What the chair can do beside the next step. Steps that concern one amendment or paragraph stand on its row. */
 export function OtherSteps({ roundTable, ballot, text, first, ofBoard }: OtherStepsProps) {
-  const openDialog = useDialogs();
+  const opening = useOpening();
   const simple = useSimpleSteps(roundTable);
   const finish = useNextItem(roundTable);
-  const writing = useWritingSteps(text);
   useShortcuts();
-  const { presidingOfficer, myAdmission } = roundTable;
-  const { mayTakeChair, isPresiding } = myAdmission;
-  const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
-  const isOpen = roundTable.state === "OPEN";
-  const isFree = isOpen && ballot === null;
-  const takesVotes = ballot?.state === "OPEN" || ballot?.state === "LOCKING";
-  const item = roundTable.agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
-  const steps: readonly OtherStep[] = [
-    ...first,
-    ...(ofBoard ?? []),
-    [
-      !ofBoard && !isOver && item?.breakout?.isOpen === true,
-      `${t("endBreakout.title")} …`,
-      () => openDialog((close) => <EndBreakoutDialog breakoutId={item!.breakout!.id} onClose={close} />),
+  const may = possibleSteps(roundTable, ballot, text);
+  const item = currentItem(roundTable)!;
+  const number = item?.position ?? 0;
+  const groups: Groups = {
+    now: [
+      ...first,
+      ...(ofBoard ?? []),
+      [may.endBreakout && !ofBoard, `${t("endBreakout.title")} …`, opening(EndBreakoutDialog, { item })],
+      [may.askForIdeas, t("other.askForIdeas"), opening(dialogs.AskForIdeasDialog, { item })],
+      [
+        may.showPriorities,
+        t(item?.showsPriorityTable ? "steps.hidePriorities" : "other.showPriorities"),
+        () => simple.showPriorities(item.id, !item.showsPriorityTable),
+      ],
+      [may.noteVote, t("readIn.note"), opening(ReadInDialog, { ballot: ballot! })],
+      [may.cancelVote, t("other.cancel"), opening(dialogs.CancelBallotDialog, { ballot: ballot! })],
     ],
-    [
-      mayTakeChair && !isPresiding && presidingOfficer !== null && !takesVotes && !isOver,
-      t("steps.takeChair"),
-      simple.takeChair,
+    text: [...useStepsOnText(may, text), ...useWritingSteps(text)],
+    agenda: [
+      [may.chooseItem, t("other.item"), opening(dialogs.ChooseItemDialog, { roundTable })],
+      [may.endItem, t("steps.finishItem", { number }), finish.run],
+      [may.endItem, t("other.defer", { number }), () => simple.defer(item.id, number)],
     ],
-    useGoingThrough(isFree ? text : null),
-    ...(isFree && text ? stepsOnText(roundTable, text, openDialog) : []),
-    ...writing,
-    useMoveStep(text),
-    [
-      isFree && item !== undefined && !item.breakout?.isOpen,
-      t("other.askForIdeas"),
-      () => openDialog((close) => <AskForIdeasDialog item={item!} onClose={close} />),
-    ],
-    [
-      isFree && item !== undefined && roundTable.kind === "PLENARY",
-      t(item?.showsPriorityTable ? "other.hidePriorities" : "other.showPriorities"),
-      () => simple.showPriorities(item!.id, !item!.showsPriorityTable),
-    ],
-    [
-      isFree,
-      t("other.item"),
-      () => openDialog((close) => <ChooseItemDialog roundTable={roundTable} onClose={close} />),
-    ],
-    [isFree && item !== undefined, t("steps.finishItem", { number: item?.position ?? 0 }), finish.run],
-    [
-      isFree && item !== undefined,
-      t("other.defer", { number: item?.position ?? 0 }),
-      () => simple.defer(item!.id, item!.position),
-    ],
-    [
-      isFree,
-      t("other.suspend"),
-      () => openDialog((close) => <SuspendDialog roundTable={roundTable} onClose={close} />),
-    ],
-    [
-      isFree,
-      t("endToday.open"),
-      () => openDialog((close) => <EndTodayDialog roundTable={roundTable} onClose={close} />),
-    ],
-    [
-      takesVotes && (ballot.mode === "RECORDED" || ballot.mode === "ROLL_CALL"),
-      t("readIn.note"),
-      () => openDialog((close) => <ReadInDialog ballot={ballot!} onClose={close} />),
-    ],
-    [
-      takesVotes,
-      t("other.cancel"),
-      () => openDialog((close) => <CancelBallotDialog ballot={ballot!} onClose={close} />),
-    ],
-    [
-      isOpen || roundTable.state === "SCHEDULED",
-      t("delegations.allHere"),
-      () => openDialog((close) => <AllPresentDialog onClose={close} />),
-    ],
-    ...useJoiningSteps(roundTable, isOver, takesVotes),
-    [true, t("other.hall"), () => openDialog((close) => <HallScreenDialog roundTable={roundTable} onClose={close} />)],
-    [true, t("shortcuts.title"), () => openDialog((close) => <ShortcutsDialog onClose={close} />)],
-    [
-      isFree || roundTable.state === "SUSPENDED",
-      t("steps.closeSitting"),
-      () => openDialog((close) => <CloseSittingDialog roundTable={roundTable} onClose={close} />),
-    ],
-  ];
-  return <StepsMenu steps={steps} problem={simple.problem ?? finish.problem} />;
-}
-
-/** The steps of a chair who is also the secretariat. */
-function useJoiningSteps({ conference }: RoundTable, isOver: boolean, takesVotes: boolean): OtherStep[] {
-  const openDialog = useDialogs();
-  const [, navigate] = useLocation();
-  if (useJoining() === null) return [];
-  return [
-    [!isOver, `${t("desk.joining")} …`, () => openDialog((close) => <JoiningDialog onClose={close} />)],
-    [!takesVotes, t("other.files"), () => navigate(`/conference/${conference.id}/files`)],
-  ];
-}
-
-/** The step that starts the drafting screens, or returns to them. */
-function useGoingThrough(text: TextDetails | null): OtherStep {
-  const { roundTable, draftedId, chooseText } = useRoundTable();
-  const focus = useAction(FacilitatorFocusParagraphDocument);
-  const report = useReportChange();
-  const run = async (): Promise<void> => {
-    if (roundTable.focus?.recommendationId === text!.id) return chooseText(null);
-    const outcome = await focus.run({ input: { recommendationId: text!.id, paragraphId: null } });
-    if (outcome?.kind === "done") chooseText(null);
-    else if (outcome) report(outcome.message, null);
+    sitting: [[may.takeChair, t("steps.takeChair"), simple.takeChair], ...useStepsOnSitting(may, roundTable)],
   };
-  const isOpen = text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION";
-  return [isOpen && !draftedId, t("other.goThrough"), run];
+  return <StepsMenu groups={groups} problem={simple.problem ?? finish.problem} />;
 }
 
 /** What staff who do not preside can do. */
 export function RapporteurSteps({ text }: Pick<OtherStepsProps, "text">) {
   const steps = useWritingSteps(text);
-  return steps.some(([isPossible]) => isPossible) ? <StepsMenu steps={steps} problem={null} /> : <div />;
+  return steps.some(([isPossible]) => isPossible) ? <StepsMenu groups={{ text: steps }} problem={null} /> : <div />;
 }
 
-function stepsOnText(
-  roundTable: RoundTable,
-  text: TextDetails,
-  openDialog: ReturnType<typeof useDialogs>,
-): OtherStep[] {
+function useStepsOnText(may: Possible, text: TextDetails | null): OtherStep[] {
+  const { draftedId } = useRoundTable();
+  const opening = useOpening();
+  const goThrough = useGoingThrough();
+  if (!text) return [];
+  const consensus = { text, amendmentId: null, mode: "CONSENSUS" } as const;
   return [
-    [
-      text.amendments.length > 0,
-      t("other.voteOn"),
-      () => openDialog((close) => <ChooseQuestionDialog text={text} onClose={close} />),
-    ],
-    [
-      mayAskForConsensus(roundTable, text),
-      t("other.consensus"),
-      () => openDialog((close) => <OpenBallotDialog text={text} amendmentId={null} mode="CONSENSUS" onClose={close} />),
-    ],
-    [
-      text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION",
-      t("other.motion"),
-      () => openDialog((close) => <MotionDialog text={text} onClose={close} />),
-    ],
-    [
-      (text.state === "PROPOSED" || text.state === "UNDER_CONSIDERATION") &&
-        !text.copyFor &&
-        text.draftingGroups.every(({ returnedAt }) => returnedAt),
-      t("other.draftingGroup"),
-      () => openDialog((close) => <FormGroupDialog textId={text.id} onClose={close} />),
-    ],
+    [may.goThrough && !draftedId, t("other.goThrough"), () => goThrough(text.id)],
+    [may.consensus, t("other.consensus"), opening(OpenBallotDialog, consensus)],
+    [may.motion, t("other.motion"), opening(dialogs.MotionDialog, { text })],
+    [may.formGroup, t("other.draftingGroup"), opening(dialogs.FormGroupDialog, { textId: text.id })],
   ];
 }
 
-function StepsMenu({ steps, problem }: { readonly steps: readonly OtherStep[]; readonly problem: string | null }) {
+function useStepsOnSitting(may: Possible, roundTable: RoundTable): OtherStep[] {
+  const opening = useOpening();
+  const [, navigate] = useLocation();
+  const { state, conference } = roundTable;
+  // A chair who also admits people has no page of the secretariat at hand.
+  const admits = useJoining() !== null;
+  return [
+    [may.allPresent, t("delegations.allHere"), opening(dialogs.AllPresentDialog, {})],
+    [admits && state !== "CLOSED" && state !== "CANCELLED", `${t("desk.joining")} …`, opening(JoiningDialog, {})],
+    [admits && !may.cancelVote, t("other.files"), () => navigate(`/conference/${conference.id}/files`)],
+    [true, t("other.hall"), opening(dialogs.HallScreenDialog, { roundTable })],
+    [true, t("shortcuts.title"), opening(ShortcutsDialog, {})],
+    [may.endSitting, t("other.suspend"), opening(dialogs.SuspendDialog, { roundTable })],
+    [may.endSitting, t("endToday.open"), opening(dialogs.EndTodayDialog, { roundTable })],
+    [may.endSitting, t("steps.closeSitting"), opening(dialogs.CloseSittingDialog, { roundTable })],
+  ];
+}
+
+function StepsMenu({ groups, problem }: { readonly groups: Groups; readonly problem: string | null }) {
   const { reloadDrafts } = useRoundTable();
   return (
     <div className="other-steps">
       <Menu label={t("other.title")} onOpen={reloadDrafts}>
-        {steps
-          .filter(([isPossible]) => isPossible)
-          .map(([, label, run], index, all) => (
-            <button
-              key={all.findIndex((one) => one[1] === label) === index ? label : index}
-              type="button"
-              className="button is-plain"
-              onClick={() => void run()}
-            >
-              {label}
-            </button>
-          ))}
+        {Object.entries(groups).map(([name, steps]) => (
+          <Group key={name} name={name as keyof Groups} steps={steps.filter(([isPossible]) => isPossible)} />
+        ))}
       </Menu>
       <Problem message={problem} />
     </div>
   );
 }
 
-/** Returns whether the chair can propose to adopt the text without a vote. */
-function mayAskForConsensus({ conference, kind }: RoundTable, text: TextDetails | null): boolean {
-  const rules = conference.ruleSet.bodies.find((one) => one.kind === kind);
-  const isUndecided = text?.state === "PROPOSED" || text?.state === "UNDER_CONSIDERATION";
-  return isUndecided && rules !== undefined && rules.modes.includes("CONSENSUS");
+function Group({ name, steps }: { readonly name: keyof Groups; readonly steps: readonly OtherStep[] }) {
+  const heading = useId();
+  if (steps.length === 0) return null;
+  return (
+    <div role="group" aria-labelledby={heading}>
+      <p id={heading} className="small quiet">
+        {t(`other.group.${name}`)}
+      </p>
+      {steps.map(([, label, run], index) => (
+        <button
+          key={steps.findIndex((one) => one[1] === label) === index ? label : index}
+          type="button"
+          className="button is-plain"
+          onClick={() => void run()}
+        >
+          {label}
+        </button>
+      ))}
+    </div>
+  );
 }
 
 /** Steps that need no question, because they can be undone. */
@@ -240,10 +160,10 @@ function useSimpleSteps(roundTable: RoundTable) {
 }
 
 /** Works without the board. So it does not know whether a ranking is open, whose close cannot be undone, and always asks. */
-function EndBreakoutDialog({ breakoutId, onClose }: { readonly breakoutId: string; readonly onClose: () => void }) {
+function EndBreakoutDialog({ item, onClose }: { readonly item: Item; readonly onClose: () => void }) {
   const close = useAction(FacilitatorCloseBreakoutDocument);
   const run = async (): Promise<void> => {
-    if ((await close.run({ input: { breakoutId } }))?.kind === "done") onClose();
+    if ((await close.run({ input: { breakoutId: item.breakout!.id } }))?.kind === "done") onClose();
   };
   return (
     <Dialog

@@ -3,7 +3,7 @@ import { Agenda } from "./agenda.js";
 import { Delegations } from "./delegations.js";
 import { Header } from "./header.js";
 import { StrawPolls } from "./lazy-straw-polls.js";
-import { OtherSteps } from "./other-steps.js";
+import { Obstacle, OtherSteps } from "./lazy-steps.js";
 import { Speakers } from "./speakers.js";
 import { StepButton } from "../../parts/step-button.js";
 import { Steps } from "./steps.js";
@@ -14,6 +14,7 @@ export const PAGE_PARTS: PageParts = {
   Agenda,
   Delegations,
   Header,
+  Obstacle,
   OtherSteps,
   Speakers,
   StepButton,

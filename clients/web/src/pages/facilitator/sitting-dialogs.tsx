@@ -12,7 +12,8 @@ import { withOffset } from "../../parts/dates.js";
 import { Dialog } from "../../parts/dialog.js";
 import { Problem } from "../../parts/problem.js";
 import { ReasonDialog } from "../../parts/reason-dialog.js";
-import type { RoundTable } from "../../features/chair/round-table-context.js";
+import { isUndecided } from "../../features/chair/questions.js";
+import { type RoundTable, useRoundTable } from "../../features/chair/round-table-context.js";
 import type { Ballot } from "../../features/chair/types.js";
 import { useReportChange } from "../../features/chair/undo.js";
 
@@ -176,6 +177,7 @@ export function CloseSittingDialog({
         </>
       }
     >
+      <Unfinished />
       <p>{t("closeSitting.explanation")}</p>
       {roundTable.agendaItems.some(({ presentation }) => presentation) && (
         <Suspense>
@@ -184,5 +186,42 @@ export function CloseSittingDialog({
       )}
       <Problem message={close.problem} />
     </Dialog>
+  );
+}
+
+/** The items and texts that the close would leave behind. */
+function Unfinished() {
+  const { agendaItems } = useRoundTable().roundTable;
+  const items = agendaItems.filter(({ state }) => state === "PENDING" || state === "UNDER_DISCUSSION");
+  const texts = agendaItems.flatMap(({ state, recommendations }) =>
+    state === "DEFERRED" ? [] : recommendations.filter(isUndecided),
+  );
+  return (
+    <>
+      {items.length > 0 && (
+        <div className="notice is-warning">
+          <p>{t("closeSitting.items", { count: items.length })}</p>
+          <ul className="unfinished">
+            {items.map(({ id, position, title }) => (
+              <li key={id}>
+                <span className="number">{position}</span> <bdi>{title}</bdi>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      {texts.length > 0 && (
+        <div className="notice is-warning">
+          <p>{t("closeSitting.texts", { count: texts.length })}</p>
+          <ul className="unfinished">
+            {texts.map(({ id, title }) => (
+              <li key={id}>
+                <bdi>{title}</bdi>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
   );
 }

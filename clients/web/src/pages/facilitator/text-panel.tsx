@@ -21,6 +21,7 @@ import { Change } from "./changes.js";
 import { References } from "./lazy-references.js";
 import { MoveText } from "./move-text.js";
 import { RemoveText } from "./remove-text.js";
+import { isUndecided, isWithGroup } from "../../features/chair/questions.js";
 import { useRoundTable } from "../../features/chair/round-table-context.js";
 import { isOpen, numberOf, openAmendments, useText } from "../../features/chair/text-query.js";
 import type { Amendment, TextDetails } from "../../features/chair/types.js";
@@ -58,7 +59,7 @@ export default function TextPanel({ id }: { readonly id: string }) {
         <BallotPanel key={ballot.id} id={ballot.id} />
       ))}
       <p className="above small">
-        {text.isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(text.proposedBy) })}
+        {originOf(text)}
         {text.enteredBy && <> · {t("text.enteredBy", { name: text.enteredBy })}</>}
         {text.disownedAt && <> · {t("text.disowned", { name: nameOf(text.enteredFor!) })}</>}
         {text.sponsors.length > 1 && (
@@ -118,12 +119,17 @@ export default function TextPanel({ id }: { readonly id: string }) {
   );
 }
 
+/** A text of the plenary comes from the round tables that have adopted it, whoever proposed it there. */
+function originOf({ origins, isChairsText, proposedBy }: TextDetails): string {
+  if (origins.some(({ relation }) => relation === "MERGED")) return t("text.merged", { count: origins.length });
+  if (origins[0]) return t("text.adoptedBy", { name: origins[0].bodyTitle });
+  return isChairsText ? t("text.chairs") : t("text.proposedBy", { name: nameOf(proposedBy) });
+}
+
 function Correct(props: ComponentProps<typeof CorrectButton> & { readonly text: TextDetails }) {
   const { roundTable, liveBallotId } = useRoundTable();
-  const { state, draftingGroups } = props.text;
   const isOver = roundTable.state === "CLOSED" || roundTable.state === "CANCELLED";
-  const isHere =
-    (state === "PROPOSED" || state === "UNDER_CONSIDERATION") && draftingGroups.every((one) => one.returnedAt);
+  const isHere = isUndecided(props.text) && !isWithGroup(props.text);
   return isHere && !isOver && !liveBallotId && <CorrectButton {...props} />;
 }
 

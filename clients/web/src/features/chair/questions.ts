@@ -1,0 +1,71 @@
+/** What the round table can vote on, and what stands in the way. It follows the checks with which the server opens a ballot. */
+import { openAmendments } from "../../parts/text/voting-order.js";
+import type { RoundTable, Text, TextDetails } from "./types.js";
+
+export type Subject = "AMENDMENT" | "TEXT" | "MOTION";
+
+/** Why the server would refuse a step, although it is the next one. */
+export type Obstacle =
+  "conference" | "draftingGroup" | "credentials" | "quorum" | "sponsors" | "operative" | "languages";
+
+/** Returns what comes next on a text. "AGAIN": the last vote on that had no quorum, or the rules allow another round. */
+export function questionOn(text: TextDetails): "AGAIN" | "AMENDMENT" | "TEXT" | null {
+  if (!isUndecided(text) && text.state !== "NOT_ADOPTED") return null;
+  const [amendment] = openAmendments(text);
+  const repeated = ballotToRepeat(text, amendment?.id ?? null);
+  if (!isUndecided(text)) return repeated?.allowsAnotherRound ? "AGAIN" : null;
+  return repeated ? "AGAIN" : amendment ? "AMENDMENT" : "TEXT";
+}
+
+/** The last ballot on the text or the amendment, if the rules allow another round or it had no quorum. */
+export function ballotToRepeat(
+  text: TextDetails,
+  amendmentId: string | null,
+): TextDetails["ballots"][number] | undefined {
+  const last = text.ballots.findLast(
+    ({ amendment, motion, state }) => !motion && (amendment?.id ?? null) === amendmentId && state !== "CANCELLED",
+  );
+  if (last?.isAgreement) return undefined;
+  return last?.allowsAnotherRound || last?.decision?.outcome === "NO_QUORUM" ? last : undefined;
+}
+
+export function obstacleToBallot(roundTable: RoundTable, text: TextDetails, subject: Subject): Obstacle | null {
+  const { ruleSet } = roundTable.conference;
+  if (isWithGroup(text)) return "draftingGroup";
+  if (!roundTable.seats.some(({ delegation }) => delegation.mayVote)) return "credentials";
+  if (ruleSet.quorum.at.includes("OPEN_BALLOT") && !roundTable.quorum.isMet) return "quorum";
+  if (subject !== "TEXT") return null;
+  if (!text.isChairsText && text.sponsors.length < ruleSet.minimumSponsors) return "sponsors";
+  if (!hasOperativeParagraph(text)) return "operative";
+  return rulesOf(roundTable)?.hasLanguageGate && missingLanguages(text).length > 0 ? "languages" : null;
+}
+
+/** After a vote on the whole text, only another round can follow. */
+export const takesMotions = (text: TextDetails): boolean =>
+  isUndecided(text) &&
+  !text.ballots.some(
+    ({ amendment, motion, mode, state, decision }) =>
+      !amendment && !motion && mode !== "CONSENSUS" && state === "DECLARED" && decision?.outcome === "NOT_ADOPTED",
+  );
+
+export const isUndecided = ({ state }: Pick<Text, "state">): boolean =>
+  state === "PROPOSED" || state === "UNDER_CONSIDERATION";
+
+export const isWithGroup = ({ draftingGroups }: TextDetails): boolean =>
+  draftingGroups.some(({ returnedAt }) => returnedAt === null);
+
+export const allowsConsensus = (roundTable: RoundTable): boolean =>
+  rulesOf(roundTable)?.modes.includes("CONSENSUS") ?? false;
+
+export const missingLanguages = ({ currentVersion }: TextDetails): TextDetails["currentVersion"]["languages"] =>
+  currentVersion.languages.filter(({ conformity }) => conformity !== "ORIGINAL" && conformity !== "CONFORMED");
+
+const rulesOf = ({ conference, kind }: RoundTable) => conference.ruleSet.bodies.find((one) => one.kind === kind);
+
+/** Headings and annexes do not count. */
+function hasOperativeParagraph({ currentVersion: { paragraphs } }: TextDetails): boolean {
+  const first = paragraphs.find(
+    ({ kind, level }) => level === "ANNEX" || (kind === "OPERATIVE" && level !== "HEADING"),
+  );
+  return first !== undefined && first.level !== "ANNEX";
+}

@@ -1,0 +1,68 @@
+import type { BallotState } from "../../api/generated/types.js";
+import { focusedText } from "../../parts/text/focus.js";
+import type { Item, RoundTable, Text } from "./types.js";
+
+/** What the facilitator page shows. */
+export interface Shown {
+  /** The ballot that is open, or else the one whose result is not announced yet. */
+  readonly liveBallotId: string | null;
+  /** Whether a ballot is open, so that no other can be opened. */
+  readonly isVoting: boolean;
+  /** The text that the round table works on. The chair can choose another text of the item under discussion. */
+  readonly currentTextId: string | null;
+  /** The text that is shown: the current one, unless the user has chosen something else. */
+  readonly textId: string | null;
+  /** The item whose breakout is shown instead of a text: the one that the user has chosen, or the open one under discussion. */
+  readonly boardItem: Item | undefined;
+  /** The text that the room goes through paragraph by paragraph, unless a ballot or something that the user has chosen is shown. */
+  readonly draftedId: string | undefined;
+  /** The item that the user has chosen, also through its text or its breakout, unless it is under discussion. */
+  readonly otherItem: Item | undefined;
+}
+
+const TAKES_VOTES: readonly BallotState[] = ["OPEN", "LOCKING"];
+
+/** `chosen` is the id of the text, breakout or item that the user has chosen. */
+export function whatIsShown(roundTable: RoundTable, chosen: string | null): Shown {
+  const { agendaItems } = roundTable;
+  const texts = agendaItems.flatMap(({ recommendations }) => recommendations);
+  const ballots = texts
+    .flatMap((text) => text.ballots.map((ballot) => ({ ...ballot, textId: text.id })))
+    .toSorted((a, b) => (a.openedAt < b.openedAt ? -1 : 1));
+  const voting = ballots.find(({ state }) => TAKES_VOTES.includes(state));
+  const live = voting ?? ballots.findLast(({ state }) => state === "CLOSED");
+  const item = currentItem(roundTable);
+  const chosenHere = item?.recommendations.find(({ id, state }) => id === chosen && state !== "DRAFT");
+  const focused = focusedText(roundTable);
+  const currentTextId = live?.textId ?? (chosenHere ?? focused ?? (item && textToDecide(item, roundTable)))?.id ?? null;
+  const chosenText = texts.find(({ id }) => id === chosen);
+  const chosenBoard = agendaItems.find(({ breakout }) => breakout?.id === chosen);
+  const otherItem = agendaItems.find(
+    (one) => one !== item && (one.id === chosen || one === chosenBoard || one.id === chosenText?.agendaItem.id),
+  );
+  const isElsewhere = live ?? otherItem ?? chosenBoard ?? (chosenText !== focused && chosenText);
+  const usualText = otherItem && !live ? null : (currentTextId ?? item?.recommendations[0]?.id ?? null);
+  const usualBoard = item?.breakout?.isOpen && !focused && !otherItem ? item : undefined;
+  return {
+    liveBallotId: live?.id ?? null,
+    isVoting: voting !== undefined,
+    currentTextId,
+    textId: chosenText?.id ?? usualText,
+    boardItem: live || chosenText ? undefined : (chosenBoard ?? usualBoard),
+    draftedId: isElsewhere ? undefined : focused?.id,
+    otherItem,
+  };
+}
+
+export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
+  agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
+
+/** The first text that is not decided, or else one that can still go to the plenary or have another round. */
+function textToDecide({ recommendations }: Item, { kind }: RoundTable): Text | undefined {
+  return (
+    recommendations.find(({ state }) => state === "UNDER_CONSIDERATION") ??
+    recommendations.find(({ state }) => state === "PROPOSED") ??
+    (kind === "REGIONAL" ? recommendations.find(({ state }) => state === "ADOPTED") : undefined) ??
+    recommendations.find(({ state }) => state === "NOT_ADOPTED")
+  );
+}
