@@ -63,7 +63,8 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
 
   "src/domain/accreditation/": "delegate-lists secretariat-lists secretariat-csv first-vote",
   "src/domain/audit-trail/": "audit-trail trail-export closed-conference",
-  "src/domain/ballot/": "recount random-conferences ballot- documented-votes votes-under-load motions rounds turnout",
+  "src/domain/ballot/":
+    "sitting-walk recount random-conferences ballot- documented-votes votes-under-load motions rounds turnout",
   "src/domain/ballot/secret/": "secrecy/ secret-ballot-",
   "src/domain/bilaterals/": "bilateral",
   "src/domain/breakout/": "breakout priority-table slips",
@@ -115,14 +116,15 @@ export const TESTS_OF_PATHS: Readonly<Record<string, string>> = {
   "clients/web/src/features/amendments/": "amendments typing drafting",
   "clients/web/src/features/bilaterals/": "bilaterals",
   "clients/web/src/features/breakout/": "web/breakout",
-  "clients/web/src/features/chair/": "facilitator agenda-items motions rounds turnout",
+  "clients/web/src/features/chair/": "sitting-walk facilitator agenda-items motions rounds turnout",
   "clients/web/src/features/comments/": "comments typing large-text",
   "clients/web/src/features/consultation/": "consultation",
   "clients/web/src/features/corrigenda/": "corrigenda slips",
   "clients/web/src/features/delegation/":
     "delegate. delegate-connection delegate-modes delegate-page amendments typing first-start",
+  "clients/web/src/features/delegation/asked": "sitting-walk",
   "clients/web/src/features/corrections/": "slips amendments",
-  "clients/web/src/features/drafting/": "bad-network drafting slips",
+  "clients/web/src/features/drafting/": "sitting-walk bad-network drafting slips",
   "clients/web/src/features/drafting-group/": "drafting-group structure-page",
   "clients/web/src/features/files/": "web/files",
   "clients/web/src/features/follow-up/": "follow-up",

@@ -1,0 +1,154 @@
+import { nextItem } from "../../../clients/web/src/features/chair/next-step.js";
+import { possibleSteps, possibleWriting } from "../../../clients/web/src/features/chair/possible-steps.js";
+import { currentItem, whatIsShown } from "../../../clients/web/src/features/chair/shown.js";
+import { nextText, offerIn, situationOf } from "../../../clients/web/src/features/chair/situation.js";
+import { draftingOf } from "../../../clients/web/src/features/drafting/drafting-state.js";
+import * as drafting from "../../../clients/web/src/features/drafting/drafting-step.js";
+import { outlineOf } from "../../../clients/web/src/features/drafting/outline.js";
+import { openAmendments } from "../../../clients/web/src/parts/text/voting-order.js";
+import { PARAGRAPHS } from "../texts.js";
+import { type Move, pageQuery, type Walk } from "./walk.js";
+
+export type ChairsPage = Awaited<ReturnType<typeof readChairsPage>>;
+
+/** A button of the page: the mutations that it sends, and what the page shows afterwards. */
+export interface Offered {
+  readonly name: string;
+  readonly moves: readonly Move[];
+  readonly chooses?: string | null;
+  readonly obstacle?: string | null;
+}
+
+/** Loads what the facilitator page loads. `chosen` is the item or text that the chair has clicked. */
+export async function readChairsPage({ chair, id }: Walk, chosen: string | null) {
+  const { roundTable } = await pageQuery(chair, "FacilitatorRoundTable", id);
+  const shown = whatIsShown(roundTable, chosen);
+  const item = currentItem(roundTable);
+  const read = (name: string, of: string | null | undefined) => (of ? pageQuery(chair, name, of) : null);
+  const [text, ballot, breakout, live] = await Promise.all([
+    read("FacilitatorText", shown.currentTextId),
+    read("FacilitatorBallot", shown.liveBallotId),
+    read("Breakout", item?.breakout?.isOpen ? item.breakout.id : null),
+    read("LiveText", shown.draftedId),
+  ]);
+  return {
+    roundTable,
+    shown,
+    item,
+    text: text?.recommendation ?? null,
+    ballot: ballot?.ballot ?? null,
+    breakout: breakout?.node ?? null,
+    outline: live ? outlineOf(draftingOf(live.text)) : null,
+  };
+}
+
+/** Returns the filled button, and the one beside it. */
+export function nextSteps(page: ChairsPage): Offered[] {
+  const { roundTable, shown, item, text, ballot, breakout, outline } = page;
+  if (outline && !drafting.isInterrupted(roundTable)) return [draftingButton(page, drafting.draftingStep(outline))];
+  const board = breakout && { ...breakout, ideaCount: breakout.ideas.edges.length, topicCount: breakout.topics.length };
+  const situation = {
+    ...situationOf(roundTable, ballot, text, shown.otherItem),
+    breakout: board ? (shown.boardItem === item ? board : "HIDDEN") : undefined,
+  };
+  const { step, obstacle, alternative } = offerIn(situation, roundTable, text);
+  const button = (name: string): Offered => ({ name, moves: [], ...BUTTONS[name]!(page) });
+  return step ? [{ ...button(step), obstacle }, ...(alternative ? [button(alternative)] : [])] : [];
+}
+
+/** Returns the entries of "Other steps", and the buttons on the rows of changes. */
+export function otherSteps(page: ChairsPage): Offered[] {
+  const { roundTable, ballot, text, outline } = page;
+  const may = { ...possibleSteps(roundTable, ballot, text), ...(!ballot && possibleWriting(text)) };
+  const entries = Object.entries(may).flatMap(([name, isPossible]) =>
+    isPossible && BUTTONS[name] ? { name, moves: [], ...BUTTONS[name](page) } : [],
+  );
+  const changes = roundTable.openStrawPoll ? [] : (outline?.focus?.changes ?? []);
+  const onRows = changes.flatMap((change) => [
+    ...(drafting.mayAgree(change) ? [draftingButton(page, { kind: "agree", change })] : []),
+    draftingButton(page, { kind: "vote", change }),
+  ]);
+  return [...entries, ...onRows.filter(({ obstacle }) => !obstacle)];
+}
+
+function draftingButton({ roundTable, text }: ChairsPage, step: drafting.DraftingStep): Offered {
+  const ofText = { recommendationId: text.id };
+  const expectedVersion = text.currentVersion.number;
+  const amendment = "change" in step ? step.change.amendment : undefined;
+  const paragraphId = "passage" in step ? step.passage.id : undefined;
+  const moves: Record<typeof step.kind, Move> = {
+    takeUp: ["focusParagraph", { ...ofText, paragraphId }],
+    mark: ["markParagraph", { ...ofText, paragraphId, expectedVersion, isAgreed: true }],
+    agree: ["agreeAmendment", { amendmentId: amendment?.id, wordingHash: amendment?.wordingHash, expectedVersion }],
+    vote: ["openBallot", { ...ofText, amendmentId: amendment?.id, expectedVersion }],
+    voteOnText: ["openBallot", { ...ofText, expectedVersion }],
+  };
+  const obstacle = drafting.obstacleToDrafting(step, roundTable, text);
+  return { name: `drafting: ${step.kind}`, moves: [moves[step.kind]], obstacle };
+}
+
+type Button = (page: ChairsPage) => Partial<Offered>;
+
+const sends =
+  (name: string, input: (page: ChairsPage) => object): Button =>
+  (page) => ({ moves: [[name, input(page)]] });
+const ofTable = ({ roundTable }: ChairsPage) => ({ roundTableId: roundTable.id });
+const ofItem = ({ item }: ChairsPage) => ({ agendaItemId: item!.id });
+const ofText = ({ text }: ChairsPage) => ({ recommendationId: text.id });
+const ofBallot = ({ ballot }: ChairsPage) => ({ ballotId: ballot.id });
+const ofRanking = ({ breakout }: ChairsPage) => ({ rankingId: breakout.ranking.id });
+const vote = sends("openBallot", (page) => ({ ...ofText(page), amendmentId: openAmendments(page.text)[0]?.id }));
+const takingUp = (item: { id: string; state: string } | undefined): Move[] =>
+  item ? [[item.state === "PENDING" ? "takeUpAgendaItem" : "reopenAgendaItem", { agendaItemId: item.id }]] : [];
+const following = ({ roundTable }: ChairsPage) => takingUp(nextItem<any>(roundTable.agendaItems));
+
+const BUTTONS: Record<string, Button> = {
+  takeChair: sends("takeChair", ofTable),
+  openSitting: (page) => ({ moves: [["openRoundTable", ofTable(page)], ...following(page)], chooses: null }),
+  resumeSitting: sends("resumeRoundTable", ofTable),
+  closeSitting: sends("closeRoundTable", ofTable),
+  nextItem: (page) => ({ moves: following(page), chooses: null }),
+  finishItem: (page) => ({ moves: [["closeAgendaItem", ofItem(page)], ...following(page)], chooses: null }),
+  goToItem: ({ shown }) => ({ moves: takingUp(shown.otherItem), chooses: null }),
+  backToItem: () => ({ chooses: null }),
+  backToBoard: () => ({ chooses: null }),
+  nextText: ({ roundTable, text }) => ({ chooses: nextText(roundTable, text)!.id }),
+  goThrough: (page) => ({ moves: [["focusParagraph", ofText(page)]], chooses: null }),
+  voteOnAmendment: vote,
+  voteOnText: vote,
+  voteAgain: vote,
+  motion: sends("openMotion", (page) => ({ ...ofText(page), kind: "NO_ACTION" })),
+  closeVote: (page) => ({ moves: ["lockBallot", "closeBallot"].map((name) => [name, ofBallot(page)]) }),
+  adoptByConsensus: sends("closeBallot", ofBallot),
+  announce: (page) => ({
+    moves: [["declareDecision", ofBallot(page)]],
+    ...(!page.ballot.amendment && { chooses: page.text.id }),
+  }),
+  forward: sends("forwardRecommendation", (page) => ({ ...ofText(page), ...page.text.forwardingTargets[0] })),
+  closeStrawPoll: sends("closeStrawPoll", ({ roundTable }) => ({ strawPollId: roundTable.openStrawPoll.id })),
+  hidePriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: false })),
+  waitForIdeas: () => ({}),
+  newTopic: sends("createIdeaTopic", ({ breakout }) => ({ breakoutId: breakout.id, title: "Topic", locale: "EN" })),
+  askForPriorities: sends("openRanking", ({ breakout }) => ({ breakoutId: breakout.id, priorityCount: 1 })),
+  closeRanking: sends("closeRanking", ofRanking),
+  reportPriorities: sends("reportPriorities", ofRanking),
+  endBreakout: sends("closeBreakout", ({ item }) => ({ breakoutId: item!.breakout!.id })),
+
+  cancelVote: sends("cancelBallot", (page) => ({ ...ofBallot(page), reason: "A slip." })),
+  askForIdeas: sends("openBreakout", ofItem),
+  showPriorities: sends("showPriorityTable", (page) => ({ ...ofItem(page), isShown: true })),
+  consensus: sends("openBallot", (page) => ({ ...ofText(page), mode: "CONSENSUS" })),
+  formGroup: sends("formDraftingGroup", (page) => ({
+    ...ofText(page),
+    delegationIds: page.roundTable.seats.slice(0, 2).map(({ delegation }: any) => delegation.id),
+  })),
+  endItem: sends("deferAgendaItem", ofItem),
+  endSitting: sends("suspendRoundTable", ofTable),
+  withdraw: sends("withdrawRecommendation", ofText),
+  revise: sends("reviseRecommendation", (page) => ({
+    ...ofText(page),
+    expectedVersion: page.text.currentVersion.number,
+    title: `Version ${page.text.currentVersion.number + 1}`,
+    paragraphs: PARAGRAPHS,
+  })),
+};
