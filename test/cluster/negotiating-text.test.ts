@@ -145,6 +145,10 @@ it("tracks the changes by delegation in the DOCX, and rejecting them gives the p
       "ins Canada: Thanks the host.",
     ]),
   );
+  // Competing wordings have a space between them that stays neither if changes are accepted nor if they are rejected.
+  expect(xml).toMatch(
+    />three months<\/w:t><\/w:r><\/w:ins><w:ins [^>]*>(<w:r\/>)?<w:del [^>]*><w:r>(?:(?!<\/w:r>).)*> <\/w:delText>/,
+  );
   const ids = xml.match(/ w:id="\d+"/g)!;
   expect(new Set(ids).size).toBe(ids.length);
   const numbered = EN.slice(1).map((one, index) => `${index + 1}. ${one}`);

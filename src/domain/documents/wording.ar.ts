@@ -1,6 +1,8 @@
+import { arAmendments } from "./summary-record/amendment-wording.ar.js";
 import type { en } from "./wording.en.js";
 
 export const ar: typeof en = {
+  ...arAmendments,
   "attendance.title": "قائمة الحضور",
   "attendance.none": "لم يُسجَّل حضور الأعضاء.",
   "attendance.count": "عدد وفود الأعضاء التي حضرت: {attended} من أصل {members}.",
@@ -206,10 +208,7 @@ export const ar: typeof en = {
   "record.withdrawnText": "صيغ {symbol}، «{title}».",
   "record.text": "عُرض على المائدة المستديرة النص {symbol} المعنون «{title}».",
   "record.reference": "صحّحت الرئاسة، كتغيير تحريري في {symbol}، إحالةً من {cited} إلى {corrected}.",
-  "record.amendment": "اقترح وفد {name} التعديل {symbol}.",
-  "record.oralAmendment": "اقترح وفد {name} شفوياً التعديل {symbol}، وتولّى إدخاله {person}.",
   chair: "الرئاسة",
-  "record.chairsAmendment": "اقترحت الرئاسة التعديل {symbol}.",
   "record.reworded": "صُحّحت صيغة {symbol}، وحلّ محلّه {replacement}.",
   "record.renamed": "كان {symbol} قد أُدخل باسم خاطئ صحّحه {person}، وحلّ محلّه {replacement}.",
   "record.withdrawnAloud": "سُحب {symbol} باسم وفد {name}، وتولّى إدخال ذلك {person}.",

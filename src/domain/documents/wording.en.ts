@@ -1,5 +1,8 @@
+import { enAmendments } from "./summary-record/amendment-wording.en.js";
+
 /** The wording of documents in English. The other languages have the same keys and placeholders. */
 export const en = {
+  ...enAmendments,
   "attendance.title": "Attendance",
   "attendance.none": "No attendance of members was recorded.",
   "attendance.count": "{attended} of {members} member delegations attended.",
@@ -207,10 +210,7 @@ export const en = {
   "record.text": "The round table had before it {symbol}, “{title}”.",
   "record.reference":
     "As an editorial change in {symbol}, the chair corrected a reference from {cited} to {corrected}.",
-  "record.amendment": "{name} proposed the amendment {symbol}.",
-  "record.oralAmendment": "{name} proposed the amendment {symbol} orally; {person} entered it.",
   chair: "Chair",
-  "record.chairsAmendment": "The chair proposed the amendment {symbol}.",
   "record.reworded": "The wording of {symbol} was corrected; {replacement} replaces it.",
   "record.renamed":
     "{symbol} had been entered under a wrong name, which {person} corrected; {replacement} replaces it.",

@@ -1,6 +1,8 @@
+import { esAmendments } from "./summary-record/amendment-wording.es.js";
 import type { en } from "./wording.en.js";
 
 export const es: typeof en = {
+  ...esAmendments,
   "attendance.title": "Lista de asistencia",
   "attendance.none": "No se registró la asistencia de miembros.",
   "attendance.count": "Delegaciones miembros que asistieron: {attended} de {members}.",
@@ -210,10 +212,7 @@ export const es: typeof en = {
   "record.text": "La mesa redonda tuvo ante sí el texto {symbol}, «{title}».",
   "record.reference":
     "Como cambio de redacción en {symbol}, la presidencia corrigió una remisión: {corrected} en lugar de {cited}.",
-  "record.amendment": "La delegación de {name} propuso la enmienda {symbol}.",
-  "record.oralAmendment": "La delegación de {name} propuso oralmente la enmienda {symbol}, que registró {person}.",
   chair: "Presidencia",
-  "record.chairsAmendment": "La presidencia propuso la enmienda {symbol}.",
   "record.reworded": "Se corrigió la redacción de {symbol}; la sustituye {replacement}.",
   "record.renamed":
     "{symbol} se había registrado con un nombre equivocado, que corrigió {person}; la sustituye {replacement}.",

@@ -1,6 +1,8 @@
+import { frAmendments } from "./summary-record/amendment-wording.fr.js";
 import type { en } from "./wording.en.js";
 
 export const fr: typeof en = {
+  ...frAmendments,
   "attendance.title": "Liste de présence",
   "attendance.none": "Aucune présence de membres n’a été enregistrée.",
   "attendance.count": "Délégations membres ayant participé : {attended} sur {members}.",
@@ -210,10 +212,7 @@ export const fr: typeof en = {
   "record.text": "La table ronde était saisie du texte {symbol}, « {title} ».",
   "record.reference":
     "À titre de modification rédactionnelle dans {symbol}, la présidence a corrigé un renvoi\u00a0: {corrected} au lieu de {cited}.",
-  "record.amendment": "Une délégation ({name}) a proposé l’amendement {symbol}.",
-  "record.oralAmendment": "Une délégation ({name}) a proposé oralement l’amendement {symbol}, saisi par {person}.",
   chair: "Présidence",
-  "record.chairsAmendment": "La présidence a proposé l’amendement {symbol}.",
   "record.reworded": "Le libellé de {symbol} a été corrigé\u00a0; {replacement} le remplace.",
   "record.renamed":
     "{symbol} avait été saisi sous un nom erroné, que {person} a corrigé\u00a0; {replacement} le remplace.",

@@ -58,6 +58,11 @@ export class Wording {
   list(names: readonly string[]): string {
     return names.map((name) => isolate(name, this.language)).join(this.language === "ar" ? "، " : ", ");
   }
+
+  /** Joins phrases in the language of the file with "and". */
+  conjunction(phrases: readonly string[]): string {
+    return CONJUNCTIONS[this.language].format(phrases);
+  }
 }
 
 export const isMessageKey = (key: string): key is MessageKey => key in en;
@@ -65,6 +70,13 @@ export const isMessageKey = (key: string): key is MessageKey => key in en;
 const MESSAGES = { ar, en, es, fr };
 /** Digits are 0-9 also in Arabic, as in the web app. */
 const TAGS = { ar: "ar-u-nu-latn", en: "en-GB", es: "es", fr: "fr" };
+
+const CONJUNCTIONS = {
+  ar: new Intl.ListFormat(TAGS.ar),
+  en: new Intl.ListFormat(TAGS.en),
+  es: new Intl.ListFormat(TAGS.es),
+  fr: new Intl.ListFormat(TAGS.fr),
+};
 
 /** Creating a format takes much longer than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>();

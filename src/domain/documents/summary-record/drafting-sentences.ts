@@ -1,34 +1,13 @@
 import type { Context } from "../../../platform/graphql/context.js";
-import { participationById } from "../../conference/conference.loaders.js";
-import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
-import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { groupsOfOrigin } from "../../drafting/groups/drafting-group.loaders.js";
 import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { AmendmentState } from "../../recommendation/amendments/amendment.enums.js";
-import { amendmentsOf, disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
+import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { isInText } from "../../recommendation/amendments/amendment.rules.js";
 import type { Recommendation } from "../../recommendation/recommendation.entity.js";
 import { allSeatsOf } from "../../round-table/round-table.loaders.js";
 import type { Wording } from "../wording.js";
 import { delegationName, type TimedSentence } from "./sentence-parts.js";
-
-/** Says who proposed an amendment and, if staff typed it, who did so and whether the delegation disowned it. */
-export async function proposalSentences(
-  context: Context,
-  wording: Wording,
-  source: Amendment,
-  symbol: string,
-): Promise<TimedSentence[]> {
-  const [at, name] = [source.proposedAt, await delegationName(context, wording, source.proposedById)];
-  if ((await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION)
-    return [{ source, at, text: wording.text("record.chairsAmendment", { symbol }) }];
-  if (!source.isEnteredByStaff) return [{ source, at, text: wording.text("record.amendment", { symbol, name }) }];
-  const { displayName: person } = (await context.load(participationById, source.submittedById!))!;
-  const entered = { source, at, text: wording.text("record.oralAmendment", { symbol, name, person }) };
-  const disowned = await context.load(disownedAmendmentById, source.id);
-  if (!disowned) return [entered];
-  return [entered, { source, at: disowned.disownedAt, text: wording.text("record.disowned", { symbol, name }) }];
-}
 
 /** Says to whom a text was given, who joined them, and how it came back. */
 export async function groupSentences(

@@ -1,5 +1,6 @@
 import type { Context } from "../../../platform/graphql/context.js";
 import { textIn } from "../../../platform/graphql/locale.js";
+import { groupBy } from "../../../platform/kernel/group-by.js";
 import type { Ballot } from "../../ballot/ballot.entity.js";
 import { BallotState, Outcome } from "../../ballot/ballot.enums.js";
 import { allBallotsOf, decisionOf, motionSymbol } from "../../ballot/ballot.loaders.js";
@@ -11,7 +12,6 @@ import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.j
 import { delegationById } from "../../conference/delegations/delegation.loaders.js";
 import { isAgreement } from "../../drafting/agreement.loaders.js";
 import { presentationOfItem, speakersOf } from "../../presentations/presentation.loaders.js";
-import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
 import { amendmentsOf } from "../../recommendation/amendments/amendment.loaders.js";
 import { amendmentSymbol } from "../../recommendation/amendments/amendment.rules.js";
 import { ParagraphKind } from "../../recommendation/paragraph.enums.js";
@@ -25,9 +25,10 @@ import type { StrawPoll } from "../../straw-polls/straw-poll.entity.js";
 import { loadCounts, loadSubject, strawPollsOf } from "../../straw-polls/straw-poll.loaders.js";
 import { optionsOf, questionOf } from "../../straw-polls/straw-poll.rules.js";
 import { isMessageKey, type MessageKey, type Wording } from "../wording.js";
+import { amendmentSentences, type Ending } from "./amendment-sentences.js";
 import { breakoutSentences } from "./breakout-sentences.js";
-import { editorialSentences, withdrawalSentences } from "./correction-sentences.js";
-import { groupSentences, isAdoptedByGroup, proposalSentences } from "./drafting-sentences.js";
+import { editorialSentences } from "./correction-sentences.js";
+import { groupSentences } from "./drafting-sentences.js";
 import { itemStateSentence } from "./item-state-sentence.js";
 import { moveSentences } from "./move-sentences.js";
 import { pollSentences } from "./poll-sentences.js";
@@ -71,7 +72,7 @@ export async function itemSentences(
     ...(await writer.presentation(item)),
     ...asked,
     ...timed.flat().sort((a, b) => a.at.getTime() - b.at.getTime()),
-    ...texts.flatMap((text) => writer.finalState(text, text.symbol)),
+    ...texts.flatMap((text) => writer.finalState(text)),
     { source: item, text: itemStateSentence(wording, facts) },
   ];
 }
@@ -137,14 +138,14 @@ class SentenceWriter {
   async text(source: Recommendation): Promise<TimedSentence[]> {
     const { context, wording } = this;
     const { id, symbol, proposedAt: at } = source;
-    const [amendments, ballots] = await Promise.all([context.load(amendmentsOf, id), context.load(allBallotsOf, id)]);
-    const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(symbol, one.number)]));
+    const ballots = await context.load(allBallotsOf, id);
+    const decisions = await this.decisions(source, ballots);
     const others = await Promise.all([
       this.entryByStaff(source),
-      ...amendments.map((one) => this.amendment(one, symbols.get(one.id)!)),
+      amendmentSentences(context, wording, source, decisions),
       editorialSentences(context, wording, source),
       groupSentences(context, wording, source),
-      ...ballots.map((one) => this.decision(one, one.amendmentId ? symbols.get(one.amendmentId)! : symbol)),
+      decisions.get(null) ?? [],
     ]);
     const title = textIn(wording.locale, source.title, source.titleTranslations);
     const isChairs = (await context.load(delegationById, source.proposedById))!.position === CHAIR_POSITION;
@@ -172,29 +173,31 @@ class SentenceWriter {
   }
 
   /** Only states that no ballot explains have a sentence, such as WITHDRAWN. */
-  finalState(source: Recommendation | Amendment, symbol: string): SummarySentence[] {
+  finalState(source: Recommendation): SummarySentence[] {
     const key = `record.${source.state}`;
-    return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol }) }] : [];
+    return isMessageKey(key) ? [{ source, text: this.wording.text(key, { symbol: source.symbol }) }] : [];
   }
 
-  private async amendment(source: Amendment, symbol: string): Promise<TimedSentence[]> {
-    const withdrawn = await withdrawalSentences(this.context, this.wording, source, symbol);
-    if (withdrawn) return withdrawn;
-    const { proposedAt, settledAt } = source;
-    const end = (await isAdoptedByGroup(this.context, source))
-      ? [{ source, text: this.wording.text("record.adoptedByGroup", { symbol }) }]
-      : this.finalState(source, symbol);
-    const settled = end.map((one) => ({ ...one, at: settledAt ?? proposedAt }));
-    return [...(await proposalSentences(this.context, this.wording, source, symbol)), ...settled];
+  /** Returns the declared decisions by their amendment. Null is the key of those on the text and on motions. */
+  private async decisions(text: Recommendation, ballots: readonly Ballot[]): Promise<Map<string | null, Ending[]>> {
+    const amendments = await this.context.load(amendmentsOf, text.id);
+    const symbols = new Map(amendments.map((one) => [one.id, amendmentSymbol(text.symbol, one.number)]));
+    const groups = groupBy(ballots, ({ motionId, amendmentId }) => (motionId ? null : amendmentId));
+    const entries = [...groups].map(async ([id, own]) => {
+      const decisions = await Promise.all(own.map((one) => this.decision(one, id ? symbols.get(id)! : text.symbol)));
+      return [id, decisions.flat()] as const;
+    });
+    return new Map(await Promise.all(entries));
   }
 
   /** Everybody reads the same record, so it contains only what the role with the fewest rights may see. */
-  private async decision(source: Ballot, symbol: string): Promise<TimedSentence[]> {
+  private async decision(source: Ballot, symbol: string): Promise<Ending[]> {
     if (!source.declaredAt || !maySeeDecision("OBSERVER", source)) return [];
     const { context, wording } = this;
     if (await isAgreement(context, source)) {
-      const key = source.state === BallotState.ANNULLED ? "record.agreementUndone" : "record.agreement";
-      return [{ source, text: wording.text(key, { symbol }), at: source.closedAt! }];
+      const key = source.state === BallotState.ANNULLED ? "agreementUndone" : "agreement";
+      const [text, sequel] = [wording.text(`record.${key}`, { symbol }), wording.text(`sequel.${key}`)];
+      return [{ source, text, sequel, at: source.closedAt! }];
     }
     const decision = (await context.load(decisionOf, source.id))!;
     const outcome = source.state === BallotState.ANNULLED ? Outcome.ANNULLED : decision.outcome;
@@ -216,7 +219,8 @@ class SentenceWriter {
     }
     const meaning = meaningOfYes(source, wording.locale);
     const asked = meaning ? `${wording.text("record.ownQuestion", { question, meaning })} ` : "";
-    return [{ source, text: asked + wording.text("record.decision", { symbol, mode, result }), at }];
+    const text = asked + wording.text("record.decision", { symbol, mode, result });
+    return [{ source, text, sequel: asked + wording.text("sequel.decision", { mode, result }), at }];
   }
 
   /** Corrections belong to the sentence of their ballot, so that a late one does not change the numbers that people cite. */

@@ -1,0 +1,156 @@
+import type { Context } from "../../../platform/graphql/context.js";
+import { groupBy } from "../../../platform/kernel/group-by.js";
+import { participationById } from "../../conference/conference.loaders.js";
+import { CHAIR_POSITION } from "../../conference/delegations/delegation.entity.js";
+import { delegationById } from "../../conference/delegations/delegation.loaders.js";
+import { withdrawalsOf } from "../../drafting/corrections/amendment-correction.loaders.js";
+import type { AmendmentWithdrawal } from "../../recommendation/amendments/amendment-withdrawal.entity.js";
+import type { Amendment } from "../../recommendation/amendments/amendment.entity.js";
+import { amendmentsOf, disownedAmendmentById } from "../../recommendation/amendments/amendment.loaders.js";
+import { amendmentSymbol, isInText } from "../../recommendation/amendments/amendment.rules.js";
+import type { RecommendationVersion } from "../../recommendation/recommendation-version.entity.js";
+import type { Recommendation } from "../../recommendation/recommendation.entity.js";
+import { versionsOf } from "../../recommendation/recommendation.loaders.js";
+import { isMessageKey, type Wording } from "../wording.js";
+import { erasureOfAmendment } from "./amendment-change.loaders.js";
+import { changesPhrase } from "./amendment-changes.js";
+import { isAdoptedByGroup } from "./drafting-sentences.js";
+import { delegationName, type TimedSentence } from "./sentence-parts.js";
+
+/** A decision or another end. `sequel` says the same as `text` without the symbol, to follow the proposal of an amendment. */
+export type Ending = TimedSentence & { readonly sequel?: string };
+
+/**
+ * Returns one sentence for each amendment to a text, which says who proposed what and how that ended, and stands at the time of
+ * that end. Only further decisions on it have sentences of their own. `decisions` has the declared ones by amendment.
+ */
+export async function amendmentSentences(
+  context: Context,
+  wording: Wording,
+  text: Recommendation,
+  decisions: ReadonlyMap<string | null, readonly Ending[]>,
+): Promise<TimedSentence[]> {
+  const amendments = await context.load(amendmentsOf, text.id);
+  if (amendments.length === 0) return [];
+  const [withdrawals, versions] = await Promise.all([
+    context.load(withdrawalsOf, text.id),
+    context.load(versionsOf, text.id),
+  ]);
+  const writer = new AmendmentWriter(context, wording, text.symbol, { amendments, withdrawals, versions });
+  return (await Promise.all(amendments.map((one) => writer.sentences(one, decisions.get(one.id) ?? [])))).flat();
+}
+
+interface Rows {
+  readonly amendments: readonly Amendment[];
+  readonly withdrawals: readonly AmendmentWithdrawal[];
+  readonly versions: readonly RecommendationVersion[];
+}
+
+class AmendmentWriter {
+  private readonly byId: ReadonlyMap<string, Amendment>;
+  /** By parent, the amendments that became part of it. */
+  private readonly merged: ReadonlyMap<string | null, Amendment[]>;
+  private readonly withdrawals: ReadonlyMap<string, AmendmentWithdrawal>;
+  private readonly byReplacement: ReadonlyMap<string | null, AmendmentWithdrawal>;
+  private readonly versions: ReadonlyMap<number, RecommendationVersion>;
+
+  constructor(
+    private readonly context: Context,
+    private readonly wording: Wording,
+    private readonly textSymbol: string,
+    { amendments, withdrawals, versions }: Rows,
+  ) {
+    const adopted = amendments.filter(({ state }) => isInText(state));
+    this.byId = new Map(amendments.map((one) => [one.id, one]));
+    this.merged = groupBy(adopted, ({ parentId }) => parentId);
+    this.withdrawals = new Map(withdrawals.map((one) => [one.amendmentId, one]));
+    this.byReplacement = new Map(withdrawals.map((one) => [one.replacementId, one]));
+    this.versions = new Map(versions.map((one) => [one.number, one]));
+  }
+
+  /** A replaced amendment is only named by its replacement, because its words or its proposer were a slip. */
+  async sentences(amendment: Amendment, decisions: readonly Ending[]): Promise<TimedSentence[]> {
+    if (this.withdrawals.get(amendment.id)?.replacementId) return decisions.map((one) => ({ ...one, amendment }));
+    const [proposal, corrections, end, disowned] = await Promise.all([
+      this.proposal(amendment),
+      this.corrections(amendment),
+      this.end(amendment),
+      this.context.load(disownedAmendmentById, amendment.id),
+    ]);
+    const [first, ...later] = [...decisions, ...end].sort((a, b) => a.at.getTime() - b.at.getTime());
+    const parts = [proposal, ...(first ? [first.sequel ?? first.text] : []), ...corrections];
+    // It can come much later, and must not change the numbers that people cite.
+    if (disowned) parts.push(this.wording.text("record.disowned", await this.names(amendment)));
+    const { source, at } = first ?? { source: amendment, at: amendment.proposedAt };
+    return [{ source, at, text: parts.join(" ") }, ...later].map((one) => ({ ...one, amendment }));
+  }
+
+  private async proposal(amendment: Amendment): Promise<string> {
+    const { context, wording } = this;
+    const { id, proposedById, isEnteredByStaff, submittedById } = amendment;
+    const isErased = (await context.load(erasureOfAmendment, id)) !== null;
+    const changes = isErased ? "" : await this.changes(amendment);
+    const { name, symbol: own } = await this.names(amendment);
+    const others = wording.list((this.merged.get(id) ?? []).map((one) => this.symbolOf(one)));
+    const symbol = others && changes ? wording.text("amendment.asAmended", { symbol: own, others }) : own;
+    const person = isEnteredByStaff ? (await context.load(participationById, submittedById!))!.displayName : "";
+    const isChairs = (await context.load(delegationById, proposedById))!.position === CHAIR_POSITION;
+    const way = isChairs ? "byChair" : isEnteredByStaff ? "oral" : "written";
+    if (changes) return wording.text(`amendment.${way}`, { name, changes, symbol, person });
+    const bare = wording.text(`amendment.${way}.bare`, { name, symbol, person });
+    return isErased ? `${bare} ${wording.text("amendment.erased")}` : bare;
+  }
+
+  private changes(amendment: Amendment): Promise<string> {
+    const { id, parentId, baseVersion, settledAt } = amendment;
+    const isEarlier = (other: Amendment): boolean => other.id !== id && (!settledAt || other.settledAt! <= settledAt);
+    const parent = parentId
+      ? { amendment: this.byId.get(parentId)!, wasAmended: (this.merged.get(parentId) ?? []).some(isEarlier) }
+      : null;
+    const source = { amendment, version: this.versions.get(baseVersion)!, textSymbol: this.textSymbol, parent };
+    return changesPhrase(this.context, this.wording, source);
+  }
+
+  /** Says which amendments this one replaces, the earliest first. */
+  private async corrections(replacing: Amendment): Promise<string[]> {
+    const sentences: string[] = [];
+    for (let last = replacing; this.byReplacement.has(last.id);) {
+      const withdrawal = this.byReplacement.get(last.id)!;
+      const earlier = this.byId.get(withdrawal.amendmentId)!;
+      const key = earlier.proposedById === last.proposedById ? "record.reworded" : "record.renamed";
+      const symbols = { symbol: this.symbolOf(earlier), replacement: this.symbolOf(last) };
+      sentences.push(this.wording.text(key, { ...symbols, person: await this.personOf(withdrawal) }));
+      last = earlier;
+    }
+    return sentences.reverse();
+  }
+
+  /** Only an end that no ballot explains is returned, such as a withdrawal. */
+  private async end(source: Amendment): Promise<Ending[]> {
+    const withdrawal = this.withdrawals.get(source.id);
+    const isAdopted = await isAdoptedByGroup(this.context, source);
+    const way = withdrawal ? "withdrawnAloud" : isAdopted ? "adoptedByGroup" : source.state;
+    const [alone, after] = [`record.${way}`, `sequel.${way}`];
+    if (!isMessageKey(alone) || !isMessageKey(after)) return [];
+    const values = { ...(await this.names(source)), person: withdrawal ? await this.personOf(withdrawal) : "" };
+    const [text, sequel] = [this.wording.text(alone, values), this.wording.text(after, values)];
+    return [{ source, at: source.settledAt ?? source.proposedAt, text, sequel }];
+  }
+
+  private async names(amendment: Amendment): Promise<{ name: string; symbol: string }> {
+    const { position } = (await this.context.load(delegationById, amendment.proposedById))!;
+    const name =
+      position === CHAIR_POSITION
+        ? this.wording.text("chair")
+        : await delegationName(this.context, this.wording, amendment.proposedById);
+    return { name, symbol: this.symbolOf(amendment) };
+  }
+
+  private async personOf({ withdrawnById }: AmendmentWithdrawal): Promise<string> {
+    return (await this.context.load(participationById, withdrawnById))!.displayName;
+  }
+
+  private symbolOf({ number }: Amendment): string {
+    return amendmentSymbol(this.textSymbol, number);
+  }
+}
