@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
+import { openBreakout } from "../support/breakout.js";
 import { picture } from "../support/emblems.js";
 import { step } from "../support/step.js";
 import { DemoRoundTable } from "./demo-round-table.js";
@@ -24,6 +25,7 @@ describeInBrowser("files and the summary record", () => {
     await roundTable.castVotes(ballotId, ["ao"]);
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
+    await openBreakout(roundTable.chair, itemId);
     const { page } = await environment.visit("demo-rapporteur-africa", "/", { width: 360 });
     const press = (name: string): Promise<void> => page.getByRole("button", { name }).first().click();
 
@@ -39,6 +41,11 @@ describeInBrowser("files and the summary record", () => {
         press("Download as DOCX: Cybercrime units that"),
       ]);
       expect(file.suggestedFilename()).toMatch(/^negotiating-text-HNCB-15-AFR-R-\d+-en\.docx$/);
+      const [report] = await Promise.all([
+        page.waitForEvent("download"),
+        press("Download as CSV: Report of the breakout"),
+      ]);
+      expect(report.suggestedFilename()).toMatch(/^breakout-report-HNCB-15-AFR-IDEAS-\d+-en\.csv$/);
       await link.click();
     });
 

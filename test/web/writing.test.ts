@@ -13,6 +13,7 @@ const SECOND = "Requests a report at the next conference.";
 const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
 const nextStep = (page: Page, name: string) => button(page.locator(".track [data-now]"), name);
 const field = (page: Page) => page.getByRole("textbox", { name: "Text", exact: true });
+const ideas = (page: Page) => page.getByRole("region", { name: /^Ideas on/ });
 
 async function chooseOther(page: Page, name: string): Promise<void> {
   await page.getByText("Other steps").click();
@@ -38,9 +39,11 @@ describeInBrowser("writing a text", () => {
     (await readNode(table.demo.chair, table.itemId, "AgendaItem", `recommendations { ${fields} }`)).recommendations;
 
   /** Ranks the topics Borders and Training, which one delegation each names if `isTie`. */
-  async function rank(isTie: boolean): Promise<string[]> {
-    await table.openBreakout();
-    const topicIds = [await table.createTopic("Borders"), await table.createTopic("Training")];
+  async function rank(isTie: boolean, settings = {}): Promise<string[]> {
+    await table.openBreakout(settings);
+    const ideaIds = [await table.post("ke", SECOND), await table.post("ke", FIRST)];
+    await table.asDelegate("zm", "supportIdea", { ideaId: ideaIds[1], isSupported: true });
+    const topicIds = [await table.createTopic("Borders", ideaIds), await table.createTopic("Training")];
     const rankingId = await openRanking(table.demo.chair, table.breakoutId);
     await table.asDelegate("ke", "namePriorities", { rankingId, topicIds: topicIds.slice(0, 1) });
     if (isTie) await table.asDelegate("zm", "namePriorities", { rankingId, topicIds: topicIds.slice(1) });
@@ -53,7 +56,13 @@ describeInBrowser("writing a text", () => {
     const { page: chair } = await table.visit("demo-facilitator-africa", DESK);
     const { page: rapporteur } = await table.visit("demo-rapporteur-africa", DESK);
     await nextStep(chair, "Draft from the first priority").click();
-    await field(chair).fill(`${FIRST}\n\n${SECOND}`);
+    await button(ideas(chair), "Take in").first().click();
+    await expectText(ideas(chair), "Kenya");
+    await chair.reload();
+    await button(ideas(chair), "In the text").waitFor();
+    await button(ideas(chair), "Take in").press("Enter");
+    await expectValue(() => field(chair).inputValue(), `${FIRST}\n\n${SECOND}`);
+    await expectUsable(chair, "the ideas beside the editor");
     await save(chair);
     await chooseOther(rapporteur, "Open the draft “Borders”");
     await expectValue(() => field(rapporteur).inputValue(), `${FIRST}\n\n${SECOND}`);
@@ -93,6 +102,27 @@ describeInBrowser("writing a text", () => {
     await expectValue(() => page.getByLabel("Title").inputValue(), "Training");
     await button(page, "Undo").click();
     await nextStep(page, "Draft from the first priority").waitFor();
+  });
+
+  it("offers the ideas on a phone, without hidden names, also after their topic was merged", async () => {
+    const [topicId] = await rank(false, { hidesNames: true });
+    const input = { agendaItemId: table.itemId, topicId, title: "Ours" };
+    await table.asDelegate("zm", "createPrivateDraft", input);
+    const { page: chair } = await table.visit("demo-facilitator-africa", PHONE);
+    await nextStep(chair, "Draft from the first priority").click();
+    await button(ideas(chair), "Take in").first().click();
+    await expectValue(() => field(chair).inputValue(), FIRST);
+    expect(await ideas(chair).innerText()).not.toContain("Kenya");
+    await expectUsable(chair, "the ideas on a phone");
+
+    await table.asChair("mergeIdeaTopics", { topicId, intoTopicId: await table.createTopic("Access") });
+    const { page } = await table.visit("demo-delegate-zm", PHONE);
+    await button(page, "Agenda").click();
+    await page.getByRole("button", { name: /Ours.*Private draft/ }).click();
+    await expectText(ideas(page), "Ideas on “Access”");
+    await button(ideas(page), "Take in").last().click();
+    await expectValue(() => field(page).inputValue(), SECOND);
+    expect(environment.errors).toEqual([]);
   });
 
   it("locks the text field while a draft is being saved", async () => {

@@ -58,7 +58,11 @@ export function RoundTableProvider({
 }) {
   const { error, ended } = useFeedState();
   const data = useRoundTableData(FacilitatorRoundTableDocument);
-  const [chosen, choose] = useState<string | null>(textId ?? null);
+  const [chosen, choose] = useState<string | null>(location.hash.startsWith(DRAFT) ? location.hash : (textId ?? null));
+  useEffect(() => {
+    if (chosen?.startsWith(DRAFT)) history.replaceState(null, "", chosen);
+    else if (location.hash.startsWith(DRAFT)) history.replaceState(null, "", location.pathname);
+  }, [chosen]);
   useTextLink(textId, choose);
   const roundTable = useMemo(() => data?.roundTable && withSortedSeats(data.roundTable), [data?.roundTable]);
   const focusId = roundTable && (roundTable.focus?.recommendationId ?? null);
@@ -82,8 +86,8 @@ export function RoundTableProvider({
   );
 }
 
-/** Begins the choice of a private draft, which can be in no list of the page. */
-const DRAFT = "draft ";
+/** Begins the choice of a private draft, which can be in no list of the page. The address has it too, for a reload. */
+const DRAFT = "#draft-";
 
 function useWithDrafts(shown: RoundTableContextValue | null, chosen: string | null) {
   const { data, reload } = usePolledQuery(PrivateDraftsDocument, { id: shown?.roundTable.id ?? "" }, shown && 0);

@@ -23,7 +23,7 @@ import { inputOf } from "./use-edit.js";
 import { useNewDraft } from "./use-new-draft.js";
 import { useRevision } from "./use-revision.js";
 
-export { ShowTextDialog, StaffDraft } from "./staff-draft.js";
+export { ShowTextDialog, StaffDraft, StaffDraftIdeas } from "./staff-draft.js";
 
 /** Asks for the item, the topic and the title of a chair's text, and begins it as a private draft. */
 export function ChairsTextDialog({ item: first, onClose }: Closable & { readonly item: Item }) {

@@ -1,6 +1,6 @@
-import { useEffect } from "react";
+import { useEffect, useSyncExternalStore } from "react";
 import { BoardCloseBreakoutDocument } from "../../api/generated/breakout-board.js";
-import { WritingBreakoutDocument, WritingShowTextDocument } from "../../api/generated/writing.js";
+import { WritingBreakoutDocument, WritingDraftDocument, WritingShowTextDocument } from "../../api/generated/writing.js";
 import { t } from "../../messages/messages.js";
 import { queryServer } from "../../live/repeated-queries.js";
 import { useApp } from "../../parts/app-context.js";
@@ -8,17 +8,21 @@ import { Dialog, useDialogs } from "../../parts/dialog.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { type Closable, FormDialog } from "../../parts/form-dialog.js";
+import { useQuery } from "../../parts/use-query.js";
 import { useSend } from "../../parts/use-send.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
 import { useReportChange } from "../chair/undo.js";
 import { ColleaguesEdits } from "./colleagues-edits.js";
 import { DraftEditor } from "./draft-editor.js";
+import { TopicIdeas } from "./topic-ideas.js";
+import { useEdit } from "./use-edit.js";
 import { type PrivateDraft, useDraftWork, usePrivateDraft } from "./use-private-draft.js";
 
 /** A private draft of the staff on the facilitator page. */
 export function StaffDraft({ id }: { readonly id: string }) {
   const { roundTable, mayPreside, chooseDraft } = useRoundTable();
   const openDialog = useDialogs();
+  const hasSide = useHasSide();
   const itemOf = (draft: PrivateDraft) => roundTable.agendaItems.find((item) => item.id === draft.agendaItemId);
   /** The chair finds the step in the bar, if the item is under discussion. */
   const needsButton = (draft: PrivateDraft): boolean =>
@@ -26,6 +30,7 @@ export function StaffDraft({ id }: { readonly id: string }) {
   return (
     <DraftEditor
       id={id}
+      hasIdeasElsewhere={hasSide}
       onDiscarded={() => chooseDraft(null)}
       head={(draft) => (
         <>
@@ -49,6 +54,26 @@ export function StaffDraft({ id }: { readonly id: string }) {
       }
     />
   );
+}
+
+/** The ideas of the draft's topic in the side column. The editor keeps the draft in the cache current. */
+export function StaffDraftIdeas({ id }: { readonly id: string }) {
+  const draft = useQuery({ query: WritingDraftDocument, variables: { id } })[0].data?.privateDraft;
+  return useHasSide() && draft?.topicId ? <Ideas draft={draft} topicId={draft.topicId} /> : null;
+}
+
+function Ideas({ draft, topicId }: { readonly draft: PrivateDraft; readonly topicId: string }) {
+  return <TopicIdeas topicId={topicId} text={useEdit(draft.id, draft).text} />;
+}
+
+/** On narrower screens, the side column of the facilitator page is behind a tab. */
+const WITH_SIDE = matchMedia("(min-width: 761px)");
+
+const useHasSide = (): boolean => useSyncExternalStore(watchWidth, () => WITH_SIDE.matches);
+
+function watchWidth(listener: () => void): () => void {
+  WITH_SIDE.addEventListener("change", listener);
+  return () => WITH_SIDE.removeEventListener("change", listener);
 }
 
 /** Asks before a draft of the staff is proposed. For the chair, it then appears on all screens. */

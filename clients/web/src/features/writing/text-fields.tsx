@@ -6,6 +6,7 @@ import { ErrorBoundary } from "../../parts/error-boundary.js";
 import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
+import { TopicIdeas } from "./topic-ideas.js";
 
 const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
 
@@ -18,10 +19,13 @@ interface TextFieldsProps {
   /** The text or the private draft that is revised. */
   readonly recommendationId?: string;
   readonly privateDraftId?: string;
+  /** The topic whose ideas are shown with the text. */
+  readonly topicId?: string | null;
 }
 
 /** The title and the text of every text form, and how the server reads the text. */
-export function TextFields({ title, text, locale, recommendationId, privateDraftId, isSaving }: TextFieldsProps) {
+export function TextFields(props: TextFieldsProps) {
+  const { title, text, locale, recommendationId, privateDraftId, topicId, isSaving } = props;
   const lang = locale.toLowerCase();
   const [titleField, textField] = [useId(), useId()];
   return (
@@ -39,22 +43,27 @@ export function TextFields({ title, text, locale, recommendationId, privateDraft
         value={title.text}
         onChange={({ target }) => title.write(target.value)}
       />
-      <label htmlFor={textField}>{t("writing.text")}</label>
-      <LimitedTextarea
-        id={textField}
-        name={text.name}
-        rows={9}
-        limit={300_000}
-        dir="auto"
-        lang={lang}
-        aria-describedby={`${textField}-hint`}
-        readOnly={isSaving}
-        value={text.text}
-        onChange={({ target }) => text.write(target.value)}
-      />
-      <p className="small quiet" id={`${textField}-hint`}>
-        {t("writing.hint")}
-      </p>
+      <div className="with-ideas">
+        <div className="stack">
+          <label htmlFor={textField}>{t("writing.text")}</label>
+          <LimitedTextarea
+            id={textField}
+            name={text.name}
+            rows={9}
+            limit={300_000}
+            dir="auto"
+            lang={lang}
+            aria-describedby={`${textField}-hint`}
+            readOnly={isSaving}
+            value={text.text}
+            onChange={({ target }) => text.write(target.value)}
+          />
+          <p className="small quiet" id={`${textField}-hint`}>
+            {t("writing.hint")}
+          </p>
+        </div>
+        {topicId && <TopicIdeas topicId={topicId} text={text} />}
+      </div>
       {text.text.trim() !== "" && (
         <ErrorBoundary>
           <Suspense fallback={null}>

@@ -67,7 +67,7 @@ function FirstWording(props: NewTextProps & { readonly onSaved: (draftId: string
       <Head back={item.title} heading={t("delegate.write.new")} onClose={props.onClose} />
       <p className="small quiet">{t("writing.language", { language: enumLabel("language", locale()) })}</p>
       {source && <p className="small quiet">{t("writing.topic", { title: source.title })}</p>}
-      <TextFields title={title} text={text} locale={locale()} />
+      <TextFields title={title} text={text} locale={locale()} topicId={source?.id ?? null} />
       <div className="slip">
         <p className="small quiet">{t("writing.privateWords")}</p>
         <Problem message={propose.problem ?? save.problem} />

@@ -24,7 +24,7 @@ import { type RoundTable, RoundTableProvider, useRoundTable } from "../../featur
 import { Speakers } from "./speakers.js";
 import { Steps } from "./steps.js";
 import { UndoProvider } from "../../features/chair/undo.js";
-import { ChairsTextDialog, StaffDraft } from "./writing-steps.js";
+import { ChairsTextDialog, StaffDraft, StaffDraftIdeas } from "./writing-steps.js";
 import { AskForIdeasDialog, preloadDialogs } from "./lazy-dialogs.js";
 
 const loadBoard = () => withMessages("breakout", import("../../features/breakout/board.js"));
@@ -117,7 +117,7 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
   const { phase, texts } = useFeedState();
   const { clock } = useApp();
   const times = useTimes();
-  const { liveBallotId } = useRoundTable();
+  const { liveBallotId, draftId } = useRoundTable();
   const isGathering = useIsGathering();
   const [tab, setTab] = useState<keyof typeof TABS>("now");
   const hasSpeakers = roundTable.state === "OPEN" && !liveBallotId;
@@ -145,6 +145,9 @@ function Sitting({ roundTable, lacksBoard }: SittingProps) {
         <ErrorBoundary>
           {isGathering && <JoiningPart place="side" />}
           {hasSpeakers && <Speakers roundTable={roundTable} />}
+          <Suspense fallback={null}>
+            {draftId && !liveBallotId && <StaffDraftIdeas id={draftId} key={draftId} />}
+          </Suspense>
           <Delegations roundTable={roundTable} />
         </ErrorBoundary>
       </aside>

@@ -5,6 +5,7 @@ import { withMessages } from "../../messages/messages.js";
 const load = () => withMessages("writing", import("../../features/writing/staff-dialogs.js"));
 
 export const StaffDraft = lazy(async () => ({ default: (await load()).StaffDraft }));
+export const StaffDraftIdeas = lazy(async () => ({ default: (await load()).StaffDraftIdeas }));
 export const ShowTextDialog = lazy(async () => ({ default: (await load()).ShowTextDialog }));
 export const ChairsTextDialog = lazy(async () => ({ default: (await load()).ChairsTextDialog }));
 export const SaidAloudDialog = lazy(async () => ({ default: (await load()).SaidAloudDialog }));
