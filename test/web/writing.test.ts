@@ -141,6 +141,23 @@ describeInBrowser("writing a text", () => {
     expect(await field(page).inputValue()).toBe(FIRST);
   });
 
+  it("loses no key of a long text at a reload or a save", async () => {
+    const { page } = await table.visit("demo-rapporteur-africa", DESK);
+    await chooseOther(page, "Write a chair’s text …");
+    await button(page.getByRole("dialog"), "Begin the draft").click();
+    const long = `Urges${" all bureaus".repeat(2_000)}`;
+    await field(page).fill(long);
+    await page.keyboard.type(" to act");
+    await page.reload();
+    await expectValue(() => field(page).inputValue(), `${long} to act`);
+    await field(page).press("Control+End");
+    await page.keyboard.type(" now.");
+    await save(page);
+    await page.reload();
+    await page.getByText("Last saved by").waitFor();
+    expect(await field(page).inputValue()).toBe(`${long} to act now.`);
+  });
+
   it("lets the rapporteur propose, revise and withdraw a chair's text", async () => {
     const { page } = await table.visit("demo-rapporteur-africa", PHONE);
     const dialog = page.getByRole("dialog");

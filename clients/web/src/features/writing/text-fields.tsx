@@ -3,9 +3,10 @@ import { lazy, Suspense, useId } from "react";
 import type { Locale } from "../../api/generated/types.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { LimitedInput, LimitedTextarea } from "../../parts/limited-field.js";
+import { LimitedInput } from "../../parts/limited-field.js";
 import type { DraftField } from "../../parts/use-draft.js";
 import type { CorrectedText } from "../reading/use-corrected-text.js";
+import { TextArea } from "./text-area.js";
 import { TopicIdeas } from "./topic-ideas.js";
 
 const TextReading = lazy(() => withMessages("reading", import("../reading/text-reading.js")));
@@ -46,17 +47,15 @@ export function TextFields(props: TextFieldsProps) {
       <div className="with-ideas">
         <div className="stack">
           <label htmlFor={textField}>{t("writing.text")}</label>
-          <LimitedTextarea
+          <TextArea
             id={textField}
-            name={text.name}
+            field={text}
             rows={9}
             limit={300_000}
             dir="auto"
             lang={lang}
             aria-describedby={`${textField}-hint`}
             readOnly={isSaving}
-            value={text.text}
-            onChange={({ target }) => text.write(target.value)}
           />
           <p className="small quiet" id={`${textField}-hint`}>
             {t("writing.hint")}

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import type { ConflictFieldsFragment } from "../../api/generated/types.js";
 import type { Outcome } from "../../parts/action.js";
 import { useDraft } from "../../parts/use-draft.js";
@@ -23,8 +23,9 @@ export const inputOf = ({ text, corrections }: CorrectedText) => ({ text, correc
 export function useEdit(id: string, saved: Saved) {
   const stored = useDraft(`base of ${id}`);
   const isChanged = [useDraft(`title ${id}`), useCorrectedText(useDraft(`text ${id}`))].some(({ key }) => key !== "");
+  const storedBase = useMemo(() => (stored.text ? (JSON.parse(stored.text) as Saved) : null), [stored.text]);
   // Without a stored base, nobody knows what the edit would undo. The server refuses version 0, and the user is asked.
-  const base = !isChanged ? saved : stored.text ? (JSON.parse(stored.text) as Saved) : { ...saved, version: 0 };
+  const base = !isChanged ? saved : (storedBase ?? { ...saved, version: 0 });
   const title = useDraft(`title ${id}`, base.title);
   const text = useCorrectedText(useDraft(`text ${id}`, base.text));
   const { settle, ...conflicts } = useConflicts();
