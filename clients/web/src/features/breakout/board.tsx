@@ -8,6 +8,7 @@ import { Loading } from "../../parts/loading.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import type { WithPageParts } from "../chair/page-parts.js";
 import { type Item, useRoundTable } from "../chair/round-table-context.js";
+import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { BoardContext, type BoardState } from "./board-context.js";
 import { Topics, Ungrouped } from "./board-main.js";
 import { Panel, type Part, StripButtons, Tabs } from "./board-panels.js";
@@ -53,6 +54,7 @@ export default function Board({ item, page }: WithPageParts & { readonly item: I
             )}
             <page.StrawPolls />
             <ErrorBoundary>{board ? <Topics /> : <Loading error={live.error} retry={live.reload} />}</ErrorBoundary>
+            {Boolean(live.breakout?.ideas.length) && <BreakoutDownloads id={item.breakout!.id} />}
           </main>
           {board && isUnderWay ? <BoardSteps page={page} /> : <Steps roundTable={roundTable} />}
           <Tabs part={part} show={show} />
