@@ -82,6 +82,7 @@ const codeSplitting = {
       name: "chair",
       test: /\/(chair\/(round-table-context|undo|text-query)|facilitator\/(vote-dialog|ballot-panel|use-go-to-item)|step-button)\.tsx?$/,
     },
+    { name: "seat", test: /\/delegation\/(viewer|ballot-query|place|use-report|asked-facts)\.ts$/ },
   ],
 };
 

@@ -22,7 +22,7 @@ const idea = (page: Page, words: string): Locator => page.getByRole("listitem").
 const ticked = (page: Page): Locator => page.locator(".pick[data-chosen] label");
 const words = (page: Page): Locator => page.locator(".idea-words");
 
-describeInBrowser("a breakout on a phone", () => {
+describeInBrowser("a breakout on the delegate page", () => {
   let environment: TestEnvironment;
   let table: BreakoutRoundTable;
   beforeAll(async () => {
@@ -38,6 +38,7 @@ describeInBrowser("a breakout on a phone", () => {
     await page.getByText("When the chair asks for ideas or opens a vote, it appears here.").waitFor();
     await table.openBreakout({ question: "What holds us back?" });
     await page.getByRole("heading", { name: "What holds us back?" }).waitFor();
+    await expectCount(button(page, "Post this challenge"), 0);
     await field(page).tap();
     await page.keyboard.type("Nobody answers at night");
     queries.length = 0;
@@ -91,7 +92,8 @@ describeInBrowser("a breakout on a phone", () => {
 
   it("lets new ideas wait while it is scrolled, and catches up after another tab without loading again", async () => {
     await table.openBreakout();
-    for (let number = 1; number <= 8; number += 1) await table.post("ke", `Idea ${number}`);
+    const ids: string[] = [];
+    for (let number = 1; number <= 8; number += 1) ids.push(await table.post("ke", `Idea ${number}`));
     const { page, queries } = await table.visit(ZAMBIA, PHONE);
     await expectCount(words(page), 8);
     await page.evaluate("scrollTo(0, 300)");
@@ -104,14 +106,60 @@ describeInBrowser("a breakout on a phone", () => {
 
     await button(page, "Speakers").tap();
     await table.post("gh", "Meanwhile");
-    await button(page, "Now").tap();
+    await page.getByRole("button", { name: "Now", description: "The chair asks for ideas" }).waitFor();
+    await button(page, "The chair asks for ideas Answer").tap();
     await expectText(words(page).first(), "Meanwhile");
+
+    await page.getByLabel("Order of the ideas").selectOption("By support");
+    await table.asDelegate("gh", "supportIdea", { ideaId: ids[4], isSupported: true });
+    await idea(page, "Idea 5").getByText("1 has this too").waitFor();
+    await expectText(words(page).first(), "Idea 1");
+    await button(page, "Sort again").tap();
+    await expectText(words(page).first(), "Idea 5");
+    await table.createTopic("Borders", ids.slice(3, 5));
+    await page.getByLabel("Order of the ideas").selectOption("By topic");
+    await page
+      .getByRole("button", { name: "Sort again" })
+      .or(page.getByRole("heading", { name: "Borders" }))
+      .tap();
+    await expectTexts(page.getByRole("group", { name: "Borders" }).locator(".idea-words"), ["Idea 5", "Idea 4"]);
     expect(queries.filter((name) => name.startsWith("Breakout"))).toEqual(["Breakout"]);
+  });
+
+  it("is one board with one form on a laptop, with what the chair shows and the time", async () => {
+    await table.openBreakout();
+    const [ideaId, otherId] = [await table.post("ke", "Offline posts"), await table.post("gh", "Few officers")];
+    const { page } = await table.visit("demo-delegate-ug", { width: 1024, height: 768 });
+    await button(page, "Check in").click();
+    await table.createTopic("Borders", [ideaId]);
+    await page.locator(".room-bar").hover();
+    await page.getByRole("group", { name: "Borders" }).getByText("Offline posts").waitFor();
+    await page.getByRole("group", { name: "Not grouped yet" }).getByText("Few officers").waitFor();
+    await expectCount(page.locator("main form"), 1);
+    await table.asChair("showInBreakout", { breakoutId: table.breakoutId, ideaId: otherId });
+    await table.asChair("setBreakoutTimer", { breakoutId: table.breakoutId, seconds: 600 });
+    await button(page.getByRole("region", { name: "Shown by the chair" }), "We have this too").click();
+    await expectCount(page.getByText("You have this too"), 2);
+    await page.locator(".participation").getByRole("timer").waitFor();
+    await expectUsable(page, "the board of a delegate");
+
+    await field(page).fill("No power");
+    await button(page, "Agenda").click();
+    await button(page, "The chair asks for ideas Answer").waitFor();
+    await page.goBack();
+    await button(page, "Post this challenge").click();
+    await idea(page, "No power").waitFor();
+    await button(page, "Agenda").click();
+    await expectCount(page.locator(".open-bar"), 0);
+    await button(page, "Delegation").click();
+    await button(page, "Check out").click();
+    await button(page, "Check in to vote and speak Look").waitFor();
   });
 
   it("gets no name while names are hidden, and learns which ideas are its own", async () => {
     await table.openBreakout({ hidesNames: true });
     const { page, frames } = await table.visit(ZAMBIA, PHONE);
+    await field(page).tap();
     await page.getByText("Wording and language can still give you away.").waitFor();
     await field(page).fill("From this device");
     await button(page, "Post this challenge").tap();

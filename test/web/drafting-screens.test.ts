@@ -14,6 +14,7 @@ import {
   PHONE,
   PRESENT,
   takeStep,
+  TITLE,
 } from "./drafting-round-table.js";
 import {
   describeInBrowser,
@@ -198,6 +199,65 @@ describeInBrowser("the drafting screens", () => {
     await room.table.asChair("endFocus", { roundTableId: room.table.demo.id });
     await button(phone, "Read the text").click();
     await phone.getByText("Zambia says that it did not propose this.").waitFor();
+  });
+
+  it("call a phone on another tab, and lead Back from a form to the paragraph", async () => {
+    await room.nextText();
+    const phone = await open("demo-delegate-zm", PHONE);
+    await button(phone, "Agenda").click();
+    await room.focus(6);
+    await button(phone, "Drafting has begun Look").waitFor();
+    await room.replace("ml", 6, "Urges", "Invites");
+    await button(phone, "Your position on a change is asked Answer").click();
+    await button(changeOn(phone, "Invites"), "Oppose").click();
+    await phone.getByText("1 position recorded.").waitFor();
+    await button(phone, "Propose a change").click();
+    await phone.getByLabel("Your wording").fill("Half a thou");
+    await phone.goBack();
+    await button(phone, "Propose a change").click();
+    await expectValue(() => phone.getByLabel("Your wording").inputValue(), "Half a thou");
+    await button(phone, TITLE).click();
+    await phone.getByRole("heading", { name: "Paragraph 6: your position" }).waitFor();
+    await expectValue(() => phone.evaluate("navigation.canGoForward"), true);
+    await phone.goBack();
+    await phone.getByRole("heading", { name: "Agenda" }).waitFor();
+    await expectCount(phone.locator(".open-bar"), 0);
+  });
+
+  it("are one text with one form on a delegate's laptop, which gives way to a vote", async () => {
+    await room.nextText();
+    const amendmentId = await room.replace("ml", 6, "Urges", "Invites");
+    await room.replace("bi", 8, "national budgets", "a regional fund");
+    const laptop = await open("demo-delegate-zm", { width: 1024, height: 768 });
+    await laptop.locator(".paragraphs").waitFor();
+    await room.focus(6);
+    await button(changeOn(laptop, "Invites"), "Support").click();
+    await laptop.getByText("1 position recorded.").waitFor();
+    await expectCount(laptop.getByText(PARAGRAPHS[6]!), 1);
+    await expectCount(laptop.locator("main form"), 1);
+    await expectUsable(laptop, "drafting on a delegate's laptop");
+
+    await laptop.evaluate(`getSelection().selectAllChildren(document.querySelector("[data-in-focus] [data-words]"))`);
+    await laptop.getByLabel("Comment on paragraph 6").click();
+    await laptop.keyboard.type("Is a mobile kit enough?");
+    await room.focus(7);
+    await laptop.locator("[data-in-focus]", { hasText: PARAGRAPHS[6]! }).waitFor();
+    await button(laptop, "Post the comment").click();
+    await laptop.getByLabel("Comment on paragraph 7").waitFor();
+    await button(laptop, /^Paragraph 6/).click();
+    await expectText(laptop.getByRole("region", { name: "Comments" }), /Urges bureaus[^]*mobile kit/);
+    await button(laptop, /^Paragraph 8/).click();
+    await button(changeOn(laptop, "a regional fund"), "Oppose").waitFor();
+    await button(laptop, "Propose a change").click();
+    await laptop.getByLabel("Your wording").waitFor();
+    await expectCount(laptop.locator("main form"), 1);
+    await laptop.goBack();
+    await button(laptop, "Back to paragraph 7").click();
+
+    await room.table.asChair("openBallot", { recommendationId: room.textId, amendmentId });
+    await laptop.locator(".choice").first().waitFor();
+    await laptop.locator(".paragraphs").waitFor();
+    await expectCount(laptop.locator(".brackets"), 0);
   });
 
   it("carry a straw poll about the paragraph in focus", async () => {

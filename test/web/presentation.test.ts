@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { participationOf } from "../support/delegations.js";
-import { readNode } from "../support/breakout.js";
+import { openBreakout, readNode } from "../support/breakout.js";
 import { ask, expectSuccess, openPoll } from "../support/presentation.js";
 import { DemoRoundTable } from "./demo-round-table.js";
 import {
@@ -75,7 +75,9 @@ describeInBrowser("a presentation", () => {
     await chair!.getByLabel("Question", { exact: true }).fill("Do you use it already?");
     await chair!.getByLabel("Choices, one per line").fill("Yes\nNot yet");
     await chair!.getByRole("button", { name: "Save the poll" }).click();
+    await phone!.getByRole("button", { name: "Speakers", exact: true }).click();
     for (const _ of ["ask", "confirm"]) await chair!.getByRole("button", { name: "Open the poll" }).click();
+    await phone!.getByRole("button", { name: "A poll is open" }).click();
     await phone!.getByRole("button", { name: "Not yet" }).click();
     await phone!.getByText("Your answer is recorded.", { exact: false }).waitFor();
     await hall!.getByText("Poll: answer on your phone · 1 answer").waitFor();
@@ -104,6 +106,15 @@ describeInBrowser("a presentation", () => {
     await phone!.getByRole("row", { name: "Yes 5" }).waitFor();
     await phone!.getByRole("row", { name: "Not yet 1" }).waitFor();
     await hall!.getByText("6 answers").waitFor();
+  });
+
+  it("stays within reach during a breakout", async () => {
+    const breakoutId = await openBreakout(plenary.chair, agendaItemId);
+    await phone!.locator(".participation").waitFor();
+    await phone!.getByRole("button", { name: "Presentation and questions" }).click();
+    await phone!.getByText("Head of the laboratory").waitFor();
+    await expectSuccess(plenary.chair.mutate("closeBreakout", { breakoutId }));
+    await expectCount(phone!.locator(".participation"), 0);
   });
 
   it("has every open question on the chair's list, however many were answered, and keeps their order under the pointer", async () => {

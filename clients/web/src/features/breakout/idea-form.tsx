@@ -73,16 +73,18 @@ interface IdeaFieldsProps {
   readonly legend: string;
   /** The words before the language. */
   readonly shownAs: string;
+  /** Shows only one line for the words. */
+  readonly isFolded?: boolean;
   readonly children?: ReactNode;
 }
 
 /** The kind, the words and the language of an idea. Nothing that is typed or pasted is cut. */
-export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps) {
+export function IdeaFields({ draft, legend, shownAs, isFolded = false, children }: IdeaFieldsProps) {
   const id = useId();
   const { words, input, length } = draft;
   return (
     <>
-      <fieldset className="idea-kinds">
+      <fieldset className="idea-kinds" hidden={isFolded}>
         <legend>{legend}</legend>
         {KINDS.map((kind) => (
           <label key={kind} data-chosen={kind === input.kind || undefined}>
@@ -93,7 +95,8 @@ export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps
       </fieldset>
       <textarea
         name={words.name}
-        rows={2}
+        rows={isFolded ? 1 : 2}
+        placeholder={isFolded ? legend : t("breakout.form.words")}
         {...writtenIn(input.locale)}
         aria-label={t("breakout.form.words")}
         aria-describedby={`${id}-count`}
@@ -101,7 +104,7 @@ export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps
         value={words.text}
         onChange={({ target }) => words.write(target.value)}
       />
-      <p className="idea-under small quiet">
+      <p className="idea-under small quiet" hidden={isFolded}>
         <span>
           {shownAs}{" "}
           <select
@@ -120,8 +123,8 @@ export function IdeaFields({ draft, legend, shownAs, children }: IdeaFieldsProps
           {t("breakout.form.count", { count: length, max: MAX_LENGTH })}
         </span>
       </p>
-      {children}
-      <Problem message={draft.problem} />
+      {!isFolded && children}
+      <Problem message={isFolded ? null : draft.problem} />
     </>
   );
 }

@@ -1,9 +1,5 @@
-import { memo, useEffect, useMemo, useRef, useState } from "react";
-import {
-  BreakoutPostIdeaDocument,
-  BreakoutSupportIdeaDocument,
-  BreakoutWithdrawIdeaDocument,
-} from "../../api/generated/breakout.js";
+import { memo, useEffect, useRef, useState } from "react";
+import { BreakoutSupportIdeaDocument, BreakoutWithdrawIdeaDocument } from "../../api/generated/breakout.js";
 import { t } from "../../messages/messages.js";
 import { useAction } from "../../parts/action.js";
 import { announceNow } from "../../parts/announcer.js";
@@ -11,44 +7,37 @@ import { Confirmation } from "../../parts/confirmation.js";
 import { Icon } from "../../parts/icon.js";
 import { Problem } from "../../parts/problem.js";
 import { type Change, type Idea, withOwnIdea, withOwnSupport } from "./breakout-state.js";
-import { ideaDraft } from "./draft-names.js";
-import { EditIdea, IdeaFields, useIdeaDraft } from "./idea-form.js";
+import { EditIdea } from "./idea-form.js";
 import { BreakoutIcon, IdeaText } from "./idea-parts.js";
 import type { Participant } from "./participant.js";
 import { useAuthors } from "./use-authors.js";
-import { useSteadyList } from "./use-steady-list.js";
 
 /** How many ideas are drawn at first, and how many more on request. */
 const PORTION = 30;
 
-const STRIP_HEIGHT = 56;
+interface IdeaListProps {
+  readonly participant: Participant;
+  readonly ideas: readonly Idea[];
+  /** How many are drawn at first. */
+  readonly first?: number;
+  readonly label?: string;
+  /** Whether the ideas also stand in another list, where they are changed. */
+  readonly isCopy?: boolean;
+}
 
-/** Phones scroll a little by themselves when the keyboard opens, so it counts only if the top of the list is out of sight. */
-const isScrolled = (list: HTMLElement): boolean => list.getBoundingClientRect().top < STRIP_HEIGHT;
-
-/** The ideas for a delegation, newest first. */
-export function IdeaList({ participant }: { readonly participant: Participant }) {
+export function IdeaList({ participant, ideas, first = PORTION, label, isCopy = false }: IdeaListProps) {
   const { breakout, seats, mayPost, change } = participant;
-  const list = useRef<HTMLUListElement>(null);
-  const [limit, setLimit] = useState(PORTION);
-  const newestFirst = useMemo(() => [...breakout.ideas.values()].reverse(), [breakout.ideas]);
-  const { ideas, waitingCount, showWaiting } = useSteadyList(list, newestFirst, () => false, isScrolled);
+  const [limit, setLimit] = useState(first);
   const authorOf = useAuthors(seats, breakout.ideas);
-  const showNewest = (): void => {
-    showWaiting();
-    list.current?.focus({ preventScroll: true });
-    list.current?.parentElement?.scrollIntoView({ block: "start" });
+  const list = useRef<HTMLUListElement>(null);
+  const showMore = (): void => {
+    setLimit(limit + PORTION);
+    // The button can go, so the keyboard goes on at the first new row.
+    requestAnimationFrame(() => list.current?.children[limit]?.querySelector("button")?.focus({ preventScroll: true }));
   };
   return (
     <>
-      <p className="ideas-waiting">
-        {waitingCount > 0 && (
-          <button type="button" className="button is-small" onClick={showNewest}>
-            {t("breakout.waiting", { count: waitingCount })}
-          </button>
-        )}
-      </p>
-      <ul className="idea-feed" ref={list} tabIndex={-1} aria-label={t("breakout.ideas")}>
+      <ul className="idea-feed" aria-label={label} ref={list}>
         {ideas.slice(0, limit).map((idea) => (
           <IdeaRow
             key={idea.id}
@@ -56,14 +45,13 @@ export function IdeaList({ participant }: { readonly participant: Participant })
             author={authorOf(idea)}
             isOurs={breakout.ours.has(idea.id)}
             isSupported={breakout.supported.has(idea.id)}
-            mayPost={mayPost}
+            mayPost={mayPost && !(isCopy && breakout.ours.has(idea.id))}
             change={change}
           />
         ))}
       </ul>
-      {ideas.length === 0 && <p className="quiet">{t(mayPost ? "breakout.beFirst" : "breakout.noIdeas")}</p>}
       {ideas.length > limit && (
-        <button type="button" className="button is-plain" onClick={() => setLimit(limit + PORTION)}>
+        <button type="button" className="button is-plain" onClick={showMore}>
           {t("breakout.showMore", { count: Math.min(PORTION, ideas.length - limit) })}
         </button>
       )}
@@ -175,35 +163,5 @@ function OwnIdea({ idea, count, mayEdit, children }: OwnIdeaProps) {
         </div>
       )}
     </li>
-  );
-}
-
-/** The form for a new idea: one touch into the field, and one on the button. */
-export function NewIdea({ participant: { breakout, name, change } }: { readonly participant: Participant }) {
-  const draft = useIdeaDraft(ideaDraft(breakout.id));
-  const post = useAction(BreakoutPostIdeaDocument);
-  const [isPosted, setPosted] = useState(false);
-  const { id: breakoutId, hidesNames } = breakout;
-  const send = async (): Promise<boolean> => {
-    const input = { breakoutId, ...draft.input, namesHidden: hidesNames, idempotencyKey: draft.key };
-    const outcome = await post.run({ input });
-    if (outcome?.kind !== "done") return false;
-    change(withOwnIdea(outcome.success.idea.id));
-    setPosted(true);
-    announceNow(t("breakout.form.posted"));
-    return true;
-  };
-  const legend = t(isPosted && draft.length === 0 ? "breakout.form.posted" : "breakout.form.title");
-  const shownAs = hidesNames ? t("breakout.form.shownWithout") : t("breakout.form.shownAs", { name });
-  return (
-    <form className="idea-form breakout-bottom" onSubmit={draft.submit(send)}>
-      <IdeaFields draft={draft} legend={legend} shownAs={shownAs}>
-        {hidesNames && <p className="small quiet">{t("breakout.form.warning")}</p>}
-      </IdeaFields>
-      <Problem message={post.problem} />
-      <button type="submit" className="button is-main is-wide" aria-disabled={post.isBusy}>
-        {t(`breakout.post.${draft.input.kind}`)}
-      </button>
-    </form>
   );
 }

@@ -31,7 +31,7 @@ export function LinkedIdea({ participant }: { readonly participant: Participant 
         />
       </ul>
       <p>
-        <button type="button" className="button is-small" onClick={() => history.replaceState(null, "", "#")}>
+        <button type="button" className="button is-small" onClick={() => history.replaceState(history.state, "", "#")}>
           {t("page.close")}
         </button>
       </p>

@@ -1,30 +1,40 @@
+import "./participation.css";
 import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { locale, t } from "../../messages/messages.js";
 import { announce } from "../../parts/announcer.js";
 import { useIsWriting } from "../../parts/use-draft.js";
 import { expectedAnswers, type Ranking, type Topic } from "./breakout-state.js";
 import { ideaDraft } from "./draft-names.js";
-import { IdeaList, NewIdea } from "./idea-list.js";
+import { GroupCard, IdeaGroups, IdeaTools, ShownCard, useOrder } from "./idea-board.js";
 import { Stressed } from "./idea-parts.js";
 import { LinkedIdea } from "./linked-idea.js";
+import { NewIdea } from "./new-idea.js";
 import type { Participant } from "./participant.js";
 import { Priorities } from "./priorities.js";
 import { RankingResult } from "./ranking-result.js";
+import { BreakoutTimer } from "./timer.js";
 import { UnsentIdeas, UnsentTicks } from "./unsent.js";
+import { useSteadyGroups } from "./use-steady-groups.js";
 
 interface ParticipationProps {
   readonly participant: Participant;
+  /** Whether it has the whole width of a laptop. */
+  readonly isWide?: boolean;
+  /** Downloads the report. It stands below the result, and below the ideas after the end. */
+  readonly report?: ReactNode;
   /** What can be done with a topic of the result. */
   readonly actionFor?: ((topic: Topic) => ReactNode) | undefined;
 }
 
 /** What the breakout asks of a delegation now: ideas, or priorities. After the ranking, its result. */
-export function Participation({ participant, actionFor }: ParticipationProps) {
+export function Participation({ participant, isWide = false, report, actionFor }: ParticipationProps) {
   const { breakout, item, seats, name, mayPost } = participant;
   const heading = useId();
   // The ranking of an item that was put off stays open, but nobody can answer it.
   const latest = breakout.isOpen || breakout.ranking?.result ? breakout.ranking : null;
   const { showsIdeas, toggle, section } = useView(breakout.id, latest);
+  const [order, setOrder] = useOrder(isWide);
+  const steady = useSteadyGroups(section, breakout, order, isWide);
   const ranking = showsIdeas ? null : latest;
   const question = breakout.question[locale()] ?? item.title;
   const asked = ranking?.isOpen && t("breakout.rank.question", { count: ranking.priorityCount, name });
@@ -36,37 +46,80 @@ export function Participation({ participant, actionFor }: ParticipationProps) {
   );
   const figures = ranking
     ? t("breakout.answered", { count: ranking.answerCount, of: expectedAnswers(ranking, seats) })
-    : breakout.ideas.size > 0 && t("breakout.newestFirst", { count: breakout.ideas.size });
+    : breakout.ideas.size > 0 && t("breakout.ideaCount", { count: breakout.ideas.size });
+  const hasSide = isWide && !ranking && steady.groups.length > 1;
+  const shown = breakout.isOpen && <ShownCard participant={participant} shown={steady.shown} />;
   return (
-    <section className="participation" aria-labelledby={heading} ref={section}>
-      <LinkedIdea participant={participant} />
-      <UnsentIdeas participant={participant} />
-      <p className="participation-above">
-        <span>{t("breakout.item", { number: item.position })}</span>
-        <span>{figures && <Stressed text={figures} />}</span>
-      </p>
-      <h2 id={heading} tabIndex={-1} dir="auto">
-        {asked || (ranking ? t("breakout.result.title") : question)}
-      </h2>
-      {ranking?.isOpen && (
-        <Priorities participant={participant} ranking={ranking} key={ranking.id}>
-          {switchView}
-        </Priorities>
-      )}
-      {ranking && !ranking.isOpen && (
-        <>
-          <p className="quiet">
-            <bdi>{question}</bdi>
+    <section className={isWide ? "participation is-whole" : "participation"} aria-labelledby={heading} ref={section}>
+      <div className="participation-main">
+        <LinkedIdea participant={participant} />
+        <UnsentIdeas participant={participant} />
+        <div className="participation-above">
+          <p>
+            {t("breakout.item", { number: item.position })}
+            {figures && (
+              <>
+                {" "}
+                · <Stressed text={figures} />
+              </>
+            )}
           </p>
-          <UnsentTicks breakout={breakout} rankingId={ranking.id} />
-          <RankingResult ranking={ranking} actionFor={actionFor} />
-          {ranking.isReported && <p className="small quiet">{t("breakout.result.reported")}</p>}
-        </>
+          {breakout.isOpen && <BreakoutTimer breakout={breakout} />}
+        </div>
+        <h2 id={heading} tabIndex={-1} dir="auto">
+          {asked || (ranking ? t("breakout.result.title") : question)}
+        </h2>
+        {!isWide && shown}
+        {ranking?.isOpen && (
+          <Priorities participant={participant} ranking={ranking} key={ranking.id}>
+            {switchView}
+          </Priorities>
+        )}
+        {ranking && !ranking.isOpen && <Result participant={participant} ranking={ranking} actionFor={actionFor} />}
+        {!ranking?.isOpen && switchView}
+        {!ranking && <IdeaTools steady={steady} section={section} order={order} setOrder={isWide ? null : setOrder} />}
+        {!ranking && (
+          <IdeaGroups participant={participant} groups={hasSide ? steady.groups.slice(0, -1) : steady.groups} />
+        )}
+        {!ranking?.isOpen && (ranking ?? !mayPost) && report}
+      </div>
+      {isWide && (
+        <Side shownId={steady.shown?.id}>
+          {shown}
+          {hasSide && <GroupCard participant={participant} group={steady.groups.at(-1)!} />}
+        </Side>
       )}
-      {!ranking?.isOpen && switchView}
-      {!ranking && <IdeaList participant={participant} />}
-      {!ranking && mayPost && <NewIdea participant={participant} />}
+      {!ranking && mayPost && <NewIdea participant={participant} isWide={isWide} />}
     </section>
+  );
+}
+
+/** What the chair shows, above the ideas in no topic. */
+function Side({ shownId, children }: { readonly shownId: string | undefined; readonly children: ReactNode }) {
+  const pane = useRef<HTMLDivElement>(null);
+  useEffect(() => void (shownId && pane.current!.scrollTo(0, 0)), [shownId]);
+  return (
+    <div className="participation-side">
+      <div ref={pane}>{children}</div>
+    </div>
+  );
+}
+
+function Result({
+  participant,
+  ranking,
+  actionFor,
+}: Pick<ParticipationProps, "participant" | "actionFor"> & { ranking: Ranking }) {
+  const { breakout, item } = participant;
+  return (
+    <>
+      <p className="quiet">
+        <bdi>{breakout.question[locale()] ?? item.title}</bdi>
+      </p>
+      <UnsentTicks breakout={breakout} rankingId={ranking.id} />
+      <RankingResult ranking={ranking} actionFor={actionFor} />
+      {ranking.isReported && <p className="small quiet">{t("breakout.result.reported")}</p>}
+    </>
   );
 }
 

@@ -1,10 +1,12 @@
-import { Suspense, useState } from "react";
+import { Suspense } from "react";
 import { t } from "../../messages/messages.js";
 import { Icon } from "../../parts/icon.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
+import { BreakoutDownloads } from "../files/lazy-downloads.js";
 import { useMarkIdeasRead } from "../unread/use-mark-read.js";
 import { NewText } from "../writing/lazy-writing.js";
+import { useView } from "../delegation/place.js";
 import type { Item, Viewer } from "../delegation/viewer.js";
 import type { Topic } from "./breakout-state.js";
 import { titleOf } from "../../parts/topic-title.js";
@@ -16,27 +18,26 @@ interface PhoneProps {
   readonly item: Item;
   readonly maySpeak: boolean;
   readonly isSittingOver: boolean;
-  /** Shows a text. */
-  readonly read: (textId: string) => void;
+  /** Whether it has the whole width of a laptop. */
+  readonly isWide?: boolean;
+  /** Called with the id of a text that the user has written. */
+  readonly onSent: (textId: string) => void;
   /** Returns to the agenda, if the breakout was opened from there. */
   readonly onClose?: () => void;
 }
 
 /** The breakout on the delegate page. */
-export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onClose }: PhoneProps) {
+export default function Phone({ viewer, item, maySpeak, isSittingOver, isWide = false, onSent, onClose }: PhoneProps) {
   const { roundTable, delegation } = viewer;
   const { breakout, error, reload, change, sendAnswer } = useBreakout(item, delegation.id);
   useMarkIdeasRead(item.id, breakout?.ideas);
   /** The topic from which the user drafts a text. */
-  const [source, setSource] = useState<{ readonly id: string; readonly title: string } | null>(null);
-  const onSent = (textId: string): void => {
-    setSource(null);
-    read(textId);
-  };
+  const drafting = useView(`topic ${item.id}`);
+  const source = drafting.value && (JSON.parse(drafting.value) as { readonly id: string; readonly title: string });
   if (source)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        <NewText roundTable={roundTable} item={item} topic={source} onClose={() => setSource(null)} onSent={onSent} />
+        <NewText roundTable={roundTable} item={item} topic={source} onClose={drafting.close} onSent={onSent} />
       </Suspense>
     );
   const isItemOver = isSittingOver || item.state === "CLOSED" || item.state === "DEFERRED";
@@ -46,7 +47,7 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onC
       type="button"
       className="button is-plain is-small"
       aria-label={`${t("breakout.draft")}: ${titleOf(topic)}`}
-      onClick={() => setSource({ id: topic.id, title: titleOf(topic) })}
+      onClick={() => drafting.open(JSON.stringify({ id: topic.id, title: titleOf(topic) }))}
     >
       {t("breakout.draft")}
     </button>
@@ -70,6 +71,8 @@ export default function Phone({ viewer, item, maySpeak, isSittingOver, read, onC
             mayPost: isOpen && delegation.kind === "MEMBER",
             mayRank: isOpen && maySpeak,
           }}
+          isWide={isWide}
+          report={breakout.ideas.size > 0 && <BreakoutDownloads id={breakout.id} />}
           actionFor={maySpeak && !isItemOver ? draftButton : undefined}
         />
       ) : (

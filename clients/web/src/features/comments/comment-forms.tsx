@@ -43,8 +43,14 @@ export function ReplyForm({ parentId, ...closable }: Closable & { readonly paren
   );
 }
 
-export function ParagraphForm(props: Closable & { readonly paragraphId: string; readonly label: string }) {
-  const { paragraphId, label, onOpen, onClose } = props;
+interface ParagraphFormProps extends Closable {
+  readonly paragraphId: string;
+  readonly label: string;
+  /** Whether it is the one form of its page, which is always open. */
+  readonly isMain?: boolean;
+}
+
+export function ParagraphForm({ paragraphId, label, isMain = false, onOpen, onClose }: ParagraphFormProps) {
   const { textId } = useDiscussion();
   const draft = useDraft(paragraphDraft(textId, paragraphId));
   const quoted = useDraft(quoteDraft(textId, paragraphId));
@@ -66,6 +72,7 @@ export function ParagraphForm(props: Closable & { readonly paragraphId: string; 
       label={label}
       verb={t("comments.post")}
       send={send}
+      isMain={isMain}
       {...post}
       {...(onOpen && { onOpen })}
       onClose={close}
@@ -81,7 +88,7 @@ export function ParagraphForm(props: Closable & { readonly paragraphId: string; 
           </p>
         </div>
       ) : (
-        <p className="quiet small">{t("comments.howToQuote")}</p>
+        !isMain && <p className="quiet small">{t("comments.howToQuote")}</p>
       )}
     </CommentForm>
   );
@@ -146,10 +153,12 @@ interface CommentFormProps extends Closable, Sender {
   readonly label: string;
   /** The words on the button that sends. */
   readonly verb: string;
+  readonly isMain?: boolean;
   readonly children?: ReactNode;
 }
 
-function CommentForm({ draft, label, verb, send, isBusy, problem, onOpen, onClose, children }: CommentFormProps) {
+function CommentForm(props: CommentFormProps) {
+  const { draft, label, verb, isMain, send, isBusy, problem, onOpen, onClose, children } = props;
   const field = useId();
   const body = draft.text.trim();
   const excess = [...body].length - MAX_BODY_LENGTH;
@@ -169,14 +178,14 @@ function CommentForm({ draft, label, verb, send, isBusy, problem, onOpen, onClos
     <form className="remark-form" onSubmit={(event) => void submit(event)}>
       <label htmlFor={field}>{label}</label>
       {children}
-      <MentionField id={field} name={draft.name} text={draft.text} write={write} />
+      <MentionField id={field} name={draft.name} text={draft.text} write={write} placeholder={isMain ? t("comments.selectToQuote") : undefined} />
       <p className="quiet small">{t("comments.whoReads")}</p>
       <Problem message={excess > 0 ? t("comments.tooLong", { count: MAX_BODY_LENGTH }) : problem} />
       <p className="row-of-buttons">
-        <button type="submit" className="button" disabled={isBusy || body === "" || excess > 0}>
+        <button type="submit" className={isMain ? "button is-main" : "button"} disabled={isBusy || body === "" || excess > 0}>
           {verb}
         </button>
-        {onClose && (
+        {onClose && (!isMain || draft.text !== "") && (
           <button type="button" className="button is-plain" onClick={close}>
             {t("page.cancel")}
           </button>

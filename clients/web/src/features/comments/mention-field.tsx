@@ -12,10 +12,11 @@ interface MentionFieldProps {
   readonly name: string;
   readonly text: string;
   readonly write: (text: string) => void;
+  readonly placeholder: string | undefined;
 }
 
 /** A field for a comment. After `@` it offers the delegations: arrows choose, Enter or a touch takes one, Escape closes. */
-export function MentionField({ id, name, text, write }: MentionFieldProps) {
+export function MentionField({ id, name, text, write, placeholder }: MentionFieldProps) {
   const { names } = useDiscussion();
   const field = useRef<HTMLTextAreaElement>(null);
   /** The caret after the last letter that was typed; null while nothing is offered. */
@@ -49,6 +50,7 @@ export function MentionField({ id, name, text, write }: MentionFieldProps) {
         id={id}
         name={name}
         rows={3}
+        placeholder={placeholder}
         dir="auto"
         value={text}
         aria-autocomplete="list"

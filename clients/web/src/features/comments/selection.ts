@@ -12,7 +12,6 @@ export function selectedWords(paragraphId: string): Quotation | null {
   const selection = getSelection();
   if (!selection?.rangeCount) return null;
   const range = selection.getRangeAt(0);
-  // A wide screen can show the paragraph twice: in the text, and with its brackets.
   const shown = document.querySelectorAll(`#${wordsId(paragraphId)}, [data-words="${paragraphId}"]`);
   const element = [...shown].find((one) => range.intersectsNode(one));
   if (!element) return null;

@@ -112,10 +112,14 @@ const ballotsOn = ({ recommendations }: Item) => recommendations.flatMap(({ ball
 export const currentItem = ({ agendaItems }: RoundTable): Item | undefined =>
   agendaItems.find(({ state }) => state === "UNDER_DISCUSSION");
 
-/** Returns the item under discussion if its breakout is open. A ballot goes first, until its result is announced. */
+/** Returns the text that the room goes through. A ballot goes first, until its result is announced. */
+export const draftedText = (roundTable: RoundTable): Item["recommendations"][number] | undefined =>
+  isVoting(roundTable) ? undefined : focusedText(roundTable);
+
+/** Returns the item under discussion if its breakout is open. A ballot and drafting go first. */
 export function breakoutItem(roundTable: RoundTable): Item | undefined {
   const item = currentItem(roundTable);
-  return item?.breakout?.isOpen && !isVoting(roundTable) ? item : undefined;
+  return item?.breakout?.isOpen && !isVoting(roundTable) && !focusedText(roundTable) ? item : undefined;
 }
 
 /** Returns whether a ballot is open, or its result is not announced yet. */

@@ -9,6 +9,7 @@ import { Icon } from "../../parts/icon.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { UnreadMark } from "../unread/unread-mark.js";
 import { useDraft } from "../../parts/use-draft.js";
+import { useView } from "../delegation/place.js";
 import { maySpeakForDelegation, type Viewer } from "../delegation/viewer.js";
 import { PassageState } from "./brackets.js";
 import { QuotedBrackets } from "./commented-text.js";
@@ -34,7 +35,7 @@ interface PassageViewProps {
 export function PassageView({ passage, outline, store, viewer, amend, back }: PassageViewProps) {
   const { id, changes } = passage;
   const maySpeak = maySpeakForDelegation(viewer);
-  const { form, button } = useComment(passage);
+  const { form, button } = useComment(outline, passage);
   const count = changes.filter(({ amendment }) => stanceOf(amendment, viewer.delegation.id)).length;
   const isAsked = maySpeak && changes.length > 0;
   return (
@@ -77,9 +78,9 @@ export function PassageView({ passage, outline, store, viewer, amend, back }: Pa
 }
 
 /** Returns the button that begins a comment, and its form. The form stays with its paragraph when the chair goes on. */
-function useComment(shown: Passage): { readonly form: ReactNode; readonly button: ReactNode } {
+function useComment({ passages }: Outline, shown: Passage): { readonly form: ReactNode; readonly button: ReactNode } {
   const { textId } = useDiscussion();
-  const [begun, begin] = useState<Passage | null>(null);
+  const { value: begunId, ...view } = useView(`comment ${textId}`);
   const draft = useDraft(paragraphDraft(textId, shown.id));
   const quote = useDraft(quoteDraft(textId, shown.id));
   const element = useRef<HTMLButtonElement>(null);
@@ -89,16 +90,15 @@ function useComment(shown: Passage): { readonly form: ReactNode; readonly button
     const words = selectedWords(shown.id) ?? selected.current;
     selected.current = null;
     if (words) quote.write(JSON.stringify(words));
-    begin(shown);
+    view.open(shown.id);
     requestAnimationFrame(() => document.getElementsByName(draft.name)[0]?.focus());
   };
   const close = (): void => {
-    begin(null);
+    view.close();
     requestAnimationFrame(() => element.current?.focus());
   };
-  const label = begun && t("comments.onParagraph", { number: numberIn(begun) });
   return {
-    form: begun && <ParagraphForm paragraphId={begun.id} label={label!} onClose={close} />,
+    form: begunId && <ParagraphForm paragraphId={begunId} label={commentLabel(passages, begunId)} onClose={close} />,
     button: (
       <button
         ref={element}
@@ -111,6 +111,11 @@ function useComment(shown: Passage): { readonly form: ReactNode; readonly button
       </button>
     ),
   };
+}
+
+export function commentLabel(passages: readonly Passage[], paragraphId: string): string {
+  const passage = passages.find(({ id }) => id === paragraphId);
+  return passage ? t("comments.onParagraph", { number: numberIn(passage) }) : t("comments.onRemoved");
 }
 
 /** The number of comments and the newest one. They open from there. */

@@ -7,16 +7,17 @@ import { Dialogs } from "../../parts/dialog.js";
 import { Loading } from "../../parts/loading.js";
 import { Corrected } from "../../parts/text/corrected.js";
 import { RESULT_WHILE_DRAFTING } from "../../parts/text/focus.js";
-import AmendmentForm from "../amendments/amendment-form.js";
 import { useBallot } from "../delegation/ballot-query.js";
-import { useText } from "../delegation/text-query.js";
+import { useView } from "../delegation/place.js";
 import type { Viewer } from "../delegation/viewer.js";
 import { Brackets, PassageState, progressOf } from "./brackets.js";
 import { TextDiscussion } from "./commented-text.js";
 import { numberIn } from "./labels.js";
+import { Laptop } from "./laptop.js";
 import { type Outline, wordingOf } from "./outline.js";
 import { HasCurrentWords } from "./phone-change.js";
 import { PassageView } from "./phone-passage.js";
+import { Back, Proposal, useChosenParagraph } from "./phone-views.js";
 import { type TextStore, useDrafting } from "./use-drafting.js";
 
 interface PhoneProps {
@@ -24,16 +25,15 @@ interface PhoneProps {
   readonly viewer: Viewer;
   /** The last ballot on the item. */
   readonly ballotId: string | undefined;
-  /** The text that a wide screen shows next to this. */
-  readonly besideId: string | undefined;
+  readonly isWide: boolean;
   readonly cardOf: (ballotId: string) => ReactNode;
+  /** Shows a text with its versions and all its amendments. */
+  readonly read: (textId: string) => void;
 }
 
 /** The delegate page while the room goes through a text. The result of a ballot stays for a moment before it. */
-export default function Phone({ id, viewer, ballotId, besideId, cardOf }: PhoneProps) {
-  const { outline, error, isCurrent, store } = useDrafting(id);
-  const beside = useText(id, besideId !== id).data?.recommendation?.currentVersion.number;
-  const isBesideSame = !besideId || (besideId === id && (!beside || beside === outline?.text.currentVersion.number));
+export default function Phone({ id, viewer, ballotId, isWide, cardOf, read }: PhoneProps) {
+  const { outline, error, isCurrent, store } = useDrafting(id, useFeed());
   const [showsResult, leaveResult] = useFreshResult(ballotId);
   const said = outline?.focus && t("drafting.isTakenUp", { number: numberIn(outline.focus) });
   useEffect(() => void (said && announce("say-politely", said)), [said]);
@@ -50,9 +50,9 @@ export default function Phone({ id, viewer, ballotId, besideId, cardOf }: PhoneP
       {(!outline || error) && <Loading error={error} retry={store.reload} />}
       {outline && (
         <TextDiscussion text={outline.text} roundTable={viewer.roundTable} user={user}>
-          <HasCurrentWords value={isCurrent && isBesideSame}>
+          <HasCurrentWords value={isCurrent}>
             <Dialogs>
-              <Reading outline={outline} store={store} viewer={viewer} />
+              {isWide ? <Laptop outline={outline} store={store} viewer={viewer} read={read} /> : <Reading outline={outline} store={store} viewer={viewer} />}
             </Dialogs>
           </HasCurrentWords>
         </TextDiscussion>
@@ -87,25 +87,23 @@ const WHOLE_TEXT = "whole text";
 function Reading({ outline, store, viewer }: { outline: Outline; store: TextStore; viewer: Viewer }) {
   const { text, passages, focus } = outline;
   /** The id of a paragraph, or `WHOLE_TEXT`. */
-  const [chosen, choose] = useState<string | null>(null);
-  const [amendedId, amend] = useState<string | null>(null);
+  const { value: chosen, open: choose } = useChosenParagraph(outline);
+  const { value: amendedId, open: amend, close } = useView(`amendment ${text.id}`);
   const section = useRef<HTMLElement>(null);
   const go = (to: string | null): void => {
     choose(to === focus?.id ? null : to);
     requestAnimationFrame(() => section.current?.querySelector("h2")?.focus({ preventScroll: true }));
   };
-  // Who is where the chair arrives follows the chair again.
-  useEffect(() => choose((now) => (now === focus?.id ? null : now)), [focus?.id]);
   const shownId = chosen ?? focus?.id;
   useEffect(() => {
     // Somebody who is typing stays where they are.
     if (!document.activeElement?.matches("input, textarea")) scrollTo(0, 0);
   }, [shownId, amendedId]);
-  if (amendedId) return <Proposal textId={text.id} paragraphId={amendedId} onClose={() => amend(null)} />;
+  if (amendedId) return <Proposal textId={text.id} paragraphId={amendedId} onClose={close} />;
   const shown = chosen === WHOLE_TEXT ? undefined : (passages.find(({ id }) => id === chosen) ?? focus);
   const back = focus && shown !== focus && <Back outline={outline} onClick={() => go(null)} />;
   return (
-    <section className="drafting-phone" ref={section} aria-label={wordingOf(text.negotiatingText.title)}>
+    <section className="drafting-phone" ref={section} data-in-focus={shown === focus || undefined} aria-label={wordingOf(text.negotiatingText.title)}>
       <p className="drafting-above">
         {shown && (
           <button type="button" className="drafting-link" onClick={() => go(WHOLE_TEXT)}>
@@ -123,14 +121,6 @@ function Reading({ outline, store, viewer }: { outline: Outline; store: TextStor
         </>
       )}
     </section>
-  );
-}
-
-function Back({ outline: { focus }, onClick }: { readonly outline: Outline; readonly onClick: () => void }) {
-  return (
-    <button type="button" className="button is-wide" onClick={onClick}>
-      {focus ? t("drafting.back", { number: numberIn(focus) }) : t("drafting.readAll")}
-    </button>
   );
 }
 
@@ -156,8 +146,3 @@ function WholeText({ outline, open }: { readonly outline: Outline; readonly open
   );
 }
 
-function Proposal({ textId, paragraphId, onClose }: { textId: string; paragraphId: string; onClose: () => void }) {
-  const { data, error, refetch } = useText(textId);
-  if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
-  return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} onClose={onClose} />;
-}

@@ -6,7 +6,7 @@ import { Store } from "../../live/stores.js";
 import { uncachedSubscribe } from "../../live/uncached-subscribe.js";
 import { locale } from "../../messages/messages.js";
 import { useApp } from "../../parts/app-context.js";
-import { useStore } from "../../parts/use-store.js";
+import { sharedStore, useStore } from "../../parts/use-store.js";
 import { type Drafting, draftingOf } from "./drafting-state.js";
 import { type Outline, outlineOf } from "./outline.js";
 
@@ -23,22 +23,22 @@ export interface LiveText {
 /** How long after the response to a mutation its change may take to arrive, in milliseconds. */
 const PATIENCE = 3_000;
 
-/** Returns a text with its brackets and positions, and keeps it current. */
-export function useDrafting(id: string): LiveText {
+/** Returns a text with its brackets and positions, and keeps it current. Components with the same `owner` share a subscription. */
+export function useDrafting(id: string, owner: object | null = null): LiveText {
   const { api } = useApp();
   const store = useMemo(
     (): TextStore =>
-      new Store({
+      sharedStore(owner ?? {}, `live text ${id}`, () => new Store({
         subscription: {
           subscribe: uncachedSubscribe(api),
           query: LiveTextDocument,
           variables: { id, locale: locale() },
         },
-      }),
-    [api, id],
+      })),
+    [api, id, owner],
   );
   const { data, error, isCurrent = false } = useStore(store);
-  const outline = useMemo(() => data && outlineOf(draftingOf(data.text)), [data]);
+  const outline = data && sharedStore(data, "outline", () => outlineOf(draftingOf(data.text)));
   return { outline, error, isCurrent, store };
 }
 

@@ -7,7 +7,7 @@ import { ask, Store } from "../../live/stores.js";
 import { locale } from "../../messages/messages.js";
 import { useApp, useFeed } from "../../parts/app-context.js";
 import { useReturn } from "../../parts/use-return.js";
-import { useStore } from "../../parts/use-store.js";
+import { sharedStore, useStore } from "../../parts/use-store.js";
 import {
   type Change,
   needsReload,
@@ -29,12 +29,12 @@ export interface LivePresentation {
 
 /**
  * Returns a presentation with its questions and polls, and keeps it current. `spread`: the time in milliseconds over which
- * clients spread their requests after the few events that need one.
+ * clients spread their requests after the few events that need one. Components with the same `owner` share a store.
  */
-export function usePresentation(id: string, spread = 0): LivePresentation {
+export function usePresentation(id: string, spread = 0, owner: object | null = null): LivePresentation {
   const { api } = useApp();
   const feed = useFeed();
-  const store = useMemo(() => createStore(api, id, feed.roundTableId, spread), [api, id, feed, spread]);
+  const store = useMemo(() => sharedStore(owner ?? {}, `presentation ${id}`, () => createStore(api, id, feed.roundTableId, spread)), [api, id, feed, spread, owner]);
   useEffect(
     () =>
       feed.onEvent((event) => {

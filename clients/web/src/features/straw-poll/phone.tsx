@@ -14,35 +14,20 @@ interface PhoneProps {
   readonly id: string;
   readonly viewer: Viewer;
   readonly maySpeak: boolean;
-  /** Leads to the straw poll. If it is set, the user is on another tab and sees only a bar. */
-  readonly show: (() => void) | undefined;
   /** Gets a message that names the question. */
   readonly onRefused: (message: string) => void;
 }
 
 /** A straw poll for a delegation. It never takes the focus, because somebody may be typing. */
-export default function Phone({ id, viewer, maySpeak, show, onRefused }: PhoneProps) {
+export default function Phone({ id, viewer, maySpeak, onRefused }: PhoneProps) {
   const { poll, error, store } = useStrawPoll(id);
   const asked = poll?.isOpen ? `${poll.isAskedAgain ? t("strawPoll.askedAgain") : ""} ${poll.question}`.trim() : null;
   useEffect(() => {
     if (asked) announce("say-politely", `${t("strawPoll.kind")}. ${asked}`);
   }, [asked]);
-  if (!show && poll?.isDiscarded) return <Discarded poll={poll} />;
-  if (!show)
-    return poll ? (
-      <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} onRefused={onRefused} />
-    ) : (
-      <Loading error={error} retry={store.reload} />
-    );
-  const hasAnswered = poll?.answers.has(viewer.delegation.id);
-  if (!poll?.isOpen && !(hasAnswered && (poll?.isDiscarded || poll?.asAsked))) return null;
-  const isDue = maySpeak && !hasAnswered;
-  return (
-    <button type="button" className="straw-call" onClick={show}>
-      <span className="small">{t(poll.isOpen ? "strawPoll.kind" : "strawPoll.changed")}</span>
-      <strong>{t(isDue ? "strawPoll.answer" : "strawPoll.look")}</strong>
-    </button>
-  );
+  if (!poll) return <Loading error={error} retry={store.reload} />;
+  if (poll.isDiscarded) return <Discarded poll={poll} />;
+  return <Card poll={poll} store={store} viewer={viewer} maySpeak={maySpeak} onRefused={onRefused} />;
 }
 
 function Discarded({ poll }: { readonly poll: StrawPoll }) {

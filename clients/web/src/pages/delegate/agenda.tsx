@@ -1,4 +1,4 @@
-import { type ComponentProps, Suspense, useState } from "react";
+import { type ComponentProps, Suspense } from "react";
 import { DelegateAgendaOriginsDocument } from "../../api/generated/delegate.js";
 import { PrivateDraftsDocument } from "../../api/generated/private-drafts.js";
 import { enumLabel } from "../../parts/action.js";
@@ -8,6 +8,7 @@ import { usePolledQuery } from "../../parts/use-polled-query.js";
 import { useQuery } from "../../parts/use-query.js";
 import { locale, t } from "../../messages/messages.js";
 import { Breakout } from "./lazy-breakout.js";
+import { useView } from "../../features/delegation/place.js";
 import { NewText, OwnDraft } from "../../features/writing/lazy-writing.js";
 import {
   breakoutItem,
@@ -19,38 +20,36 @@ import {
 
 interface AgendaProps {
   readonly viewer: Viewer;
-  /** The id in the address. If it is that of a breakout, this is open at first. */
-  readonly linkedId: string | undefined;
   readonly read: (id: string) => void;
   /** Called with the id of a text that the user has written. */
   readonly onSent: (id: string) => void;
 }
 
 /** The agenda. The item under discussion is marked, and each item lists its texts. Delegations can propose texts. */
-export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
+export default function Agenda({ viewer, read, onSent }: AgendaProps) {
   const { roundTable } = viewer;
+  const writing = useView("writing");
   /** The item for which the user writes, and the private draft unless the text is new. */
-  const [writing, write] = useState<{ readonly itemId: string; readonly draftId: string | null } | null>(null);
-  /** The id of the breakout that the user reads. */
-  const [breakoutId, setBreakoutId] = useState(linkedId ?? null);
+  const [itemId, draftId] = writing.value?.split(" ") ?? [];
+  const reading = useView("breakout");
   const [{ data }] = useQuery({
     query: DelegateAgendaOriginsDocument,
     variables: { id: roundTable.id, locale: locale() },
     requestPolicy: "cache-and-network",
   });
   const origins = new Map(data?.roundTable?.agendaItems.map((item) => [item.id, item]));
-  const written = roundTable.agendaItems.find(({ id }) => id === writing?.itemId);
+  const written = roundTable.agendaItems.find(({ id }) => id === itemId);
   const mayPropose = maySpeakForDelegation(viewer) && !isOver(roundTable);
   const own = usePolledQuery(PrivateDraftsDocument, { id: roundTable.id }, mayPropose && !written ? 10 : null);
   // The tab "Now" shows the breakout that is under way.
   const readable = roundTable.agendaItems.filter((item) => item.breakout && item !== breakoutItem(roundTable));
-  const opened = readable.find(({ breakout }) => breakout!.id === breakoutId);
-  if (opened) return <Breakout viewer={viewer} item={opened} read={read} onClose={() => setBreakoutId(null)} />;
+  const opened = readable.find(({ breakout }) => breakout!.id === reading.value);
+  if (opened) return <Breakout viewer={viewer} item={opened} onSent={onSent} onClose={reading.close} />;
   if (written) {
-    const form = { roundTable, item: written, onClose: () => write(null), onSent };
+    const form = { roundTable, item: written, onClose: writing.close, onSent };
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
-        {writing!.draftId ? <OwnDraft {...form} id={writing!.draftId} /> : <NewText {...form} />}
+        {draftId ? <OwnDraft {...form} id={draftId} /> : <NewText {...form} />}
       </Suspense>
     );
   }
@@ -64,9 +63,9 @@ export function Agenda({ viewer, linkedId, read, onSent }: AgendaProps) {
             item={item}
             origin={origins.get(item.id)}
             read={read}
-            readBreakout={readable.includes(item) ? () => setBreakoutId(item.breakout!.id) : null}
+            readBreakout={readable.includes(item) ? () => reading.open(item.breakout!.id) : null}
             drafts={own.data?.privateDrafts.filter((one) => one.agendaItemId === item.id && !one.isChairsText) ?? []}
-            write={mayPropose ? (draftId) => write({ itemId: item.id, draftId }) : null}
+            write={mayPropose ? (id) => writing.open(`${item.id} ${id ?? ""}`) : null}
           />
         ))}
       </ol>

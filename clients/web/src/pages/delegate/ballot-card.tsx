@@ -2,13 +2,13 @@ import { useEffect, useId } from "react";
 import { useApp } from "../../parts/app-context.js";
 import { Countdown, useSecondsUntil } from "../../parts/countdown.js";
 import { enumLabel } from "../../parts/action.js";
-import { t } from "../../messages/messages.js";
+import { type Key, t } from "../../messages/messages.js";
 import { Loading } from "../../parts/loading.js";
 import { nameOf } from "../../parts/names.js";
 import { changeOf } from "../../parts/text/change-of.js";
 import { Pieces } from "../../parts/text/pieces.js";
 import { numberOf } from "../../parts/text/voting-order.js";
-import { useBallot, useOwnSecretVote } from "../../features/delegation/ballot-query.js";
+import { useBallot } from "../../features/delegation/ballot-query.js";
 import { Consensus } from "./consensus.js";
 import { type Ballot, isTakingVotes, type Viewer } from "../../features/delegation/viewer.js";
 import { RecordedVote } from "./recorded-vote.js";
@@ -22,14 +22,15 @@ interface CardProps {
   readonly viewer: Viewer;
   /** The text next to the card. Nobody can vote while it is not that of the ballot. */
   readonly besideId: string | undefined;
+  /** Whether a newer ballot stands above it. */
+  readonly isBelowOther: boolean;
   readonly read: (textId: string) => void;
 }
 
 /** One ballot: the question, the rules and the form to vote; afterwards the result. */
-export function BallotCard({ id, viewer, besideId, read }: CardProps) {
+export function BallotCard({ id, viewer, besideId, isBelowOther, read }: CardProps) {
   const { session } = useApp();
   const { ballot, error, refetch } = useBallot(id);
-  useOwnSecretVote(id, ballot);
   const heading = useId();
   const isOver = ballot ? !isTakingVotes(ballot) : false;
   useEffect(() => {
@@ -45,13 +46,7 @@ export function BallotCard({ id, viewer, besideId, read }: CardProps) {
       )}
       <h2 id={heading} tabIndex={-1}>
         {ballot
-          ? t(
-              ballot.motion
-                ? `motion.question.${ballot.motion.kind}`
-                : ballot.amendment
-                  ? "delegate.ballot.change"
-                  : "delegate.ballot.text",
-            )
+          ? t(isOver && isBelowOther ? "delegate.now.lastResult" : questionOf(ballot))
           : t("page.loading")}
       </h2>
       {!ballot && error && <Loading error={error} retry={refetch} />}
@@ -77,6 +72,11 @@ export function BallotCard({ id, viewer, besideId, read }: CardProps) {
   );
 }
 
+function questionOf({ motion, amendment }: Ballot): Key {
+  if (motion) return `motion.question.${motion.kind}`;
+  return amendment ? "delegate.ballot.change" : "delegate.ballot.text";
+}
+
 /** The amendment, such as "Amendment A.2, by Angola", and the mode of the ballot unless it is an ordinary vote. */
 export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: Viewer): string {
   if (motion) return `${t(`motion.${motion.kind}`)} · ${enumLabel("mode", mode)}`;
@@ -89,7 +89,7 @@ export function subjectOf({ amendment, motion, mode }: Ballot, { roundTable }: V
   return mode === "RECORDED" ? subject : `${enumLabel("mode", mode)} · ${subject}`;
 }
 
-function ReadAndVote({ ballot, viewer, besideId, read }: Omit<CardProps, "id"> & { readonly ballot: Ballot }) {
+function ReadAndVote({ ballot, viewer, besideId, read }: Omit<CardProps, "id" | "isBelowOther"> & { readonly ballot: Ballot }) {
   const { id } = ballot.recommendation;
   const isBesideOther = isTakingVotes(ballot) && (besideId ?? id) !== id;
   const isDue = isBesideOther && !ballot.myVote && !ballot.hasVoted;

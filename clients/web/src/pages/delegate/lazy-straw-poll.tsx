@@ -11,12 +11,10 @@ const LOST_ANSWER_SHOWN_MS = 20_000;
 interface StrawPollProps {
   readonly id: string | undefined;
   readonly viewer: Viewer;
-  /** Set on the tabs that only lead to the straw poll. */
-  readonly show?: () => void;
 }
 
 /** A straw poll, whose code is loaded when it is first shown. It waits during a ballot, which it would move. */
-export function StrawPoll({ id, viewer, show }: StrawPollProps) {
+export function StrawPoll({ id, viewer }: StrawPollProps) {
   // The message is kept here, because an answer can be refused after its straw poll has left the screen.
   const [lost, setLost] = useState<{ readonly id: string; readonly message: string } | null>(null);
   useEffect(() => {
@@ -33,7 +31,6 @@ export function StrawPoll({ id, viewer, show }: StrawPollProps) {
               id={id}
               viewer={viewer}
               maySpeak={maySpeakForDelegation(viewer)}
-              show={show}
               onRefused={(message) => setLost({ id, message })}
             />
           </Suspense>

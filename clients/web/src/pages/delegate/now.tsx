@@ -1,28 +1,25 @@
-import { lazy, Suspense } from "react";
-import { useLocation } from "wouter";
+import { lazy, Suspense, useRef, useState } from "react";
 import { useApp, useFeedState, useTimes } from "../../parts/app-context.js";
 import { ErrorBoundary } from "../../parts/error-boundary.js";
-import { nameOf } from "../../parts/names.js";
 import { enumLabel } from "../../parts/action.js";
-import { useNotices } from "../../features/notices/lazy-notices.js";
-import { focusedText } from "../../parts/text/focus.js";
+import { useIsWriting } from "../../parts/use-draft.js";
+import { useHeld } from "../../parts/use-held.js";
 import { t, withMessages } from "../../messages/messages.js";
 import { PriorityTable } from "../../features/priority-table/lazy-table.js";
 import { BallotCard } from "./ballot-card.js";
-import { RequestStatement } from "./floor.js";
+import { objectionDraft } from "./consensus.js";
 import { Breakout, UnsentOfBreakouts } from "./lazy-breakout.js";
-import { Line, SpeakerLine } from "./line.js";
 import { CheckIn } from "./presence.js";
-import type { Tab } from "./types.js";
 import {
   breakoutItem,
+  currentBallots,
   currentItem,
   currentText,
+  draftedText,
   isOver,
   isVoting,
+  type RoundTable,
   type Viewer,
-  whyDelegationMayNotVote,
-  whyPersonMayNotVote,
 } from "../../features/delegation/viewer.js";
 
 const Presentation = lazy(() => withMessages("presentation", import("../../features/presentation/audience.js")));
@@ -32,35 +29,29 @@ const Drafting = lazy(() =>
 
 interface NowProps {
   readonly viewer: Viewer;
-  readonly ballots: readonly string[];
+  /** Whether it has the whole width of a laptop. */
+  readonly isWhole: boolean;
   /** The text that a wide screen shows next to this panel. */
   readonly besideId: string | undefined;
   readonly read: (textId: string) => void;
-  readonly go: (tab: Tab) => void;
+  /** Called with the id of a text that the user has written. */
+  readonly onSent: (textId: string) => void;
 }
 
-/**
- * What is asked of the delegation, on top: to check in, to vote, or to follow the discussion. Below it, who has the floor
- * and whether the delegation is present.
- */
-export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
+/** What is asked of the delegation: to check in, to vote, to work on ideas or on a text, or to follow the discussion. */
+export function NowPanel({ viewer, isWhole, besideId, read, onSent }: NowProps) {
   const { roundTable, seat } = viewer;
   const { clock } = useApp();
   const times = useTimes();
   const { texts } = useFeedState();
-  const [, navigate] = useLocation();
-  const Notices = useNotices();
   const item = currentItem(roundTable);
-  const waiting = item?.speakersList.queue.find(({ delegation }) => delegation.id === viewer.delegation.id);
-  const drafted = isVoting(roundTable) ? undefined : focusedText(roundTable);
-  const asking = !drafted && breakoutItem(roundTable);
-  const last = lastResult(roundTable);
-  const isPresent = seat?.isPresent && !isOver(roundTable);
-  const mustCheckIn = !isPresent && !isOver(roundTable);
-  const mayAsk = item?.speakersList.isOpen && isPresent && !isOnList(viewer);
-  const cardOf = (id: string) => (
+  const drafted = draftedText(roundTable);
+  const asking = breakoutItem(roundTable);
+  const { ids, leave } = useBallotCards(roundTable);
+  const mustCheckIn = !seat?.isPresent && !isOver(roundTable);
+  const cardOf = (id: string, index = 0) => (
     <ErrorBoundary key={id}>
-      <BallotCard id={id} viewer={viewer} besideId={besideId} read={read} />
+      <BallotCard id={id} viewer={viewer} besideId={besideId} isBelowOther={index > 0} read={read} />
     </ErrorBoundary>
   );
   return (
@@ -71,79 +62,65 @@ export function NowPanel({ viewer, ballots, besideId, read, go }: NowProps) {
         </p>
       )}
       {mustCheckIn && <CheckIn viewer={viewer} />}
-      {!drafted && ballots.map(cardOf)}
-      {drafted && (
-        <ErrorBoundary key={drafted.id}>
-          {besideId && besideId !== drafted.id && <OpenText onClick={() => read(drafted.id)} />}
-          <Suspense fallback={<p>{t("page.loading")}</p>}>
-            <Drafting id={drafted.id} viewer={viewer} ballotId={ballots[0]} besideId={besideId} cardOf={cardOf} />
-          </Suspense>
-        </ErrorBoundary>
+      {ids.map(cardOf)}
+      {leave && (
+        <button type="button" className="button" onClick={leave}>
+          {t("page.close")}
+        </button>
       )}
       {texts && <p className="notice">{t("page.textsLeftOut")}</p>}
       {item?.showsPriorityTable && <PriorityTable heading="h2" />}
-      {ballots.length === 0 && !mustCheckIn && !asking && !drafted && !item?.showsPriorityTable && (
+      {ids.length === 0 && !mustCheckIn && !asking && !drafted && !item?.showsPriorityTable && (
         <Discussion viewer={viewer} read={read} />
       )}
-      {asking && <Breakout viewer={viewer} item={asking} read={read} />}
-      <UnsentOfBreakouts roundTable={roundTable} />
-      {item?.presentation && !asking && !drafted && (
+      {item?.presentation && (
         <ErrorBoundary>
           <Suspense fallback={<p>{t("page.loading")}</p>}>
-            <Presentation id={item.presentation.id} key={item.presentation.id} />
+            <Presentation id={item.presentation.id} mayFold={Boolean(asking ?? drafted)} key={item.presentation.id} />
           </Suspense>
         </ErrorBoundary>
       )}
-      <ul className="lines">
-        {item && (ballots.length > 0 || mustCheckIn) && (
-          <Line icon="list" title={item.title} onOpen={() => go("agenda")}>
-            {t("delegate.now.item")}
-          </Line>
-        )}
-        <SpeakerLine speaker={roundTable.speaker} />
-        {waiting && (
-          <Line
-            icon="speaker"
-            title={t("delegate.now.waiting", { position: waiting.position ?? 0 })}
-            onOpen={() => go("floor")}
-          >
-            {enumLabel("intervention", waiting.kind)}
-          </Line>
-        )}
-        {last && (drafted || !ballots.includes(last.id)) && (
-          <Line icon="check" title={t("delegate.now.lastResult")} onOpen={() => navigate(`/ballot/${last.id}`)}>
-            {last.title}
-          </Line>
-        )}
-        {isPresent && <PresenceLine viewer={viewer} onOpen={() => go("delegation")} />}
-      </ul>
-      {item && mayAsk && <RequestStatement agendaItemId={item.id} />}
-      {Notices && !isOver(roundTable) && <Notices.PresentDelegations seats={roundTable.seats} />}
+      <UnsentOfBreakouts roundTable={roundTable} />
+      {drafted && (
+        <ErrorBoundary key={drafted.id}>
+          <Suspense fallback={<p>{t("page.loading")}</p>}>
+            <Drafting
+              id={drafted.id}
+              viewer={viewer}
+              isWide={isWhole}
+              ballotId={currentBallots(roundTable)[0]}
+              cardOf={cardOf}
+              read={read}
+            />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+      {asking && <Breakout viewer={viewer} item={asking} isWide={isWhole} onSent={onSent} />}
     </>
   );
 }
 
-const OpenText = ({ onClick }: { readonly onClick: () => void }) => (
-  <button type="button" className="button is-wide" onClick={onClick}>
-    {t("delegate.text.openForPosition")}
-  </button>
-);
+/** Returns the ballots that have a card until the next one opens. Drafting and a breakout take the place of a result. */
+export const shownBallots = (roundTable: RoundTable): readonly string[] =>
+  (draftedText(roundTable) ?? breakoutItem(roundTable)) ? [] : currentBallots(roundTable);
 
-/** Returns the last ballot with an announced result, also of an earlier item, and the title of its text. */
-function lastResult({ agendaItems }: Viewer["roundTable"]) {
-  const declared = agendaItems.flatMap(({ recommendations }) =>
-    recommendations.flatMap(({ ballots, title }) =>
-      ballots.filter((one) => one.state === "DECLARED" && !one.isAgreement).map((ballot) => ({ ...ballot, title })),
-    ),
-  );
-  return declared.toSorted((a, b) => a.openedAt.localeCompare(b.openedAt)).at(-1);
+/**
+ * Returns the ballots that have a card now. One stays while the user writes an objection to it. The end of a ballot that has
+ * interrupted a breakout stays above that, until the user calls `leave`.
+ */
+function useBallotCards(roundTable: RoundTable): { ids: readonly string[]; leave: (() => void) | null } {
+  const isWriting = useIsWriting();
+  const [newest] = currentBallots(roundTable);
+  const ids = shownBallots(roundTable);
+  const held = useHeld(newest, (id) => id !== undefined && isWriting(objectionDraft(id)));
+  const interrupting = useRef<string>(undefined);
+  const [leftId, leave] = useState<string>();
+  if (isVoting(roundTable)) interrupting.current = currentItem(roundTable)?.breakout?.isOpen ? newest : undefined;
+  const ended = breakoutItem(roundTable) && newest === interrupting.current && newest !== leftId ? newest : undefined;
+  const written = held && !draftedText(roundTable) && isWriting(objectionDraft(held)) ? held : undefined;
+  const all = new Set([...ids, ended ?? [], written ?? []].flat());
+  return { ids: [...all], leave: ended ? () => leave(ended) : null };
 }
-
-/** Returns whether the delegation speaks or is on the list already. */
-const isOnList = ({ roundTable, delegation }: Viewer): boolean =>
-  [roundTable.speaker, ...(currentItem(roundTable)?.speakersList.queue ?? [])].some(
-    (one) => one?.delegation.id === delegation.id,
-  );
 
 /** The item under discussion, when nothing is asked of the delegation. */
 function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | "read">) {
@@ -167,11 +144,3 @@ function Discussion({ viewer: { roundTable }, read }: Pick<NowProps, "viewer" | 
   );
 }
 
-function PresenceLine({ viewer, onOpen }: { readonly viewer: Viewer; readonly onOpen: () => void }) {
-  const why = whyPersonMayNotVote(viewer) ?? whyDelegationMayNotVote(viewer);
-  return (
-    <Line icon="check" title={t("delegate.seat.present")} onOpen={onOpen}>
-      {why ? t(why) : t("delegate.seat.may", { name: nameOf(viewer.delegation) })}
-    </Line>
-  );
-}

@@ -1,6 +1,7 @@
 import { Fragment, lazy, Suspense, useState } from "react";
 import { Link } from "wouter";
 import { useBallot } from "../../features/delegation/ballot-query.js";
+import { useView } from "../../features/delegation/place.js";
 import { useText } from "../../features/delegation/text-query.js";
 import { enumLabel } from "../../parts/action.js";
 import { Discussion } from "../../features/comments/discussion.js";
@@ -30,14 +31,14 @@ const AmendmentForm = lazy(() => import("../../features/amendments/amendment-for
 interface TextPanelProps {
   readonly id: string;
   readonly viewer: Viewer;
-  /** Called with the id when the user begins an amendment or a revision, so that the page stays with this text, and then with null. */
-  readonly onEdit: (id: string | null) => void;
+  /** Called with the id when the user begins an amendment or a revision, so that the page stays with this text. */
+  readonly onEdit: (id: string) => void;
 }
 
 /** A text in the current language, with its changes, amendments and comments. */
 export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
-  const [amended, setAmended] = useState<string | null>(null);
-  const [isRevising, setRevising] = useState(false);
+  const amending = useView(`amendment ${id}`);
+  const revising = useView(`revision ${id}`);
   const [proposed, setProposed] = useState<string | null>(null);
   const { data, error, refetch, isCurrent } = useText(id);
   const text = data?.recommendation;
@@ -49,29 +50,25 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
       </div>
     );
   // What the user has typed is stored, and returns with the form.
-  if (amended && !isOld)
+  if (amending.value && !isOld)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
         <AmendmentForm
           text={text}
-          paragraphId={amended}
+          paragraphId={amending.value}
           onClose={(amendmentId) => {
-            onEdit(null);
-            setAmended(null);
+            amending.close();
             setProposed(amendmentId);
           }}
         />
       </Suspense>
     );
-  if (isRevising && !isOld)
+  if (revising.value && !isOld)
     return (
       <Suspense fallback={<p>{t("page.loading")}</p>}>
         <RevisedText
           text={text}
-          onClose={() => {
-            onEdit(null);
-            setRevising(false);
-          }}
+          onClose={revising.close}
         />
       </Suspense>
     );
@@ -82,11 +79,13 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
   const user = { participationId: viewer.participationId, delegationId: viewer.delegation.id, isStaff: false };
   const amend = (paragraphId: string): void => {
     onEdit(id);
-    setAmended(paragraphId);
+    amending.open(paragraphId);
+    scrollTo(0, 0);
   };
   const revise = (): void => {
     onEdit(id);
-    setRevising(true);
+    revising.open(id);
+    scrollTo(0, 0);
   };
   return (
     <Discussion textId={id} version={text.currentVersion} roundTable={viewer.roundTable} user={user}>
@@ -112,7 +111,7 @@ export default function TextPanel({ id, viewer, onEdit }: TextPanelProps) {
         <Paragraphs of={text} amend={mayPropose ? amend : null} />
         <TextActions text={text} viewer={viewer} onRevise={revise} />
         <p className="row-of-buttons">
-          {lastBallot && (
+          {lastBallot && !isVoting && (
             <Link className="button is-small" href={`/ballot/${lastBallot.id}`}>
               {t("sheet.link")}
             </Link>

@@ -1,78 +1,77 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from "react";
 import { commentDraft } from "../../features/comments/comment-draft.js";
 import { focusedText } from "../../parts/text/focus.js";
 import { useTextLink } from "../../parts/use-text-link.js";
 import { useIsWriting } from "../../parts/use-draft.js";
-import type { Tab } from "./types.js";
+import { type Place, placesAt, type Tab } from "../../features/delegation/place.js";
 import { breakoutItem, currentItem, type RoundTable, votedTexts } from "../../features/delegation/viewer.js";
 
-interface Reading {
-  readonly tab: Tab;
-  /** Null: the text under discussion. */
-  readonly text: string | null;
-  /** The item that was under discussion when the user chose the text. */
-  readonly itemId?: string | undefined;
-}
-
-/** The open tab and text, by round table. They are kept when the user changes the language. */
-const readings = new Map<string, Reading>();
+/** `phone`: one tab. `split`: "Now" beside another tab. `whole`: one tab on a laptop, because the room's work needs the width. */
+export type Layout = "phone" | "split" | "whole";
 
 /**
  * Returns the tab and the text that the user has chosen, also through a link, and a function that opens others. The choice of a
  * text ends when the chair takes up another item or text, unless the user is writing about that text.
  */
-export function useReading(roundTable: RoundTable, linkedText: string | undefined) {
+export function useReading(roundTable: RoundTable, linkedText: string | undefined, layout: Layout) {
   const item = currentItem(roundTable);
   const itemId = item?.id;
-  const [reading, setReading] = useState<Reading>(
-    () =>
-      readings.get(roundTable.id) ?? {
-        ...(linkedText ? readingOf(roundTable, linkedText) : { tab: "now", text: null }),
-        itemId,
-      },
-  );
+  const places = placesAt(roundTable.id);
+  useState(() => places.enter({ ...placeOf(roundTable, linkedText), itemId }, linkedText));
+  useLayoutEffect(() => places.follow(), [places]);
+  const place = useSyncExternalStore(places.subscribe, () => places.current);
   /** The speech during which the user has opened a tab, for example to read the text aloud. */
   const [readingDuring, setReadingDuring] = useState<string | null>(null);
-  /** The text whose form for an amendment or a revision is open. */
-  const [editedText, setEditedText] = useState<string | null>(null);
   const isWriting = useIsWriting();
-  const keep = (next: Reading): void => {
-    readings.set(roundTable.id, next);
-    setReading(next);
-  };
-  const show = (tab: Tab, text: string | null): void => {
+  const views = Object.keys(place.views ?? {}).filter((name) => place.views![name]);
+  const show = (next: Place, isInPlace: boolean): void => {
     setReadingDuring(roundTable.speaker?.id ?? null);
-    keep({ tab, text, itemId });
+    places[isInPlace ? "replace" : "push"]({ ...next, itemId });
   };
-  const go = (tab: Tab, text: string | null = reading.text): void => {
-    show(tab, text);
+  /** `isInPlace`: Back does not return here, for example to a form that was sent. */
+  const go = (tab: Tab, text: string | null = place.text, isInPlace = false): void => {
+    show({ tab, text }, isInPlace || (tab === place.tab && text === place.text && views.length === 0));
     scrollTo(0, 0);
   };
   const decidedId = (votedTexts(roundTable)[0] ?? focusedText(roundTable))?.id;
   const lastDecidedId = useRef(decidedId);
   useEffect(() => {
-    const { tab, text } = reading;
+    const { text, itemId: chosenAt } = places.current;
     const hasOpened = decidedId !== undefined && decidedId !== lastDecidedId.current;
     lastDecidedId.current = decidedId;
-    if (!item || !text || (reading.itemId === itemId && !hasOpened)) return;
+    if (!item || !text || (chosenAt === itemId && !hasOpened)) return;
     const isDiscussed = hasOpened ? text === decidedId : item.recommendations.some(({ id }) => id === text);
-    const stays = isDiscussed || text === editedText || isWriting(commentDraft(text));
-    keep({ tab, text: stays ? text : null, itemId });
+    const stays = isDiscussed || views.some((name) => name.endsWith(text)) || isWriting(commentDraft(text));
+    places.replace({ ...places.current, text: stays ? text : null, itemId });
   });
-  useTextLink(linkedText, (id) => {
-    const { tab, text } = readingOf(roundTable, id);
-    show(tab, text);
+  useTextLink(linkedText, (id) => show(placeOf(roundTable, id), true));
+  /** Keeps the page with a text that the user begins to change. */
+  const stay = (text: string): void => places.replace({ ...places.current, tab: "text", text, itemId });
+  const tab = useTab(roundTable, place, layout, views.length > 0);
+  return { tab, chosenText: place.text, hasView: views.length > 0, readingDuring, go, stay };
+}
+
+/** When drafting or a breakout takes the whole width, it replaces the text, but not under the hands of somebody who writes. */
+function useTab(roundTable: RoundTable, place: Place, layout: Layout, hasView: boolean): Tab {
+  const before = useRef(layout);
+  let { tab } = place;
+  if (before.current === "split" && layout === "whole" && (tab === "now" || tab === "text")) {
+    const isReading = tab === "text" && (hasView || (place.text !== null && !focusedText(roundTable)));
+    tab = isReading || document.activeElement?.matches(".room-side textarea") ? "text" : "now";
+  }
+  useLayoutEffect(() => {
+    before.current = layout;
+    if (tab !== place.tab) placesAt(roundTable.id).replace({ ...place, tab });
   });
-  const edit = (text: string | null): void => {
-    setEditedText(text);
-    if (text) go("text", text);
-  };
-  return { chosen: reading.tab, chosenText: reading.text, readingDuring, go, edit };
+  return layout === "split" && tab === "now" ? "text" : tab;
 }
 
 /** Returns where a link to a text or to a breakout leads. The agenda opens a breakout that is not under way. */
-function readingOf(roundTable: RoundTable, id: string): Reading {
+function placeOf(roundTable: RoundTable, id: string | undefined): Place {
+  if (!id) return { tab: "now", text: null };
   const item = roundTable.agendaItems.find(({ breakout }) => breakout?.id === id);
   if (!item) return { tab: "text", text: id };
-  return { tab: item === breakoutItem(roundTable) ? "now" : "agenda", text: null };
+  return item === breakoutItem(roundTable)
+    ? { tab: "now", text: null }
+    : { tab: "agenda", text: null, views: { breakout: id } };
 }

@@ -1,0 +1,66 @@
+import { useEffect, useRef, useState } from "react";
+import { BreakoutPostIdeaDocument } from "../../api/generated/breakout.js";
+import { t } from "../../messages/messages.js";
+import { useAction } from "../../parts/action.js";
+import { announceNow } from "../../parts/announcer.js";
+import { Problem } from "../../parts/problem.js";
+import { withOwnIdea } from "./breakout-state.js";
+import { ideaDraft } from "./draft-names.js";
+import { IdeaFields, useIdeaDraft } from "./idea-form.js";
+import type { Participant } from "./participant.js";
+
+/** The form for a new idea: one touch into the field, and one on the button. On a phone it is one line until it is touched. */
+export function NewIdea({ participant, isWide }: { readonly participant: Participant; readonly isWide: boolean }) {
+  const { breakout, name, change } = participant;
+  const draft = useIdeaDraft(ideaDraft(breakout.id));
+  const post = useAction(BreakoutPostIdeaDocument);
+  const [isPosted, setPosted] = useState(false);
+  const { form, isTouched, touch } = useTouched();
+  const { id: breakoutId, hidesNames } = breakout;
+  const send = async (): Promise<boolean> => {
+    touch();
+    const input = { breakoutId, ...draft.input, namesHidden: hidesNames, idempotencyKey: draft.key };
+    const outcome = await post.run({ input });
+    if (outcome?.kind !== "done") return false;
+    change(withOwnIdea(outcome.success.idea.id));
+    setPosted(true);
+    announceNow(t("breakout.form.posted"));
+    return true;
+  };
+  const isFolded = !isWide && !isTouched && draft.length === 0;
+  const legend = t(isPosted && draft.length === 0 ? "breakout.form.posted" : "breakout.form.title");
+  const shownAs = hidesNames ? t("breakout.form.shownWithout") : t("breakout.form.shownAs", { name });
+  return (
+    <form className="idea-form breakout-bottom" ref={form} onFocus={touch} onSubmit={draft.submit(send)}>
+      <IdeaFields draft={draft} legend={legend} shownAs={shownAs} isFolded={isFolded}>
+        {hidesNames && <p className="small quiet">{t("breakout.form.warning")}</p>}
+      </IdeaFields>
+      <Problem message={post.problem} />
+      {!isFolded && (
+        <button type="submit" className="button is-main is-wide" aria-disabled={post.isBusy}>
+          {t(`breakout.post.${draft.input.kind}`)}
+        </button>
+      )}
+    </form>
+  );
+}
+
+/** A blur would not do: Safari gives the focus to no button that is tapped. */
+const ELSEWHERE = ["click", "keyup", "touchmove", "wheel"];
+
+/** Returns whether the form was touched, and nothing else since. */
+function useTouched() {
+  const form = useRef<HTMLFormElement>(null);
+  const [isTouched, setTouched] = useState(false);
+  useEffect(() => {
+    if (!isTouched) return;
+    const leave = ({ target }: Event): void => {
+      if (form.current!.contains(target as Node)) return;
+      form.current!.querySelector("textarea")!.blur();
+      setTouched(false);
+    };
+    for (const type of ELSEWHERE) addEventListener(type, leave, { capture: true, passive: true });
+    return () => ELSEWHERE.forEach((type) => removeEventListener(type, leave, { capture: true }));
+  }, [isTouched]);
+  return { form, isTouched, touch: () => setTouched(true) };
+}

@@ -1,0 +1,119 @@
+import { useSyncExternalStore } from "react";
+import { useFeed } from "../../parts/app-context.js";
+
+export type Tab = "now" | "text" | "agenda" | "floor" | "delegation";
+
+/** Where the user is on the delegate page. Each entry of the browser's history has one, so that Back stays in the meeting. */
+export interface Place {
+  readonly tab: Tab;
+  /** Null: the text under discussion. */
+  readonly text: string | null;
+  /** The item that was under discussion when the user chose the text. */
+  readonly itemId?: string | undefined;
+  /** The forms and views that are open in the tab, by name. */
+  readonly views?: Readonly<Record<string, string | null>> | undefined;
+  /** The view that this entry of the history has opened. */
+  readonly opened?: string | undefined;
+}
+
+/** A form or view that Back closes. */
+export interface View {
+  /** What it is about; null while it is closed. */
+  readonly value: string | null;
+  /** Adds an entry to the history. */
+  readonly open: (value: string | null) => void;
+  /** Adds no entry. */
+  readonly replace: (value: string | null) => void;
+  /** Also leaves the entry that `open` has added. */
+  readonly close: () => void;
+}
+
+export function useView(name: string): View {
+  const places = placesAt(useFeed().roundTableId);
+  const value = useSyncExternalStore(places.subscribe, () => places.current.views?.[name] ?? null);
+  const having = (next: string | null): Place => ({
+    ...places.current,
+    views: { ...places.current.views, [name]: next },
+  });
+  return {
+    value,
+    open: (next) => places.push({ ...having(next), opened: name }),
+    replace: (next) => places.replace(having(next)),
+    close: () => (places.current.opened === name ? places.back(having(null)) : places.replace(having(null))),
+  };
+}
+
+/** They outlive the page, because a change of the language draws it anew. */
+const all = new Map<string, Places>();
+
+export function placesAt(roundTableId: string): Places {
+  if (!all.has(roundTableId)) all.set(roundTableId, new Places(roundTableId));
+  return all.get(roundTableId)!;
+}
+
+class Places {
+  current: Place = { tab: "now", text: null };
+  /** The text in the address when the page was last drawn. Null before the first time. */
+  private link: string | undefined | null = null;
+  /** Set until the browser has gone back: how the current place is then written. */
+  private waiting: "pushState" | "replaceState" | null = null;
+  private readonly listeners = new Set<() => void>();
+
+  constructor(private readonly id: string) {}
+
+  /** Must be called before the page is drawn. `first` counts after a load of the app, and for a new `link` to a text. */
+  enter(first: Place, link: string | undefined): void {
+    const last = link && link !== this.link ? first : { ...this.current, views: undefined, opened: undefined };
+    this.current = this.link === null ? first : (this.stored() ?? last);
+    this.link = link;
+    this.waiting = null;
+  }
+
+  /** Follows Back and Forward. Returns a function that stops it. */
+  follow(): () => void {
+    const arrive = (): void => {
+      const [stored, method] = [this.stored(), this.waiting];
+      this.waiting = null;
+      if (method === "replaceState") this.replace({ ...this.current, opened: stored?.opened });
+      else if (method) this.push(this.current);
+      else if (stored) this.show(stored);
+    };
+    // Any other state is a link that is still to be opened.
+    if (!history.state || this.stored()) this.replace(this.current);
+    addEventListener("popstate", arrive);
+    return () => removeEventListener("popstate", arrive);
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => void this.listeners.delete(listener);
+  };
+
+  push(place: Place): void {
+    // The new entry has no `#comment-ID`, which would scroll to the comment again.
+    if (this.waiting) this.waiting = "pushState";
+    else history.pushState({ [this.id]: place }, "", location.pathname);
+    this.show(place);
+  }
+
+  replace(place: Place): void {
+    if (!this.waiting) history.replaceState({ [this.id]: place }, "");
+    this.show(place);
+  }
+
+  /** Shows the place at once, instead of the entry before this one. */
+  back(place: Place): void {
+    this.replace({ ...place, opened: undefined });
+    if (!this.waiting) history.back();
+    this.waiting = "replaceState";
+  }
+
+  private stored(): Place | undefined {
+    return (history.state as Record<string, Place> | null)?.[this.id];
+  }
+
+  private show(place: Place): void {
+    this.current = place;
+    this.listeners.forEach((listener) => listener());
+  }
+}

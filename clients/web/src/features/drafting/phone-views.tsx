@@ -1,0 +1,31 @@
+import { useEffect } from "react";
+import { t } from "../../messages/messages.js";
+import { Loading } from "../../parts/loading.js";
+import AmendmentForm from "../amendments/amendment-form.js";
+import { useView, type View } from "../delegation/place.js";
+import { useText } from "../delegation/text-query.js";
+import { numberIn } from "./labels.js";
+import type { Outline } from "./outline.js";
+
+/** Returns what the user reads instead of the paragraph in focus. Who is where the chair arrives follows the chair again. */
+export function useChosenParagraph({ text, focus }: Outline): View {
+  const view = useView(`paragraph ${text.id}`);
+  useEffect(() => {
+    if (view.value === focus?.id) view.replace(null);
+  });
+  return view;
+}
+
+export function Back({ outline: { focus }, onClick }: { readonly outline: Outline; readonly onClick: () => void }) {
+  return (
+    <button type="button" className="button is-wide" onClick={onClick}>
+      {focus ? t("drafting.back", { number: numberIn(focus) }) : t("drafting.readAll")}
+    </button>
+  );
+}
+
+export function Proposal({ textId, paragraphId, onClose }: { textId: string; paragraphId: string; onClose: () => void }) {
+  const { data, error, refetch } = useText(textId);
+  if (!data?.recommendation) return <Loading error={error} retry={refetch} />;
+  return <AmendmentForm text={data.recommendation} paragraphId={paragraphId} onClose={onClose} />;
+}

@@ -1,1 +1,0 @@
-export type Tab = "now" | "text" | "agenda" | "floor" | "delegation";

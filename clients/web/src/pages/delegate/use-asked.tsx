@@ -1,0 +1,54 @@
+import { type ComponentType, lazy, type ReactNode, Suspense, useCallback, useRef, useState } from "react";
+import { type Asked, type Facts, whatIsAsked } from "../../features/delegation/asked.js";
+import { ballotFacts, seatFacts } from "../../features/delegation/asked-facts.js";
+import { useBallot, useOwnSecretVote } from "../../features/delegation/ballot-query.js";
+import { useReport, type WatcherProps } from "../../features/delegation/use-report.js";
+import { currentBallots, currentItem, type Viewer } from "../../features/delegation/viewer.js";
+
+const StrawPollWatcher = lazy(() => import("../../features/straw-poll/watcher.js"));
+const PresentationWatcher = lazy(() => import("../../features/presentation/watcher.js"));
+const DraftingWatcher = lazy(() => import("../../features/drafting/watcher.js"));
+const BreakoutWatcher = lazy(() => import("../../features/breakout/watcher.js"));
+
+/** Returns what is asked of the user. The page must draw `watchers`, which collect the facts. */
+export function useAsked(
+  viewer: Viewer,
+  strawPollId: string | undefined,
+  showsNow: boolean,
+): { readonly asked: readonly Asked[]; readonly watchers: ReactNode } {
+  const [reported, setReported] = useState<Readonly<Record<string, Partial<Facts> | undefined>>>({});
+  const report = useCallback<WatcherProps["report"]>((id, one) => setReported((all) => ({ ...all, [id]: one })), []);
+  const seat = seatFacts(viewer);
+  const item = currentItem(viewer.roundTable);
+  const ballotIds = currentBallots(viewer.roundTable);
+  const facts: Facts = Object.assign(seat, ...Object.values(reported), {
+    ballots: ballotIds.flatMap((id) => reported[id]?.ballots ?? []),
+  }) as Facts;
+  const seenIds = useRef<readonly string[]>([]);
+  seenIds.current = [facts.draftedId ?? [], facts.strawPoll?.hasChanged ? facts.strawPoll.id : []]
+    .flat()
+    .filter((id) => (showsNow && !facts.isVoting) || seenIds.current.includes(id));
+  const watch = (Watcher: ComponentType<WatcherProps>, id: string | undefined): ReactNode =>
+    id && (
+      <Suspense key={id}>
+        <Watcher id={id} viewer={viewer} report={report} />
+      </Suspense>
+    );
+  return {
+    asked: whatIsAsked({ ...facts, seenIds: seenIds.current }),
+    watchers: [
+      ...ballotIds.map((id) => watch(BallotWatcher, id)),
+      watch(StrawPollWatcher, strawPollId),
+      watch(PresentationWatcher, item?.presentation?.id),
+      watch(DraftingWatcher, facts.draftedId),
+      watch(BreakoutWatcher, item?.breakout?.isOpen ? item.breakout.id : undefined),
+    ],
+  };
+}
+
+function BallotWatcher(props: WatcherProps): null {
+  const { ballot } = useBallot(props.id);
+  useOwnSecretVote(props.id, ballot);
+  useReport(props, ballot && { ballots: [ballotFacts(props.viewer, ballot)] });
+  return null;
+}
