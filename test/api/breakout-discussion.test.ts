@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { agendaItemIds, createTopic, openBreakout, openRanking, postIdea, readNode } from "../support/breakout.js";
-import type { Client } from "../support/client.js";
+import type { Client, Watch } from "../support/client.js";
 import { buildConference, type TestConference } from "../support/conference.js";
 import { eventsDuring } from "../support/events.js";
 import { openRoundTable, type OpenRoundTable } from "../support/open-round-table.js";
@@ -114,6 +114,37 @@ describe("what the chair shows", () => {
     expect(await told(merge)).toEqual([shown(null, otherId)]);
     expect(await told(() => expectSuccess(send("showInBreakout", { topicId })))).toEqual([]);
     expect(await told(() => chair.mutate("deleteIdeaTopic", { topicId: otherId }))).toEqual([shown(null)]);
+  });
+});
+
+describe("with hidden names, the support of a delegation", () => {
+  beforeAll(openConference);
+
+  it("reaches its own people, and nobody else", async () => {
+    const { breakoutId, ideaId: ofZambia } = await newBreakout({ hidesNames: true });
+    const ofKenya = await postIdea(kenya, breakoutId, "Training");
+    const { liveCursor: after } = await readNode(chair, africa.id, "RoundTable", "liveCursor");
+    const query = `subscription ($id: ID!, $after: String) {
+      myIdeaSupport(roundTableId: $id, after: $after) { changes { ideaId isSupported } } }`;
+    const follow = (client: Client) => client.subscribe(query, { id: africa.id, after });
+    const support = (by: Client, ideaId: string, isSupported: boolean) =>
+      expectSuccess(by.mutate("supportIdea", { ideaId, isSupported }));
+    const expectOwn = async (watch: Watch): Promise<void> => {
+      await watch.until(2);
+      watch.stop();
+      expect(watch.messages.map(({ data }) => data.myIdeaSupport.changes)).toEqual(
+        [true, false].map((isSupported) => [{ ideaId: ofKenya, isSupported }]),
+      );
+    };
+    const live = await follow(zambia);
+    await Promise.all([support(kenya, ofZambia, true), support(zambia, ofKenya, true)]); // usually one event
+    await support(kenya, ofZambia, false);
+    await support(zambia, ofKenya, false);
+    await expectOwn(live);
+    await expectOwn(await follow(zambia)); // from the database
+    const staff = await follow(await conference.as("secretariat"));
+    await staff.until(1);
+    expect(JSON.stringify(staff.messages)).toContain("NOT_FOUND");
   });
 });
 

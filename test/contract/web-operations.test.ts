@@ -115,7 +115,7 @@ describe("the GraphQL operations of the web app", () => {
   const subscriptions = operations.filter(({ definition }) => definition.operation === OperationTypeNode.SUBSCRIPTION);
   // The events of these go to one person or delegation only, or to the few people who run the polls of a presentation.
   const shared = subscriptions.filter(
-    ({ name }) => !["DelegateOwnEvents", "OwnNoticeChanges", "PresentationPolls"].includes(name),
+    ({ name }) => !["BreakoutOwnSupport", "DelegateOwnEvents", "OwnNoticeChanges", "PresentationPolls"].includes(name),
   );
   it.each(shared)("$name is executed once for all subscribers with the same access", ({ name, sent }) => {
     expect(sharingOf(builtSchema, parse(asGraphcacheSends(sent)), name)).toMatchObject({

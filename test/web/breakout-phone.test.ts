@@ -183,6 +183,11 @@ describeInBrowser("a breakout on the delegate page", () => {
     await page.reload();
     await expectCount(page.getByText("Our idea", { exact: true }), 2);
     await page.getByText("You have this too").waitFor();
+    const [, , { id: ideaId }] = await table.readIdeas("id");
+    for (const isSupported of [false, true]) {
+      await colleague.mutate("supportIdea", { ideaId, isSupported });
+      await expectCount(page.getByText("You have this too"), Number(isSupported));
+    }
   });
 
   it("names priorities, shows the result, and starts a text from a topic", async () => {

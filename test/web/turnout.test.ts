@@ -53,6 +53,7 @@ describeInBrowser("the turnout on the pages of the chair, the hall and a delegat
     await move("ke", "checkOut");
     await move("zw", "checkOut");
     await expectText(hall, /29 of 49 present[^]*2 of 29 have voted\s+Absent: 19/);
+    await expectText(phone, /2 of 29 have voted\s+Absent: 19/);
     await roundTable.closeBallot(ballotId);
     await roundTable.declareDecision(ballotId);
     await expectText(phone, /27 not voting, 19 absent\.[^]*Not voted\s+27/);

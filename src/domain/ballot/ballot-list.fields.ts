@@ -7,7 +7,7 @@ import { RoundTable } from "../round-table/round-table.entity.js";
 import { admittedRoundTables } from "../round-table/round-table.loaders.js";
 import { Ballot } from "./ballot.entity.js";
 import { BallotState } from "./ballot.enums.js";
-import { ballotById } from "./ballot.loaders.js";
+import { ballotById, openBallotsAt } from "./ballot.loaders.js";
 
 enum BallotOrder {
   OPENED_AT_ASC = "OPENED_AT_ASC",
@@ -59,6 +59,14 @@ export class RoundTableBallotsResolver {
     @Ctx() context: Context,
   ): Promise<Page<Ballot>> {
     return ballotsAt(context, "RoundTable.ballots", [roundTable], args);
+  }
+
+  @shareable
+  @FieldResolver(() => [Ballot], {
+    description: "The ballots that are OPEN or LOCKING, also on motions, the oldest first. A text has at most one.",
+  })
+  openBallots(@Root() roundTable: RoundTable, @Ctx() context: Context): Promise<Ballot[]> {
+    return context.load(openBallotsAt, roundTable.id);
   }
 }
 

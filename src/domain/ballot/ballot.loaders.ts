@@ -75,6 +75,11 @@ export async function countsIn(context: Context, ballot: Ballot): Promise<Ballot
   return ballotsAfterVotes.get(ballot)?.counts ?? (await context.load(countsOf, ballot.id))!;
 }
 
+export const openBallotsAt = rowsBy(Ballot, "roundTableId", {
+  where: "state IN ('OPEN', 'LOCKING')",
+  orderBy: "opened_at, id",
+});
+
 export const decisionOf = rowBy(Decision, "ballotId");
 
 /** Recorded votes by ballot, in the order of the delegations. This order does not reveal who voted first. */

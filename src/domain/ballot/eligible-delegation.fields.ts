@@ -7,8 +7,15 @@ import { majorityNamed, readRules } from "../conference/rule-set.rules.js";
 import { viewerRoleIn } from "../round-table/admission.policy.js";
 import { Ballot } from "./ballot.entity.js";
 import { nameOf } from "./ballot-terms.js";
-import { areVotesChangeable, maySeeProof, maySeeTally, visibleTo } from "./ballot.policy.js";
-import { BallotMode, Outlook } from "./ballot.enums.js";
+import {
+  areVotesChangeable,
+  maySeeHasVoted,
+  maySeeProof,
+  maySeeTally,
+  roleForVotesIn,
+  visibleTo,
+} from "./ballot.policy.js";
+import { BallotMode, BallotState, Outlook } from "./ballot.enums.js";
 import { Decision } from "./decision.entity.js";
 import { outlookOf } from "./outlook.rules.js";
 import * as load from "./eligible-delegation.loaders.js";
@@ -55,6 +62,18 @@ export class EligibleDelegationsResolver {
   })
   async eligibleDelegations(@Root() ballot: Ballot, @Ctx() context: Context): Promise<EligibleDelegation[]> {
     return (await context.load(load.eligibleDelegationsOf, ballot.id)).map((row) => new EligibleDelegation(row));
+  }
+
+  @shareable
+  @FieldResolver(() => Int, {
+    description:
+      "The eligible delegations that are absent now, but have voted; 0 after the declaration or cancellation. If the viewer may not see who has voted, it counts all that have left since the opening. Ask again after a `QuorumEvent`.",
+  })
+  async departedCount(@Root() ballot: Ballot, @Ctx() context: Context): Promise<number> {
+    if (ballot.declaredAt || ballot.state === BallotState.CANCELLED) return 0;
+    const { afterVoting, sinceOpening } = (await context.load(load.departedFrom, ballot.id))!;
+    // Otherwise a check-out would tell whether that delegation has voted.
+    return maySeeHasVoted(await roleForVotesIn(context, ballot.roundTableId), ballot) ? afterVoting : sinceOpening;
   }
 
   @FieldResolver(() => Boolean, {

@@ -3,6 +3,7 @@ import { forEachKey, queryPrepared } from "../../platform/database/prepared-stat
 import { type Context, joinKey, orderByKey } from "../../platform/graphql/context.js";
 import { rowBy, rowsBy } from "../../platform/graphql/row-loaders.js";
 import { admissionOf } from "../round-table/admission.policy.js";
+import { presentDelegationIds } from "../round-table/quorum-status.js";
 import { byDelegation } from "../conference/delegations/delegation.loaders.js";
 import type { StoredRules } from "../conference/rule-set.rules.js";
 import { TALLY, TOOK_PART } from "./ballot-counts.js";
@@ -54,6 +55,26 @@ export async function absentCountOf(reader: Reader, ballotIds: readonly string[]
     ),
   );
   return orderByKey(ballotIds, rows, (row) => row.id).map((row) => row?.absent ?? 0);
+}
+
+type Departed = { id: string; sinceOpening: number; afterVoting: number };
+
+const DEPARTED = forEachKey(
+  ["id"],
+  `SELECT k.id,
+     count(*) FILTER (WHERE EXISTS (
+       SELECT FROM seat s JOIN presence_record p ON p.seat_id = s.id
+       WHERE s.round_table_id = b.round_table_id AND s.delegation_id = e.delegation_id AND p.at >= b.opened_at
+     ))::int AS "sinceOpening",
+     count(*) FILTER (WHERE b.mode <> 'SECRET' AND ${TOOK_PART})::int AS "afterVoting"
+   FROM ballot b JOIN ballot_eligibility e ON e.ballot_id = b.id
+   WHERE b.id = k.id AND e.delegation_id <> ALL(${presentDelegationIds("(SELECT round_table_id FROM ballot WHERE id = k.id)")})`,
+);
+
+/** Counts the eligible delegations that are absent now: those that have left since the opening, and those that have voted. */
+export async function departedFrom(reader: Reader, ballotIds: readonly string[]): Promise<(Departed | null)[]> {
+  const rows = await reader.read((tx) => queryPrepared<Departed>(tx, "departed_from_ballot", DEPARTED, [ballotIds]));
+  return orderByKey(ballotIds, rows, (row) => row.id);
 }
 
 /** `Ballot.subject`, which is not loaded with the ballot. */

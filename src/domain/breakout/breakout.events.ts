@@ -125,7 +125,7 @@ export class IdeaMovedEvent extends IdeaEvent<{ topicId: string | null }> {}
 @guard(inherited)
 @smallRows
 @shareable
-class SupportChange {
+export class SupportChange {
   @Field(() => ID, { description: "The id of the idea." })
   ideaId!: string;
 

@@ -7,6 +7,7 @@ import { FeedService } from "./feed.service.js";
 import { ConferenceCursorsResolver } from "./live-cursors.fields.js";
 import { LiveRecommendationResolver } from "./live-recommendation.resolver.js";
 import { OwnBallotEventsResolver } from "./own-ballot-events.resolver.js";
+import { OwnSupportResolver } from "./own-support.resolver.js";
 
 /** Only people who are admitted to a round table receive its events. A filter reveals nothing that the events hide. */
 export const feedModule: DomainModule = {
@@ -19,6 +20,7 @@ export const feedModule: DomainModule = {
         new FeedResolver(events),
         new ConferenceCursorsResolver(),
         new OwnBallotEventsResolver(),
+        new OwnSupportResolver(),
         new LiveRecommendationResolver(),
       ],
       services: [feed, conferences, new EventFilters(database)],

@@ -70,7 +70,7 @@ async function subscribe(
   return feed.roundTable(viewerOf(context), roundTableId, after ?? null, filterFor(delegationId, withMotions));
 }
 
-async function ownDelegationId(context: Context, roundTableId: string): Promise<string | undefined> {
+export async function ownDelegationId(context: Context, roundTableId: string): Promise<string | undefined> {
   return (await admissionOf(context, roundTableId))?.seat?.delegationId;
 }
 

@@ -152,7 +152,7 @@ export class RoundTableMutations {
 
   @mutation(
     CloseRoundTable,
-    "Closes a round table. The agenda item under discussion becomes PENDING again. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Closes a round table. The agenda item under discussion becomes PENDING again. Open polls close too, and the results of those below their `requiredAnswerCount` stay hidden for good. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async closeRoundTable(
     @input(CloseRoundTableInput) { roundTableId }: CloseRoundTableInput,
@@ -163,7 +163,7 @@ export class RoundTableMutations {
 
   @mutation(
     CancelRoundTable,
-    "Cancels a SCHEDULED round table. Only the facilitator, a vice-chair or the secretariat may do this.",
+    "Cancels a SCHEDULED round table. Open polls close too, and the results of those below their `requiredAnswerCount` stay hidden for good. Only the facilitator, a vice-chair or the secretariat may do this.",
   )
   async cancelRoundTable(
     @input(CancelRoundTableInput) { roundTableId, reason }: CancelRoundTableInput,

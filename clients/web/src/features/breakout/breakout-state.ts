@@ -60,7 +60,7 @@ export interface Breakout {
   readonly timerEndsAt: string | null;
   /** The ids of the ideas of the viewer's delegation. With hidden names, events do not add to them. */
   readonly ours: ReadonlySet<string>;
-  /** The same for the ideas that it supports. */
+  /** The ids of the ideas that it supports. With hidden names, `useOwnSupport` keeps them current. */
   readonly supported: ReadonlySet<string>;
   readonly answer: Answer | null;
   /** What the delegation last named before the latest ranking. It does not count until it is sent again. */

@@ -5,6 +5,7 @@ import { sharedStore, useStore } from "../../parts/use-store.js";
 import type { SendAnswer } from "./answer-tracker.js";
 import type { Breakout, Change } from "./breakout-state.js";
 import { BreakoutStore } from "./breakout-store.js";
+import { useOwnSupport } from "./use-own-support.js";
 
 export interface LiveBreakout {
   readonly breakout: Breakout | undefined;
@@ -31,5 +32,6 @@ export function useBreakout(item: Pick<BreakoutItem, "id" | "breakout">, delegat
   const store = sharedStore(api, `breakout ${subject.id} ${delegationId}`, () => new BreakoutStore(api, subject));
   useReturn(delegationId ? store.answer.noteReturn : null);
   const { data, error } = useStore(store);
+  useOwnSupport(data, delegationId, store.change);
   return { breakout: data, error, reload: store.reload, change: store.change, sendAnswer: store.answer.send };
 }

@@ -18,12 +18,10 @@ interface CountedBallot {
   readonly mode: string;
   readonly closedAt: string | null;
   readonly turnout: { readonly voted: number; readonly eligible: number };
+  readonly departedCount: number;
   readonly decision: { readonly absentCount: number } | null;
   /** Phones do not load this list. They use `mayVote` of the seats. */
-  readonly eligibleDelegations?: readonly {
-    readonly hasVoted: boolean | null;
-    readonly delegation: { readonly id: string };
-  }[];
+  readonly eligibleDelegations?: readonly { readonly delegation: { readonly id: string } }[];
 }
 
 interface Seat {
@@ -32,20 +30,21 @@ interface Seat {
 }
 
 /**
- * Tells absent delegations from those that have not voted. A page that does not know who has voted takes a delegation that has
- * left after its vote for absent, until it sees the decision.
+ * Tells absent delegations from those that have not voted. A page that may not know who has voted still expects the vote of a
+ * delegation that has left during the ballot, until it sees the decision.
  */
 export function turnoutOf(ballot: CountedBallot, seats: Iterable<Seat>): RoomTurnout {
-  const { turnout, decision, eligibleDelegations } = ballot;
+  const { turnout, departedCount, decision, eligibleDelegations } = ballot;
   const { voted, eligible } = turnout;
-  const voters = eligibleDelegations && new Map(eligibleDelegations.map((one) => [one.delegation.id, one.hasVoted]));
+  const voters = eligibleDelegations && new Set(eligibleDelegations.map((one) => one.delegation.id));
   const isEligible = ({ delegation }: Seat): boolean => voters?.has(delegation.id) ?? delegation.mayVote === true;
   const members = [...seats].filter(({ delegation }) => delegation.kind === "MEMBER");
-  const absent = members.filter(({ isPresent, delegation }) => !isPresent && !voters?.get(delegation.id));
+  const absent = members.filter(({ isPresent }) => !isPresent);
+  const countOf = ({ length }: Seat[]): number => decision?.absentCount ?? Math.max(0, length - departedCount);
   return {
     voted,
-    expected: Math.max(voted, eligible - (decision?.absentCount ?? absent.filter(isEligible).length)),
-    absent: decision?.absentCount ?? absent.length,
+    expected: Math.max(voted, eligible - countOf(absent.filter(isEligible))),
+    absent: countOf(absent),
     ineligible: members.filter((seat) => seat.isPresent && !isEligible(seat)).length,
     isRounded: ballot.mode === "SECRET" && ballot.closedAt === null && voted < eligible,
   };
